@@ -130,8 +130,17 @@ export function versionWords(one: Software): string | undefined {
     : undefined;
 }
 
-/** Returns a function that names a system with its release: `dqlite 1.18.1`. Empty if there is only one, which has no name. */
-export function systemLabels(all: readonly Software[]): (one: Software) => string {
+/** Returns a function that names a system with its release, `dqlite 1.18.1`, or with its source if these differ. Empty if there is only one, which has no name. */
+export function systemLabels(all: readonly Sourced[]): (system: Sourced) => string {
+  const nameOf = releaseLabels(all);
+  if (new Set(all.map(({ origin }) => origin ?? null)).size < 2) return nameOf;
+  const namesDiffer = new Set(all.map(nameOf)).size > 1;
+  return (system) => commaList(system.origin, (namesDiffer || !system.origin) && nameOf(system));
+}
+
+type Sourced = Software & { origin?: string | null };
+
+function releaseLabels(all: readonly Software[]): (one: Software) => string {
   if (haveSeveralReleases(all)) return softwareLabels(all);
   if (all.every(({ database, database_label }) => database === NOT_KNOWN && !database_label)) return () => '';
   const databaseOf = shortDatabaseLabels(all);

@@ -1,6 +1,6 @@
 import { capitalize, uncapitalize } from '../common/capitalize.js';
 import { number } from '../common/quantities.js';
-import type { Estimate, Ratio } from '../results/core/interval.js';
+import type { Estimate } from '../results/core/interval.js';
 import type { Waits } from '../results/core/waits.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import type { Evidence } from '../results/derived/evidence.js';
@@ -116,15 +116,6 @@ export function percent(share: number): string {
 export function shareWords(share: number): string {
   if (share >= 9.995) return `× ${number(round(share, 2))}`;
   return share > 0 && share < 0.005 ? '< 1 %' : `${Math.round(100 * share)} %`;
-}
-
-/** The footnote mark for a ratio whose runs could not be paired by block. `UNPAIRED_EXPLANATION` is the footnote. */
-export const UNPAIRED_MARK = '†';
-export const UNPAIRED_EXPLANATION =
-  'a ratio of the means over all runs, used if too few of the compared runs were in the same block';
-
-export function unpairedMark(ratio: { method?: Ratio['method'] } | null): string {
-  return ratio?.method === 'unpaired means' ? UNPAIRED_MARK : '';
 }
 
 /** Whether a ratio has an interval that includes 1, so that a caption must not tell it as an effect. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, test } from 'vitest';
 import { openDuck, runSql } from '../dataset/duck.js';
@@ -39,10 +39,7 @@ const compare = (...args: string[]) => runCli(['compare', ...args], { cwd: folde
 test('two datasets are compared, and drawn together', async () => {
   const { exitCode, stdout } = await compare('before', 'after');
   assert.equal(exitCode, 0);
-  assert.match(
-    stdout,
-    /^No fault +writes +worse: median wait, slowest 1 % +– +– +1\.00 .* 1\.60 \(1\.60 to 1\.60\)/m,
-  );
+  assert.match(stdout, /^No fault +writes +1\.00 .* 1\.60 \(1\.60 to 1\.60\) +worse: mean, p50, p99/m);
   assert.match(stdout, /not measured side by side/);
   assert.ok(readdirSync(join(folder, 'figures/compare/before-after')).includes('recovery.svg'));
 });
@@ -69,4 +66,27 @@ test('an argument that cannot be compared is named, with what would do', async (
   assert.match((await compare('before', 'before')).stderr, /received before twice/);
   assert.match((await compare('trixy', 'sid')).stderr, /unknown .*: trixy \(did you mean trixie\?\)/);
   assert.match((await compare('trixie', 'sid', '--data', 'before')).stderr, /unknown release.*: trixie/);
+});
+
+const writeTable = (name: string, rows: string) =>
+  writeFileSync(join(folder, name), `fault,role,ops_per_sec\n${rows.replaceAll(' ', '\n')}\n`);
+
+test('two tables are compared, and what only one has is listed', async () => {
+  writeTable('a.csv', 'none,,100 none,,101 none,,99 backup,leader,50');
+  writeTable('b.csv', 'none,,50 none,,51 none,,49 vacuum,leader,50');
+  const { exitCode, stdout } = await compare('a.csv', 'b.csv', '--fail-if-worse');
+  assert.equal(exitCode, 1);
+  assert.match(stdout, /No fault +requests +0\.50 .* worse/);
+  assert.match(stdout, /Only in a,.*\n +backup.*\n\nOnly in b,.*\n +vacuum/i);
+});
+
+test.for([
+  ['none,,1', /at least two trials/],
+  ['vacuum,leader,1 vacuum,leader,2', /cannot be compared/],
+] as const)('--fail-if-worse does not pass without a test: %s', async ([rows, reason]) => {
+  writeTable('a.csv', 'none,,100 none,,101');
+  writeTable('b.csv', rows);
+  const { exitCode, stderr } = await compare('a.csv', 'b.csv', '--fail-if-worse');
+  assert.notEqual(exitCode, 0);
+  assert.match(stderr, reason);
 });

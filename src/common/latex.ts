@@ -8,6 +8,8 @@ const ESCAPES: Record<string, string> = {
   '>': '\\textgreater{}',
   '"': "''",
   '×': '\\ensuremath{\\times}',
+  '±': '\\ensuremath{\\pm}',
+  '|': '\\textbar{}',
   '≤': '\\ensuremath{\\leq}',
   '≥': '\\ensuremath{\\geq}',
   '−': '\\ensuremath{-}',

@@ -1,4 +1,3 @@
-import { fitBlocks } from '../results/core/block-model.js';
 import type { Ratio } from '../results/core/interval.js';
 import {
   type Configuration,
@@ -6,6 +5,7 @@ import {
   type TrialMeasure,
 } from '../results/derived/configurations.js';
 import { usesCpu } from '../vocabulary/faults.js';
+import { fitBlocks } from './estimates/block-model.js';
 
 /**
  * Compares a measure with the baseline, over whole runs. The runs of `all` serve to correct for blocks in which the machine was slower.

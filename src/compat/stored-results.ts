@@ -6,10 +6,12 @@ import { copiedRuns } from '../results/core/copies.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
+import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { withSilentSeconds } from '../results/seconds.js';
-import { createEstimates, createPerformance } from '../results/store/derived-tables.js';
+import { createPerformance, createPerformanceSummary } from '../results/store/derived-tables.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
+import { createEstimates } from './estimates/create.js';
 import { declareFormerResults, FORMER_RESULTS } from './former-results.js';
 import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
 import { defineResultsOfFormat1 } from './results-1.js';
@@ -72,6 +74,7 @@ export function declareStoredResults(
   }
   declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
   catalog.declare(PERFORMANCE.name, createPerformance);
+  catalog.declare(PERFORMANCE_SUMMARY.name, createPerformanceSummary);
   if (hasOwnLateness) catalog.declare(ESTIMATES.name, createEstimates);
   else declareEstimates(catalog, folder);
 }

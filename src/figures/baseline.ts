@@ -14,7 +14,7 @@ import {
 } from './parts/load-plot.js';
 import { noteSentences } from './parts/marks.js';
 import { settingSentence, systemLabel } from './parts/names.js';
-import { drawnMean, THROUGHPUT } from './parts/statistic.js';
+import { THROUGHPUT } from './parts/statistic.js';
 
 export default figure<LoadPlot>({
   name: 'baseline',
@@ -33,7 +33,7 @@ export default figure<LoadPlot>({
 
 export async function queryBaseline(data: Queryable, options: FigureOptions): Promise<LoadPlot> {
   const plot = await loadPlot(data, options);
-  const hasBoth = (one: LoadPoint) => drawnMean(one, THROUGHPUT) && drawnMean(one, plot.latency);
+  const hasBoth = (one: LoadPoint) => one.means[THROUGHPUT] && one.means[plot.latency];
   const systems = plot.systems.filter(({ points }) => points.some(hasBoth));
   if (systems.length === 0)
     throw new MissingData('no load with both a throughput and a latency (load-curve shows either)');

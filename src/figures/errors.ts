@@ -3,7 +3,7 @@ import { capitalize, faultOnRole, faultVariantWords, percent, round } from '../a
 import { groupBy } from '../common/group.js';
 import { keepOneDatabase, mainSetting } from '../results/core/setting.js';
 import { isControl } from '../results/derived/baseline.js';
-import { absoluteEstimates, type Estimates, estimatesCsv } from '../results/derived/estimates.js';
+import { type Estimates, estimatesCsv, outcomeEstimates } from '../results/derived/estimates.js';
 import {
   KINDS,
   type Kind,
@@ -60,7 +60,7 @@ export default figure<Estimates[]>({
 async function query(data: Queryable): Promise<Estimates[]> {
   // a dataset can have several workloads and releases: this figure shows the same ones as the other figures
   const { workload, debian_release } = await mainSetting(data);
-  const candidates = keepOneDatabase(await absoluteEstimates(data)).filter(
+  const candidates = keepOneDatabase(await outcomeEstimates(data)).filter(
     (one) =>
       hasOutcomeShares(one) &&
       !isControl(one) &&

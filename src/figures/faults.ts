@@ -1,4 +1,5 @@
 import { capitalize, faultWords, onRole } from '../answers/words.js';
+import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
 import { campaignAdvice } from '../results/core/setting.js';
 import { published } from '../results/derived/published.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
@@ -24,7 +25,6 @@ import {
   type Queryable,
 } from './parts/figure.js';
 import { sentences, singleSpec, withMovedWords } from './parts/five-plots.js';
-import { meansCsv, type WithOpenLoops, withOpenLoops } from './parts/means-csv.js';
 import { type Measure, requireMeasured, THROUGHPUT } from './parts/statistic.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {

@@ -4,6 +4,7 @@ import { faultLabels, softwareLabels } from '../answers/labels.js';
 import { faultOnRole, faultVariantWords, isUnclear, round, shareWords } from '../answers/words.js';
 import { capitalize } from '../common/capitalize.js';
 import { groupBy } from '../common/group.js';
+import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
 import { SETTING_COLUMNS } from '../results/core/setting.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
@@ -18,7 +19,6 @@ import { COLUMN_PX, figure, MissingData, type Plot, type Queryable, type Spec } 
 import { PADDING_PX, sentences } from './parts/five-plots.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
 import { noteSentences, signsNote, signsOf } from './parts/marks.js';
-import { meansCsv, type WithOpenLoops, withOpenLoops } from './parts/means-csv.js';
 import { scaleEstimate } from './parts/scale-estimate.js';
 import { wrapLabel, wrapPx } from './parts/wrap.js';
 
@@ -73,7 +73,7 @@ export default figure<Pairs>({
 const meansOf = ({ leader, follower }: Pair) => [...leader, ...follower];
 const outagesOf = (pairs: readonly Pair[]) => pairs.flatMap(({ outage }) => outage ?? []);
 /** The query only keeps means that have it. */
-const shareOf = ({ shares }: Mean) => shares.throughput_per_s!;
+const shareOf = ({ ratios }: Mean) => ratios.throughput_per_s!;
 const lowest = (all: readonly Mean[]) => all.reduce((a, b) => (shareOf(b).value < shareOf(a).value ? b : a));
 
 function finding({ pairs }: Pairs): string {
@@ -98,7 +98,7 @@ function costliestFirst(a: Pair, b: Pair): number {
 /** Returns each fault of each system, at the hardest level that was measured both on the leader and on a follower. */
 async function query(data: Queryable): Promise<Pairs> {
   const { means, outages } = await faultsOf(data);
-  const compared = means.filter(({ shares }) => shares.throughput_per_s);
+  const compared = means.filter(({ ratios }) => ratios.throughput_per_s);
   const all = [...groupBy(compared, pairKey)].flatMap(([key, same]): Pair | [] => {
     const [leader, follower] = [mostTried(same, 'leader'), mostTried(same, 'follower')];
     const outage = leader.length > 0 ? undefined : outages.find((one) => pairKey(one) === key);

@@ -4,6 +4,7 @@ import { UserError } from '../common/errors.js';
 import { removeAbandonedScratch } from '../common/files.js';
 import { groupBy } from '../common/group.js';
 import { refuseOverwrite, registerInputs } from '../common/inputs.js';
+import { createEstimates } from '../compat/estimates/create.js';
 import { ALL_TABLES } from '../compat/tables.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
 import { judgeRuns } from '../consistency/judge-runs.js';
@@ -111,7 +112,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     );
     await writeRows(duck, TABLES.samples, folder, samples);
     options.signal?.throwIfAborted();
-    const writeCounts = await storeResults(duck, folder);
+    const writeCounts = await storeResults(duck, folder, createEstimates);
     options.signal?.throwIfAborted();
     await judgeRuns(duck, rows, writeCounts);
     // the runs have verdicts now, so their table is written again

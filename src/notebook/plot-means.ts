@@ -2,12 +2,14 @@
 
 import { UserError, unknownName } from '../common/errors.js';
 import { isMissing } from '../frames/values.js';
-import { type Estimate, meanEstimate, meanOf, unclippedMean } from '../results/core/interval.js';
-import { type BlockValue, shareOfMeans } from '../results/performance/share.js';
+import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../results/core/interval.js';
+import { countUnbounded, eachStatistic } from '../results/performance/means.js';
+import { type BlockValue, ratioOfMeans } from '../results/performance/ratio.js';
 import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { numberOf, spreadFields } from './encoding.js';
 import { valueAxisOf } from './panel.js';
+import { outOf } from './plot-notes.js';
 import { channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import type { Columns, DataRow } from './rows.js';
 
@@ -60,6 +62,10 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
         );
       if (options.points)
         row[fields.singles] = own.map(({ value }) => (Number.isFinite(value) ? value / divisor : null));
+      if ([i, baselines[i] ?? i].some((mark) => isUnbounded(columns, source, rows.groups[mark] ?? []))) {
+        row[field] = null;
+        continue;
+      }
       if (numbersOf(own).length === 0) continue;
       const { value, low, high } = baseline ? shareOf(own, baseline) : estimateOf(numbersOf(own));
       if (baseline) row[field] = value;
@@ -74,8 +80,39 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
 }
 
 function valuesWithBlocks(columns: Columns, field: string, rows: readonly number[]): BlockValue[] {
-  const [values = [], blocks = []] = [columns.get(field), columns.get('block')];
+  const [values = [], blocks = []] = [columns.get(field), columns.get('block_id') ?? columns.get('block')];
   return rows.map((row) => ({ value: numberOf(values[row]), block: String(blocks[row]) }));
+}
+
+/** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */
+function isUnbounded(columns: Columns, field: string, group: readonly number[]): boolean {
+  if (field !== 'p50_ms' && field !== 'p99_ms') return false;
+  const rows = group.map((row) =>
+    eachStatistic((name) => {
+      const value = numberOf(columns.get(name)?.[row]);
+      return Number.isFinite(value) ? value : null;
+    }),
+  );
+  return countUnbounded({ rows }, field) > 0;
+}
+
+/** Reports the rows that an aggregate leaves out because they have no value. */
+function gapNotes(groups: DrawnRows['groups'], columns: Columns, options: Options): string[] {
+  return AXES.map((axis) => channelOptions(options[axis])).flatMap(({ field, aggregate }) => {
+    if (!field || !aggregate || aggregate === 'count') return [];
+    const unbounded = needsAggregate(options)
+      ? groups.filter((rows) => isUnbounded(columns, field, rows))
+      : [];
+    const gaps = groups.map((rows) => {
+      const known = numbersOf(valuesWithBlocks(columns, field, rows)).length;
+      return known > 0 && !unbounded.includes(rows) ? rows.length - known : 0;
+    });
+    return [
+      unbounded.length > 0 && `No ${aggregate} where ${field} falls on failed requests in a trial.`,
+      sumOf(gaps) > 0 &&
+        `Left out of the ${aggregate}: ${outOf(sumOf(gaps), groups.flat().length)} rows without ${field}.`,
+    ].filter((note) => note !== false);
+  });
 }
 
 const present = (sample: readonly BlockValue[]) => sample.filter(({ value }) => Number.isFinite(value));
@@ -84,7 +121,7 @@ const numbersOf = (sample: readonly BlockValue[]) => present(sample).map(({ valu
 function shareOf(own: readonly BlockValue[], baseline: readonly BlockValue[]): Omit<Estimate, 'trials'> {
   return own === baseline
     ? { value: 1, low: null, high: null }
-    : shareOfMeans(present(own), present(baseline));
+    : ratioOfMeans(present(own), present(baseline));
 }
 
 /** Returns, for each mark, the position of its baseline among the marks. */
@@ -116,7 +153,8 @@ function baselinesOf({ values, x, y, color }: DrawnRows, options: Options): numb
 
 /** Tells of means without an interval, and of those over rows of `performance` that are no trials of the same thing. */
 export function meanNotes({ groups }: DrawnRows, columns: Columns, options: Options): string[] {
-  if (!needsMean(options)) return [];
+  const gaps = gapNotes(groups, columns, options);
+  if (!needsMean(options)) return gaps;
   const differs = (field: string) =>
     groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
   const mixed = ['setting', 'kind'].filter(differs);
@@ -125,6 +163,7 @@ export function meanNotes({ groups }: DrawnRows, columns: Columns, options: Opti
     averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, rows)).length === 1);
   const single = options.interval ? groups.filter(isSingle).length : 0;
   return [
+    ...gaps,
     ...(mixed.length > 0 ? [`Some means mix rows that differ in ${mixed.join(' and ')}.`] : []),
     ...(single > 0 ? [`No interval: ${single} of ${groups.length} means are of one value.`] : []),
   ];

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { groupBy } from '../common/group.js';
+import { absoluteEstimates, ratioEstimates } from '../compat/estimates/read.js';
 import { outages } from '../compat/outages.js';
 import type { Row } from '../dataset/schema.js';
 import { afterFile } from '../tools/testing/after-file.js';
@@ -8,7 +9,6 @@ import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthet
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetting } from './core/setting.js';
 import { mainConfigurations } from './derived/configurations.js';
-import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { nodeUse } from './derived/evidence.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { percentileFinder } from './derived/latency-distributions.js';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { absoluteEstimates, ratioEstimates } from '../compat/estimates/read.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { mainConfigurations } from './derived/configurations.js';
-import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';
 

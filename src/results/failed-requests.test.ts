@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { absoluteEstimates, ratioEstimates } from '../compat/estimates/read.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
-import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
-import { measures } from './derived/measures.js';
 import { summary } from './derived/summary.js';
+import { measures } from './performance/run-measures.js';
 
 // Each second has 50 reads of 1 ms and 50 writes of 5 ms. The fault lasts from 5 to 9 s, and requests are refused until 8 s. A refusal is
 // faster than any success, so it would improve every result that took it for one.

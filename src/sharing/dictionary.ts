@@ -3,11 +3,14 @@ import { packagePath } from '../common/paths.js';
 import { PACKED_TABLES } from '../compat/tables.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
+import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { CURRENT_TABLES } from '../results/store/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
-export function dictionary(tables: readonly TableDef[] = [PERFORMANCE, ...CURRENT_TABLES]): string {
+export function dictionary(
+  tables: readonly TableDef[] = [PERFORMANCE, PERFORMANCE_SUMMARY, ...CURRENT_TABLES],
+): string {
   const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');
   return page.replace(
@@ -47,8 +50,8 @@ performance = pd.read_csv("performance.csv")
 print(performance.groupby(["setting", "kind"])[["throughput_per_s", "mean_ms", "p99_ms"]].mean().to_string())
 \`\`\``;
 
-const RECIPES = `The mean over the rows of a setting in \`performance.csv\` is its bar in the plots. Divided by the mean of the setting that the column
-\`baseline\` names, it is its share. Do not take these from the table \`requests\`: it may have only some runs, and has them from start to end.
+const RECIPES = `The mean over the rows of a setting in \`performance.csv\` is its bar in the plots. \`performance_summary.csv\` has these means and their
+ratios to the baseline, with 95% confidence intervals. Do not take these from the table \`requests\`: it may have only some runs, and has them from start to end.
 
 In pandas:
 

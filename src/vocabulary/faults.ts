@@ -374,6 +374,7 @@ export function severityWords({
   severity_unit: unit,
   severity_share: share,
 }: FaultSeverity): string {
+  if (share != null && severity === null) return `${100 * share} %`;
   if (share != null) return `${100 * share} % = ${severityWords({ fault, severity, severity_unit: unit })}`;
   if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
   if (severity === faultDescription(fault)?.controlSeverity) return 'control';

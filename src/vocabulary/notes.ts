@@ -8,6 +8,8 @@ export const NOTES = {
   behind: 'the load fell behind its schedule',
   loadIsLimit: 'the load’s own process was the limit, so the system can do more',
   otherSession: 'the baseline is of another session',
+  otherMachine: 'no ratio, because the baseline is from another machine',
+  severalMachines: 'the mean is over several machines',
 } as const;
 
 export const NOTE_SEPARATOR = '; ';

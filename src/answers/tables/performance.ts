@@ -26,7 +26,7 @@ export const meansTable: FindingsTable = {
 
 export const sharesTable: FindingsTable = {
   title: 'What each fault costs while it lasts',
-  about: `Each value is a share: the mean of the trials with a fault, divided by the mean of their baseline, both from the table \`performance\`. 100 % is no change. Its 95 % interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault has a “control”, in which its tool ran but was set to do nothing, that is the baseline. ${LATENCY_NOTE} The loss of a leader under load is an outage, and is not in this table.`,
+  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. 100 % is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault has a “control”, in which its tool ran but was set to do nothing, that is the baseline. ${LATENCY_NOTE} The loss of a leader under load is an outage, and is not in this table.`,
   rows: async (data) => {
     const all = (await performanceMeans(data)).filter(hasShares).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);
@@ -50,7 +50,7 @@ export function hasShares(one: Mean): boolean {
   return one.baseline !== null && !hasOutage(one);
 }
 
-export function meanCells(one: Mean): FindingsRow {
+function meanCells(one: Mean): FindingsRow {
   const cell = (name: Statistic) => {
     const mean = one.means[name];
     return failedWords(one, name) ?? (mean ? number(mean.value) : NOT_MEASURED);
@@ -87,7 +87,7 @@ export function byRoleAndFault(a: Configuration, b: Configuration): number {
 }
 
 function shareCell(one: Mean, name: Statistic): string {
-  const share = one.shares[name];
+  const share = one.ratios[name];
   const ofBaseline = one.baseline && failedWords(one.baseline, name);
   if (ofBaseline) return `baseline ${ofBaseline}`;
   return failedWords(one, name) ?? (share ? shareAndInterval(share) : NOT_MEASURED);

@@ -1,15 +1,22 @@
 import { Option } from 'commander';
+import { UserError } from '../../common/errors.js';
+import { RELEASES } from '../../vocabulary/releases.js';
 import type { CompareOptions } from '../../workflows/compare/compare.js';
+import { chooseData, isLog } from '../data-or-log.js';
 import { reportBroken } from '../figures-broken.js';
+import { addLogOptions, logOptions } from '../log-options.js';
 import { type DefineCommand, percentage } from '../options.js';
 import { Exit, print } from '../terminal.js';
 
 export const compare: DefineCommand = (program) => {
-  program
+  const command = program
     .command('compare')
     .description('find out whether a release, build or dataset is worse than another')
-    .argument('<A>', 'a Debian release (trixie), your own build (mine=../dqlite), or the folder of a dataset')
-    .argument('<B>', 'the release, build or dataset to compare with A')
+    .argument(
+      '<A>',
+      'a dataset, a file or folder of results, a Debian release (trixie), or your own build (mine=../dqlite)',
+    )
+    .argument('<B>', 'what to compare with A')
     .option(
       '--data <dir>',
       'compare runs in this dataset instead of measuring. A and B are then releases or builds in the dataset, or version numbers such as 1.18.1',
@@ -22,28 +29,51 @@ export const compare: DefineCommand = (program) => {
         .argParser(percentage)
         .default(0.1, '10%'),
     )
-    .option('--fail-if-worse', 'exit with status 1 if any row of the table says that B is worse')
+    .option(
+      '--fail-if-worse',
+      'exit with status 1 if any row says that B is worse, or if nothing could be tested',
+    );
+  addLogOptions(command, 'If A or B is a file:')
     .addHelpText(
       'after',
       `
-Prints a table that says for each fault whether B is worse than A. It compares throughput, latency,
-and the time without service after a leader loss. Each number is the value of B divided by the value of A.
+Answers whether B is slower than A, whether a fault hurts B more, and whether its outages are longer.
 The ratios and the values behind them are also written to figures/compare/<A>-<B>/comparison.csv.
 
 Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to an hour.
 If you stop the command, run it again to continue. With two datasets, or with --data, nothing is measured.
 
 Examples:
+  npm run compare -- before.csv after.csv
   npm run compare -- trixie mine=../dqlite
   npm run compare -- bookworm trixie --data data/releases
   npm run compare -- data/before data/after --fail-if-worse`,
     )
     .action(async (a: string, b: string, options: CompareOptions & { failIfWorse?: true }) => {
       const { compare } = await import('../../workflows/compare/compare.js');
-      const { text, isWorse, folder, csv, figures } = await compare([a, b], options);
-      print(`${text}Every ratio, with the values of A and B: ${csv}\n`);
+      const ingest = (data: string) => {
+        const isRelease = options.data !== undefined || RELEASES.some((release) => release === data);
+        return !isRelease && isLog(data) ? chooseData({ ...options, data }) : undefined;
+      };
+      using fileA = await ingest(a);
+      using fileB = await ingest(b);
+      const ingested = new Map<string, string>();
+      if (fileA) ingested.set(a, fileA.data);
+      if (fileB) ingested.set(b, fileB.data);
+      const misplaced = logOptions().find((option) => option.attributeName() in options);
+      if (misplaced && ingested.size === 0)
+        throw new UserError(`${misplaced.long} describes a file, but neither A nor B is one: leave it out`);
+      const { text, isWorse, isTested, folder, csv, figures } = await compare([a, b], {
+        ...options,
+        ingested,
+      });
+      print(`${text}\nEvery ratio, with the values of A and B: ${csv}\n`);
       if (figures.length > 0) print(`Figures with A and B: ${folder}\n`);
       reportBroken(figures);
+      if (options.failIfWorse && !isTested)
+        throw new UserError(
+          'nothing could be tested: --fail-if-worse needs at least two trials on each side',
+        );
       if (options.failIfWorse && isWorse) throw new Exit(1);
     });
 };

@@ -82,13 +82,18 @@ export const dataset: DefineCommand = (program) => {
     });
 
   group.commandsGroup(commandsHeading('Make a dataset from others:'));
-  command('merge', 'merge data/monday data/tuesday --out data/both')
+  command('merge', 'merge data/monday data/tuesday --names ours,theirs --out data/both')
     .description('merge several datasets into one')
     .argument('<dirs...>', 'folders of the datasets')
     .requiredOption('--out <dir>', 'folder for the new dataset')
     .option(
+      '--names <names>',
+      'a name for each dataset in figures and tables, separated by commas; default: its campaign, or its folder',
+      commaList,
+    )
+    .option(
       '--campaign <name>',
-      'put all runs into one campaign with this name, so that runs from different datasets are compared with each other',
+      'put all runs into one campaign with this name, so that runs of the same machine are pooled and share their baselines',
     )
     .option(
       '--title <title>',
@@ -193,7 +198,7 @@ export const dataset: DefineCommand = (program) => {
   group.helpCommand('help [command]', 'show options and examples of a command');
 };
 
-type MergeOptions = { out: string; campaign?: string; force?: boolean } & Pick<
+type MergeOptions = { out: string; campaign?: string; names?: string[]; force?: boolean } & Pick<
   DescribeOptions,
   'title' | 'by' | 'license'
 >;

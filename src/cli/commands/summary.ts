@@ -1,3 +1,4 @@
+import type { TableFormat } from '../../answers/tables/formats.js';
 import { chooseData, type DataOptions } from '../data-or-log.js';
 import { addLogOptions } from '../log-options.js';
 import { choice, type DefineCommand } from '../options.js';
@@ -6,15 +7,17 @@ import { print, printAside } from '../terminal.js';
 export const summary: DefineCommand = (program) => {
   const command = program
     .command('summary')
-    .description('print the disruption, lost writes, throughput and latency of each setting')
+    .description('print outages, throughput and latency, for the terminal or a paper')
     .requiredOption('--data <dir>', 'folder of the dataset, or a file or folder as ingest takes it')
-    .addOption(choice('--format <format>', 'output format', ['table', 'csv', 'json'], 'table'));
+    .addOption(
+      choice('--format <format>', 'output format', ['table', 'latex', 'markdown', 'csv', 'json'], 'table'),
+    );
   addLogOptions(command, 'If --data is no dataset:')
     .addHelpText(
       'after',
       `
-The first table has the disruption: the mean of the trials that came back, with their range. The second has the means of the table
-“performance”, as the figures do: while the fault lasted, and without the phase that fills the store.
+The formats table, latex (booktabs) and markdown have the same tables: outages, and the means, ratios and confidence intervals
+of “performance_summary”.
 
 CSV and JSON have other numbers: a row for the reads, or the writes, of each whole run, from its start to its end. Their columns:
   op                “query” for reads, “exec” for writes, “request” if that is not known
@@ -25,11 +28,12 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
   mean_ms, max_ms   latency of successful requests, measured from when they should have been sent
   p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)
 
-Example:
+Examples:
   npm run summary -- --data data/shipped/study
+  npm run summary -- --data data/shipped/study --format latex
 `,
     )
-    .action(async ({ format, ...options }: DataOptions & { format: 'table' | 'csv' | 'json' }) => {
+    .action(async ({ format, ...options }: DataOptions & { format: TableFormat | 'csv' | 'json' }) => {
       const { withDataset } = await import('../../compat/open.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { runsWithoutOperations, SUMMARY_WITH_TOTALS_SQL: sql } = await import(
@@ -37,18 +41,11 @@ Example:
       );
       const { spreadsheetCsv } = await import('../../common/csv.js');
       const { performanceText } = await import('../../answers/tables/performance-text.js');
-      const { answersOfConfigurations } = await import('../../answers/answers-of-configurations.js');
       using chosen = await chooseData(options);
       const { data, database } = chosen;
       await printChangesWarning(data);
-      if (format === 'table') {
-        const tables = await withDataset(
-          data,
-          (dataset) => Promise.all([answersOfConfigurations(dataset), performanceText(dataset)]),
-          database,
-        );
-        return print(tables.filter(Boolean).join('\n'));
-      }
+      if (format !== 'csv' && format !== 'json')
+        return print(await withDataset(data, (dataset) => performanceText(dataset, format), database));
       const [rows, columns, emptyRuns] = await withDataset(
         data,
         (dataset) => Promise.all([dataset.query(sql), dataset.columns(sql), runsWithoutOperations(dataset)]),

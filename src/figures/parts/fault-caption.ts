@@ -17,7 +17,7 @@ import { barsOf, rowsOf, settingsIn } from './fault-rows.js';
 import { machineSentence, sentences } from './five-plots.js';
 import { noteSentences } from './marks.js';
 import { settingSentence, systemLabel } from './names.js';
-import { drawnMean, drawnShare, failedWords, isUnbounded, statisticWords, THROUGHPUT } from './statistic.js';
+import { failedWords, isUnbounded, statisticWords, THROUGHPUT } from './statistic.js';
 
 /** Describes the worst bar and the worst leader loss, and names the system and the load. Lost writes come first. */
 export function faultFindings(plot: FaultPlot): string {
@@ -51,13 +51,11 @@ function subject(one: Configuration, plot: FaultPlot): string {
 export function worstBarWords(plot: FaultPlot): string {
   const { role, statistic, means, outages, leftOut, levelsOf } = plot;
   const name = statisticWords(statistic);
-  const failed = means.find(
-    (one) => isUnbounded(one, statistic) && one.baseline && drawnMean(one.baseline, statistic),
-  );
+  const failed = means.find((one) => isUnbounded(one, statistic) && one.baseline?.means[statistic]);
   if (failed)
     return `${subject(failed, plot)}: ${failedWords(statistic)} of the ${failed.kind}s failed, so they have no ${name}.`;
   const bars = means.flatMap((mean) => {
-    const share = drawnShare(mean, statistic);
+    const share = mean.ratios[statistic];
     return share ? { mean, share } : [];
   });
   const [worst] = best(bars, [({ share }) => (statistic === THROUGHPUT ? -share.value : share.value)]);

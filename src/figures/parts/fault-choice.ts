@@ -27,7 +27,7 @@ import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Choices, Names } from './choices.js';
 import { withoutRareWrites } from './kinds.js';
 import { allNames, faultsNamed } from './names.js';
-import { drawnMean, isUnbounded, type Measure, type Statistic, statisticsFor } from './statistic.js';
+import { isUnbounded, type Measure, type Statistic, statisticsFor } from './statistic.js';
 
 /** `node` stands for all other targets, and for those that are not known. */
 export type Role = 'leader' | 'follower' | 'node';
@@ -237,12 +237,10 @@ function nearness2022(one: Mean, published: readonly PublishedValue[]): number {
 /** A bar needs another one beside it. A campaign without a baseline is about outages, but a user's study may compare faults alone. */
 function hasComparison(means: readonly Mean[], statistic: Statistic): boolean {
   const hasBaseline = (one: Mean) =>
-    one.baseline &&
-    drawnMean(one.baseline, statistic) &&
-    (one.means[statistic] || isUnbounded(one, statistic));
+    one.baseline?.means[statistic] && (one.means[statistic] || isUnbounded(one, statistic));
   return (
     means.some(hasBaseline) ||
-    countSettings(means.filter((one) => isOwnLoad(one) && drawnMean(one, statistic))) > 1
+    countSettings(means.filter((one) => isOwnLoad(one) && one.means[statistic])) > 1
   );
 }
 

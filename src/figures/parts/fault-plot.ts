@@ -24,7 +24,7 @@ import {
 import { signsOf } from './marks.js';
 import { allNames, NO_FAULT_NAMES, systemNames } from './names.js';
 import { scaleEstimate } from './scale-estimate.js';
-import { axisTitle, drawnMean, drawnShare, failedWords, isUnbounded, THROUGHPUT } from './statistic.js';
+import { axisTitle, failedWords, isUnbounded, THROUGHPUT } from './statistic.js';
 import { labelLinesWithin, textPx } from './wrap.js';
 
 /** Labels are wrapped so that they take at most this share of the width. */
@@ -90,7 +90,7 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
     heading: headingOf(plot),
     choices,
     lines: lines.map((panels) => barPanels(panels, layout, lines.flat())),
-    marks: barsOf(plot).filter((one) => drawnMean(one, statistic)),
+    marks: barsOf(plot).filter((one) => one.means[statistic]),
     outageTrials: plot.outages.map(({ runs }) => runs.length),
     has2022: published.length > 0,
     leftOut: leftOut.flatMap(({ faults }) => faults),
@@ -180,7 +180,7 @@ function cellOf(
   if (bar && isUnbounded(bar, statistic)) return { text: `${failedWords(statistic)} failed` };
   const mean = bar?.means[statistic];
   if (!mean) return { text: NOT_MEASURED };
-  const share = isBaseline ? { value: 1, low: null, high: null } : drawnShare(bar, statistic);
+  const share = isBaseline ? { value: 1, low: null, high: null } : bar.ratios[statistic];
   const text = `${share ? shareWords(share.value) : 'no baseline'}${signsOf([bar])}`;
   if (!choices.shares) return { text, ...scaleEstimate(mean) };
   return share ? { text, ...scaleEstimate(share, 100) } : { text };

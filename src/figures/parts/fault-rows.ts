@@ -160,7 +160,7 @@ function rowOrder({ levelsOf, means, published }: FaultPlot): (a: Row, b: Row) =
   }
   const place = (row: Row) => (row.published ? published.indexOf(row.published) : published.length);
   const worst = (row: Row) =>
-    Math.min(...row.means.map((one) => one.shares.throughput_per_s?.value ?? mildness(one)));
+    Math.min(...row.means.map((one) => one.ratios.throughput_per_s?.value ?? mildness(one)));
   return (a, b) => place(a) - place(b) || worst(a) - worst(b);
 }
 

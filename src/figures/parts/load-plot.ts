@@ -1,10 +1,11 @@
 import { round } from '../../answers/words.js';
+import { meansCsv } from '../../compat/estimates/figure-csv.js';
 import { type Estimate, meanEstimate } from '../../results/core/interval.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { publishedCurve, recomputedCurve } from '../../results/derived/published.js';
 import { systemKey } from '../../results/derived/systems.js';
 import { type LoadCurve, type LoadPoint, loadCurves } from '../../results/performance/load-curve.js';
-import { performanceMeans, shareOf } from '../../results/performance/means.js';
+import { performanceMeans, ratioOf } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { styleEncoding } from './axis.js';
@@ -14,9 +15,8 @@ import type { FigureOptions, Plot, Queryable } from './figure.js';
 import { isNearlyAllReads } from './kinds.js';
 import { INTERVAL_MARK, intervalLayers, layersWithRows, withInterval } from './layers.js';
 import { signsOf } from './marks.js';
-import { meansCsv } from './means-csv.js';
 import { scaleEstimate } from './scale-estimate.js';
-import { drawnMean, requireMeasured, type Statistic, statisticsFor, THROUGHPUT } from './statistic.js';
+import { requireMeasured, type Statistic, statisticsFor, THROUGHPUT } from './statistic.js';
 
 const CURVE_STYLES = {
   reads: { colour: '$strong', dash: [] },
@@ -70,7 +70,7 @@ export async function loadPlot(
     };
   });
   const points = pointsOf({ systems });
-  const count = (statistic: Statistic) => points.filter((one) => drawnMean(one, statistic)).length;
+  const count = (statistic: Statistic) => points.filter((one) => one.means[statistic]).length;
   const statistics = [preferred ?? [], statisticsFor('latency', points, choices)].flat();
   const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
   const others = (await performanceMeans(data)).filter(
@@ -101,8 +101,8 @@ export function curvesOf({ points }: LoadCurve, latency: Statistic): Curve[] {
   const pointOf = (one: LoadPoint): CurvePoint => ({
     load: one.load,
     offered: one.offered,
-    throughput: drawnMean(one, THROUGHPUT),
-    latency: drawnMean(one, latency),
+    throughput: one.means[THROUGHPUT],
+    latency: one.means[latency],
     signs: signsOf([one]),
   });
   return KINDS.map(
@@ -133,10 +133,10 @@ export function loadCsv({ systems }: LoadPlot): Record<string, string> {
     points.map((one) => {
       const baseline = points.find(({ kind }) => kind === one.kind);
       if (!baseline || baseline === one) return one;
-      const shares = { ...one.shares };
+      const shares = { ...one.ratios };
       for (const name of [THROUGHPUT, ...LATENCY_STATISTICS] as const)
-        shares[name] = shareOf(one, baseline, name);
-      return { ...one, baseline, shares };
+        shares[name] = ratioOf(one, baseline, name);
+      return { ...one, baseline, ratios: shares };
     }),
   );
   return meansCsv(means, ['answered', ...LATENCY_STATISTICS]);

@@ -2,7 +2,6 @@
 
 import { LATENCY_LABELS } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
-import type { Estimate } from '../../results/core/interval.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/setting.js';
 import { countUnbounded, type Mean } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
@@ -31,15 +30,6 @@ export function statisticsFor(
 /** Whether a percentile falls on failed requests in some trial. The mean of the other trials would then flatter the setting. */
 export const isUnbounded = (one: Mean, statistic: Statistic): boolean => countUnbounded(one, statistic) > 0;
 
-export function drawnMean(one: Mean, statistic: Statistic): Estimate | null {
-  return isUnbounded(one, statistic) ? null : one.means[statistic];
-}
-
-export function drawnShare(one: Mean, statistic: Statistic): Estimate | null {
-  const hasBoth = one.baseline && drawnMean(one.baseline, statistic) && drawnMean(one, statistic);
-  return hasBoth ? one.shares[statistic] : null;
-}
-
 /** How many requests failed if a percentile is unbounded. */
 export const failedWords = (statistic: Statistic): string =>
   statistic === 'p50_ms' ? 'over half' : 'over 1 %';
@@ -63,7 +53,7 @@ export function requireMeasured(all: readonly Mean[], { kind, statistic }: Choic
       `the data of this figure has no kind ${kind}. There are: ${kinds.join(', ')}${hint}`,
     );
   }
-  const known = CHOICE_VALUES.statistic.filter((name) => ofKind.some((one) => drawnMean(one, `${name}_ms`)));
+  const known = CHOICE_VALUES.statistic.filter((name) => ofKind.some((one) => one.means[`${name}_ms`]));
   if (statistic && !known.includes(statistic))
     throw new UnmetChoice(
       `the data of this figure has no statistic ${statistic}. There are: ${known.join(', ') || 'none of latency'}`,

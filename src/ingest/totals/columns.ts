@@ -34,6 +34,7 @@ const COMPANIONS: Partial<Record<Description, Description>> = {
   setting: 'baseline',
   baseline: 'setting',
   block: 'target_role',
+  block_id: 'baseline',
 };
 
 /** @throws UserError if `--columns` names a column that the table lacks */
@@ -123,7 +124,7 @@ function isCount(heading: string, { headings, rows }: Grid): boolean {
 function variesOverTrials(
   heading: string,
   { rows }: Grid,
-  { trial, run_id, note, block, ...settings }: Columns['described'],
+  { trial, run_id, note, block, block_id, ...settings }: Columns['described'],
 ): boolean {
   if (!trial) return false;
   const countDistinct = (...headings: string[]) =>

@@ -10,6 +10,7 @@ const DESCRIPTIONS = {
   run_id: 'run_name id run',
   trial: 'repetition rep repeat replicate iteration iter round attempt trial_no trial_id run_no run_number',
   block: '',
+  block_id: '',
   database: 'db system sut engine store dbms datastore protocol',
   release: '',
   workload: '',

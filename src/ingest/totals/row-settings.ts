@@ -31,6 +31,7 @@ export function settingsIn(row: GridRow, columns: Columns, read: NumberReader): 
     ...(text('release') && { debian_release: text('release') }),
     ...(text('workers') && { workers: whole('workers') }),
     ...(/^[1-9]\d*$/.test(text('block')) && { block: whole('block') }),
+    ...(text('block_id') && { block: whole('block_id') }),
     ...(workload && { workload }),
     ...(/^\d/.test(text('rate')) && rate !== 0 && { arrivals: 'open', offered_per_s: rate }),
     facts: {

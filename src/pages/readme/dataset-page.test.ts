@@ -3,12 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
+import { markdownTable } from '../../answers/tables/markdown.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 import { datasetPage, pageFromData } from './dataset-page.js';
-import { emptyMarkers, markdownTable } from './markdown.js';
+import { emptyMarkers } from './markdown.js';
 import { packedPage } from './packed-page.js';
 
 const client = await openClientDataset(afterFile);

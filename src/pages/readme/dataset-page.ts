@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { someLostWords } from '../../answers/impact-words.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
+import { escapeMarkdown, markdownTable } from '../../answers/tables/markdown.js';
 import type { FindingsTable } from '../../answers/tables/table.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { writeFileWhole } from '../../common/files.js';
@@ -20,7 +21,7 @@ import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { isAboutSpeed } from '../subject.js';
 import { withLicence } from './licence-line.js';
-import { emptyMarkers, escapeMarkdown, fillMarkers, hasMarkers, markdownTable } from './markdown.js';
+import { emptyMarkers, fillMarkers, hasMarkers } from './markdown.js';
 
 export interface PageUpdate {
   path: string;

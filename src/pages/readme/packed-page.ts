@@ -9,6 +9,7 @@ import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../data
 import type { Dataset } from '../../dataset/open.js';
 import { figures } from '../../figures/index.js';
 import { orEmpty } from '../../results/core/query.js';
+import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
 import { drawForPage } from '../report/page-figure.js';
 import { FIVE_PLOTS, isAboutSpeed } from '../subject.js';
@@ -40,7 +41,12 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
     .then((text) => withPictures(text, data, attachments))
     .finally(() => data.close());
   const dataPackage = await readDataPackage(folder);
-  const tables = [PERFORMANCE.file, FAULT_LABELS.file, ...dataPackage.resources.map(({ path }) => path)];
+  const tables = [
+    PERFORMANCE.file,
+    PERFORMANCE_SUMMARY.file,
+    FAULT_LABELS.file,
+    ...dataPackage.resources.map(({ path }) => path),
+  ];
   const isPacked = (name: string) =>
     [PACKAGE_FILE, PAGE_FILE, ...DOCUMENTS, ...tables, ...(attachments?.keys() ?? [])].includes(name);
   for (const name of namedFiles(folder, page))

@@ -36,13 +36,6 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   );
 }
 
-/** Finds the baseline of a load curve: its lowest load. */
-export function lowestLoad<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
-  const curve = all.filter((other) => other.fault === NO_FAULT && loadCurveKey(other) === loadCurveKey(one));
-  const loadOf = ({ trials, workers }: T) => trials[0]!.offered_per_s ?? workers ?? 0;
-  return curve.sort((a, b) => loadOf(a) - loadOf(b))[0];
-}
-
 /** Returns a key that all points of a load curve share. The points differ in the number of workers, or in the rate of an open loop. */
 export function loadCurveKey(one: Configuration): string {
   const { rate: _, ...settings } = JSON.parse(one.client_settings ?? '{}');

@@ -32,7 +32,10 @@ const KEY_COLUMNS = [
 /** Trials with a fault must also have equal values in these columns. Trials without a fault may have different scenarios. */
 const FAULT_COLUMNS = ['scenario', 'inject_at_s', 'lift_at_s', 'faults'] as const;
 
-type KeyFields = Pick<Configuration, (typeof KEY_COLUMNS)[number] | (typeof FAULT_COLUMNS)[number]>;
+type KeyFields = Pick<
+  Configuration,
+  (typeof KEY_COLUMNS)[number] | (typeof FAULT_COLUMNS)[number] | 'severity_share'
+>;
 
 /**
  * Returns the configurations of the dataset's main group of comparable runs (see `mainSetting`), sorted as by `configurations`. If several
@@ -92,7 +95,13 @@ export function estimate(one: Configuration, measure: TrialMeasure): Estimate {
 }
 
 export function configurationKey(one: KeyFields): string {
-  return [...KEY_COLUMNS, ...furtherColumns(one)].map((column) => one[column]).join('\n');
+  const columns = [...KEY_COLUMNS, ...furtherColumns(one)];
+  return columns.map((column) => (column === 'severity' ? levelKey(one) : one[column])).join('\n');
+}
+
+/** A limit of 25 % of normal use is one level, whatever amount that was. */
+export function levelKey({ severity, severity_share }: Pick<Trial, 'severity' | 'severity_share'>): string {
+  return severity_share == null ? String(severity ?? '') : `${100 * severity_share}%`;
 }
 
 function furtherColumns(one: KeyFields): readonly (typeof FAULT_COLUMNS)[number][] {

@@ -1,5 +1,6 @@
 import { spreadsheetCsv } from '../../common/csv.js';
 import { groupBy } from '../../common/group.js';
+import { literal } from '../../dataset/duck.js';
 import {
   boolean,
   double,
@@ -10,7 +11,7 @@ import {
   varchar,
 } from '../../dataset/schema.js';
 import { METHODS, type Ratio } from '../core/interval.js';
-import { cached } from '../core/query.js';
+import { cached, type Queryable } from '../core/query.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, REQUEST_SHARES } from './find-service-levels.js';
 
@@ -38,7 +39,7 @@ export const LAST_UNTIL_BACK: readonly string[] = ['disruption_s', 'downtime_s',
 
 export type Measure = SpeedMeasure | keyof typeof REQUEST_SHARES;
 
-/** The table of throughput, latency and outcomes over the trials of each configuration. Figures and pages show these numbers. */
+/** Outages and outcomes of requests, over the trials of each configuration. Its rows of speed come from `src/compat/estimates/`. */
 export const ESTIMATES = {
   name: 'estimates',
   file: 'results/estimates.csv',
@@ -103,9 +104,10 @@ export interface Estimates extends Configuration {
   rows: EstimateRow[];
 }
 
-const allEstimates = cached(async (data): Promise<Estimates[]> => {
+/** Reads the rows of these measures. */
+export async function readEstimates(data: Queryable, measures: readonly string[]): Promise<Estimates[]> {
   const rows = await data.query<EstimateRow & { kind: Kind }>(
-    `FROM estimates WHERE claim IS NULL AND kind <> 'all' ORDER BY kind, measure, baseline`,
+    `FROM estimates WHERE claim IS NULL AND measure IN (${measures.map(literal).join(', ')}) ORDER BY kind, measure, baseline`,
   );
   const rowsByName = groupBy(rows, ({ configuration }) => configuration);
   // the table names each configuration by its first run
@@ -125,9 +127,9 @@ const allEstimates = cached(async (data): Promise<Estimates[]> => {
       };
     });
   });
-});
+}
 
-export function estimateOfRow({ value, low, high, trials, method }: EstimateRow): Ratio | null {
+function estimateOfRow({ value, low, high, trials, method }: EstimateRow): Ratio | null {
   return value === null ? null : { value, low, high, trials, method };
 }
 
@@ -145,12 +147,5 @@ export function estimatesCsv(
   return rows.length > 0 ? { csv: spreadsheetCsv(names, rows) } : {};
 }
 
-/** Returns the estimates that are ratios. A fault is compared with its baseline. A point of a load curve is compared with the first point. */
-export const ratioEstimates = cached(async (data) =>
-  (await allEstimates(data)).filter(({ baseline }) => baseline),
-);
-
-/** Returns the estimates that are absolute values, with and without faults. */
-export const absoluteEstimates = cached(async (data) =>
-  (await allEstimates(data)).filter(({ baseline }) => !baseline),
-);
+/** The fraction of the requests with each outcome, with and without faults. */
+export const outcomeEstimates = cached((data) => readEstimates(data, Object.keys(REQUEST_SHARES)));

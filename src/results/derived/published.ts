@@ -12,9 +12,6 @@ const METRICS = {
   get_operations_60s: { measure: 'reads_per_s', unit: 'reads/s', seconds: 60 },
 } as const;
 
-/** What the table `estimates` calls each published measure. */
-export const ESTIMATE_NAMES = { reads_per_s: 'answered', read_mean_ms: 'mean_ms' } as const;
-
 export const FAULT_WORKERS_2022 = 9;
 
 /** The figure of 2022 that shows throughput by number of workers is named `baseline`. */

@@ -10,7 +10,7 @@ import {
   confirmedConfigurations,
   inOneSession,
 } from './configurations.js';
-import { absoluteEstimates } from './estimates.js';
+import { outcomeEstimates } from './estimates.js';
 import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
 import { faultDurationS, type Trial } from './trials.js';
 
@@ -53,7 +53,7 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
      WHERE second >= round((lift_ns - start_ns) / 1e9) AND second < duration_s GROUP BY run_id, kind HAVING sum(offered) > 0`,
   );
   const lostAfterLift = new Map(afterLift.map(({ run_id, kind, lost }) => [`${run_id} ${kind}`, lost]));
-  const byKey = groupBy(await absoluteEstimates(data), configurationKey);
+  const byKey = groupBy(await outcomeEstimates(data), configurationKey);
   const lostShareOf = (one: Configuration, kind: Kind): Estimate | undefined => {
     const served = byKey.get(configurationKey(one))?.find((other) => other.kind === kind)?.estimates.in_time;
     if (!served) return undefined;

@@ -2,10 +2,13 @@ import { groupBy } from '../../common/group.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import type { Configuration } from './configurations.js';
 
-type OfSystem = Pick<Configuration, 'database' | 'database_label' | 'debian_release' | 'database_version'>;
+type OfSystem = Pick<Configuration, 'database' | 'database_label' | 'debian_release' | 'database_version'> & {
+  origin?: string | null;
+};
 
-/** Equal for the runs of one release of one database. */
-export const systemKey = (one: OfSystem): string => `${databaseKey(one)}\n${one.debian_release}`;
+/** Equal for the runs of one release of one database, from one source. */
+export const systemKey = (one: OfSystem): string =>
+  `${databaseKey(one)}\n${one.debian_release}\n${one.origin ?? ''}`;
 
 /** Groups rows by their system: dqlite first, then by name and version. */
 export function bySystem<T extends OfSystem>(all: readonly T[]): [T, ...T[]][] {

@@ -13,7 +13,7 @@ import {
   type PublishedValue,
   published,
 } from '../derived/published.js';
-import { type Mean, performanceMeans, shareOf } from './means.js';
+import { type Mean, performanceMeans, ratioOf } from './means.js';
 import { isBelowLimit } from './settings.js';
 
 /** A published value, and our own. `ours` is null if the dataset has no such value. */
@@ -42,7 +42,9 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
   // a fault may have been measured in several settings: those that share their baseline with most others come first
   const faults = largestFirst(groupBy(ofFaults, ({ baseline }) => baseline)).flat();
   const healthy = all.filter(({ fault }) => fault === NO_FAULT);
-  const [curve = []] = largestFirst(groupBy(healthy, (one) => `${loadCurveKey(one)}\n${one.variant}`));
+  const [curve = []] = largestFirst(
+    groupBy(healthy, (one) => `${loadCurveKey(one)}\n${one.variant}\n${one.machine}`),
+  );
   const pointAt = (workers: number) => curve.find((one) => one.workers === workers);
   const meanFor = (value: PublishedValue): Mean | undefined => {
     if (value.figure === LOAD_CURVE_FIGURE) return pointAt(value.workers);
@@ -53,9 +55,17 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
     const mean = meanFor(value);
     const statistic = STATISTIC_NAMES[value.measure];
     const baseline = value.fault === NO_FAULT ? pointAt(1) : mean?.baseline;
-    const share = mean && baseline ? shareOf(mean, baseline, statistic) : null;
+    const share = mean && baseline ? ratioOf(mean, baseline, statistic) : null;
     const ratio: Ratio | null =
-      mean && isBaseline(value) ? ratioToItself(mean) : share && { ...share, method: 'mean' };
+      mean && isBaseline(value)
+        ? ratioToItself(mean)
+        : share && {
+            value: share.value,
+            low: share.low,
+            high: share.high,
+            trials: share.trials,
+            method: 'mean',
+          };
     const limit = mean?.trials.some(isBelowLimit) && ({ isBelowLimit: true } as const);
     return { ...value, ours: mean?.means[statistic] ?? null, oursRatio: ratio, steadyRatio: ratio, ...limit };
   });

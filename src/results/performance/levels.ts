@@ -6,7 +6,7 @@ import type { Mean } from './means.js';
 
 /** The lower, the more a setting suffers. It goes by throughput, and by latency where an open loop keeps its rate or none is known. */
 export function mildness(one: Mean): number {
-  const { throughput_per_s, mean_ms, p50_ms, p99_ms } = one.baseline ? one.shares : one.means;
+  const { throughput_per_s, mean_ms, p50_ms, p99_ms } = one.baseline ? one.ratios : one.means;
   const throughput = throughput_per_s?.value ?? 1;
   const latency = (mean_ms ?? p50_ms ?? p99_ms)?.value || 1;
   return throughput_per_s && one.arrivals !== 'open' ? throughput : throughput / latency;

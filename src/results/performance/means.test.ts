@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { countUnbounded, type Mean, shareOf } from './means.js';
+import { countUnbounded, type Mean, ratioOf } from './means.js';
 import type { PerformanceRow } from './table.js';
 
 /** A trial with 1,000 requests a second, of which `failed` fail. It has no latency unless `known` gives one. */
@@ -31,14 +31,13 @@ test('if another trial has the percentile, any failure explains why it is missin
 const setting = (mean: number | null, ...latencies: (number | null)[]) =>
   ({
     means: { mean_ms: mean === null ? null : { value: mean } },
-    rows: latencies.map((mean_ms) => trial(0, { mean_ms })),
-    trials: latencies.map((_, i) => ({ in_block: `${i}` })),
+    rows: latencies.map((mean_ms, block_id) => trial(0, { mean_ms, block_id })),
   }) as Mean;
 
 test('a share leaves out the trials that lack the statistic, and needs both means', () => {
   const [measured, unmeasured] = [setting(2, 2, 2), setting(null, null)];
-  assert.equal(shareOf(setting(6, 4, null, 8), measured, 'mean_ms')?.value, 3);
-  assert.equal(shareOf(unmeasured, measured, 'mean_ms'), null);
-  assert.equal(shareOf(measured, unmeasured, 'mean_ms'), null);
-  assert.equal(shareOf(measured, setting(0, 0), 'mean_ms'), null);
+  assert.equal(ratioOf(setting(6, 4, null, 8), measured, 'mean_ms')?.value, 3);
+  assert.equal(ratioOf(unmeasured, measured, 'mean_ms'), null);
+  assert.equal(ratioOf(measured, unmeasured, 'mean_ms'), null);
+  assert.equal(ratioOf(measured, setting(0, 0), 'mean_ms'), null);
 });

@@ -1,75 +1,102 @@
-// What every output shows of throughput and latency: plain means over the rows of `performance`, and their shares.
+// Means and ratios over the rows of `performance`. The table `performance_summary` and every other output take them from here.
 
 import { groupBy } from '../../common/group.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
-import type { Configuration } from '../derived/configurations.js';
-import { completeRuns } from './settings.js';
-import { type BlockValue, shareOfMeans } from './share.js';
-import { type PerformanceRow, STATISTICS, type Statistic } from './table.js';
+import { sourceNames } from './names.js';
+import { type BlockValue, pairedBlocks, type RatioEstimate, ratioOfMeans } from './ratio.js';
+import { type Setting, settings } from './settings.js';
+import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
-/** Null if no row has the statistic. */
-type Estimates = Record<Statistic, Estimate | null>;
-
-/** The reads, or the writes, of a setting: a bar, or a point of a curve. `trials` has the run of each of `rows`. */
-export interface Mean extends Configuration, Pick<PerformanceRow, 'setting' | 'kind' | 'rate' | 'variant'> {
+/** The reads, or the writes, of a configuration: a bar, or a point of a curve. `trials` has the run of each of `rows`. */
+export interface Mean extends Setting, Pick<PerformanceRow, 'setting' | 'kind' | 'rate' | 'variant'> {
+  /** The campaign or machine, in a dataset that has a configuration from several. */
+  origin: string | null;
   rows: PerformanceRow[];
-  means: Estimates;
+  /** Null if no row has the statistic, or if a percentile falls on failed requests. */
+  means: Record<Statistic, Estimate | null>;
   baseline: Mean | null;
-  /** Each mean, divided by that of the baseline. */
-  shares: Estimates;
+  ratios: Record<Statistic, RatioEstimate | null>;
   /** The notes of the rows. One that only some have ends with their number: `… in 2 of 6 trials`. */
   notes: string[];
 }
 
 export const performanceMeans = cached(async (data): Promise<Mean[]> => {
-  const runs = new Map((await completeRuns(data)).map((run) => [run.run_id, run]));
-  const table = await data.query<PerformanceRow>('FROM performance');
-  const all = [...groupBy(table, ({ setting, kind }) => `${setting}\n${kind}`).values()].map((rows): Mean => {
-    const { setting, kind, rate, variant } = rows[0]!;
-    const trials = rows.flatMap(({ run_id }) => runs.get(run_id) ?? []);
-    const means = eachStatistic((statistic) => {
-      const values = rows.flatMap((row) => row[statistic] ?? []);
-      return values.length > 0 ? meanEstimate(values) : null;
-    });
-    const alone = { baseline: null, shares: eachStatistic(() => null) };
-    return {
-      ...trials[0]!,
-      trials,
-      missed: 0,
-      setting,
-      kind,
-      rate,
-      variant,
-      rows,
-      means,
-      notes: notesOf(rows),
-      ...alone,
-    };
+  const allSettings = await settings(data);
+  const originOf = sourceNames(allSettings);
+  const rowsByRun = groupBy(await data.query<PerformanceRow>('FROM performance'), ({ run_id }) => run_id);
+  const all = allSettings.flatMap((setting) => {
+    const rows = setting.trials.flatMap(({ run_id }) => rowsByRun.get(run_id) ?? []);
+    const byKind = [...groupBy(rows, ({ kind }) => kind).values()];
+    return byKind.map((ofKind) => meanOfRows(setting, ofKind, originOf(setting)));
   });
-  for (const one of all) {
-    const baseline = all.find(({ setting, kind }) => setting === one.rows[0]?.baseline && kind === one.kind);
+  for (const mean of all) {
+    const baseline = all.find(
+      ({ setting, kind }) => setting === mean.rows[0]?.baseline && kind === mean.kind,
+    );
     if (!baseline) continue;
-    one.baseline = baseline;
-    one.shares = eachStatistic((statistic) => shareOf(one, baseline, statistic));
+    mean.baseline = baseline;
+    mean.ratios = eachStatistic((statistic) => ratioOf(mean, baseline, statistic));
+    mean.notes.push(...pairingNotes(mean, baseline));
   }
   return all;
 });
 
+function meanOfRows(setting: Setting, rows: PerformanceRow[], origin: string | null): Mean {
+  const { setting: name, kind, rate, variant } = rows[0]!;
+  const runIds = new Set(rows.map(({ run_id }) => run_id));
+  const means = eachStatistic((statistic) => {
+    const values = rows.flatMap((row) => row[statistic] ?? []);
+    return values.length > 0 && countUnbounded({ rows }, statistic) === 0 ? meanEstimate(values) : null;
+  });
+  const gaps = METRICS.flatMap((metric) => {
+    const missing = rows.length - (means[metric]?.trials ?? rows.length);
+    return missing > 0 ? `${metric} is missing in ${missing} of ${rows.length} trials` : [];
+  });
+  return {
+    ...setting,
+    setting: name,
+    trials: setting.trials.filter(({ run_id }) => runIds.has(run_id)),
+    kind,
+    rate,
+    variant,
+    origin,
+    rows,
+    means,
+    notes: [...notesOf(rows), ...gaps],
+    baseline: null,
+    ratios: eachStatistic(() => null),
+  };
+}
+
 /** Divides one mean by another. Null if one is missing, or the divisor is 0. */
-export function shareOf(one: Mean, baseline: Mean, statistic: Statistic): Estimate | null {
-  if (!one.means[statistic] || !baseline.means[statistic]?.value) return null;
-  const valuesOf = ({ rows, trials }: Mean): BlockValue[] =>
-    trials.flatMap(({ in_block: block }, i) => {
-      const value = rows[i]?.[statistic];
-      return value == null ? [] : { block, value };
-    });
-  return shareOfMeans(valuesOf(one), valuesOf(baseline));
+export function ratioOf(mean: Mean, baseline: Mean, statistic: Statistic): RatioEstimate | null {
+  if (!mean.means[statistic] || !baseline.means[statistic]) return null;
+  const ratio = ratioOfMeans(blockValues(mean, statistic), blockValues(baseline, statistic));
+  return Number.isFinite(ratio.value) ? ratio : null;
+}
+
+function blockValues({ rows }: Mean, statistic: Statistic): BlockValue[] {
+  return rows.flatMap(({ block_id, [statistic]: value }) =>
+    value === null ? [] : { block: String(block_id), value },
+  );
+}
+
+function pairingNotes(mean: Mean, baseline: Mean): string[] {
+  const metric = METRICS.find((name) => mean.ratios[name]?.paired);
+  if (!metric) return [];
+  const [own, other] = [blockValues(mean, metric), blockValues(baseline, metric)];
+  const blocks = pairedBlocks(own, other);
+  const usesAll = [...own, ...other].every(({ block }) => blocks.includes(block));
+  return usesAll ? [] : [`the ratio uses the ${blocks.length} blocks in common with the baseline`];
 }
 
 /** Counts the trials whose percentile falls on requests that did not succeed. The mean of the other trials is then too low. */
-export function countUnbounded({ rows }: Pick<Mean, 'rows'>, statistic: Statistic): number {
+export function countUnbounded(
+  { rows }: { rows: readonly Pick<PerformanceRow, Statistic>[] },
+  statistic: Statistic,
+): number {
   const maxFailed = { p50_ms: 0.5, p99_ms: 0.01 }[statistic as string];
   if (maxFailed === undefined) return 0;
   const isKnownElsewhere = rows.some((row) => row[statistic] !== null);
@@ -79,8 +106,8 @@ export function countUnbounded({ rows }: Pick<Mean, 'rows'>, statistic: Statisti
   }).length;
 }
 
-function eachStatistic(estimate: (statistic: Statistic) => Estimate | null): Estimates {
-  return Object.fromEntries(STATISTICS.map((name) => [name, estimate(name)])) as Estimates;
+export function eachStatistic<T>(estimate: (statistic: Statistic) => T): Record<Statistic, T> {
+  return Object.fromEntries(STATISTICS.map((name) => [name, estimate(name)])) as Record<Statistic, T>;
 }
 
 function notesOf(rows: readonly PerformanceRow[]): string[] {

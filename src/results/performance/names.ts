@@ -6,6 +6,7 @@ import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
+import { configurationKey } from '../derived/configurations.js';
 import type { Setting } from './settings.js';
 import type { PerformanceRow } from './table.js';
 
@@ -65,8 +66,19 @@ function setUpFacts(one: Setting): Facts {
   const client = JSON.parse(one.client_settings ?? '{}');
   const nodes = Object.entries(JSON.parse(one.node_settings ?? '{}'));
   const ofNodes = Object.fromEntries(nodes.map(([name, value]) => [`nodes.${name}`, value]));
+  const machine = one.machine || null;
   const [, seed] = one.session.split('\n');
-  const facts = { database_label, arrivals, ...client, ...ofNodes, runtime, node_address, campaign, seed };
+  const facts = {
+    database_label,
+    arrivals,
+    ...client,
+    ...ofNodes,
+    runtime,
+    node_address,
+    campaign,
+    seed,
+    machine,
+  };
   // a table of totals may have its own column seed or campaign
   return one.source === 'imported' ? { ...facts, ...client } : facts;
 }
@@ -90,4 +102,14 @@ function tellApart(all: readonly Setting[], nameOf: Naming, factsOf: (one: Setti
 
 function valueText(value: unknown): string {
   return typeof value === 'object' ? JSON.stringify(value).replaceAll('"', '') : String(value);
+}
+
+/** Returns a function that names where a setting was measured. It gives null unless some configuration was measured in several places. */
+export function sourceNames(all: readonly Setting[]): (setting: Setting) => string | null {
+  const repeats = [...groupBy(all, (setting) => configurationKey({ ...setting, campaign: '' })).values()];
+  const differIn = (field: 'campaign' | 'machine', settings: readonly Setting[]) =>
+    new Set(settings.map((setting) => setting[field])).size > 1;
+  const needsCampaign = repeats.some((same) => differIn('campaign', same));
+  const needsMachine = [...groupBy(all, configurationKey).values()].some((same) => differIn('machine', same));
+  return ({ campaign, machine }) => join(needsCampaign && campaign, needsMachine && machine) || null;
 }

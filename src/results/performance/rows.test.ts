@@ -97,9 +97,9 @@ test('a limit counts with all its runs, against the baseline of its own session'
   const limit = await writesOf(context, 'reached');
   assert.equal(limit.setting, 'Memory limit, leader, 50 MB, seed=1');
   assert.equal(limit.means.throughput_per_s?.value, 25);
-  assert.equal(limit.shares.throughput_per_s?.value.toFixed(3), '0.250');
+  assert.equal(limit.ratios.throughput_per_s?.value.toFixed(3), '0.250');
   assert.deepEqual(limit.notes, [`${NOTES.belowLimit} in 1 of 2 trials`]);
-  assert.equal((await writesOf(context, 'laterLimited')).shares.throughput_per_s?.value.toFixed(3), '0.500');
+  assert.equal((await writesOf(context, 'laterLimited')).ratios.throughput_per_s?.value.toFixed(3), '0.500');
 });
 
 test('sessions that measured the same count together', async (context) => {

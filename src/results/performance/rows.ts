@@ -1,5 +1,9 @@
+import { naturalOrder } from '../../common/natural-order.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
+import { baselineOf } from '../derived/baseline.js';
+import { SEVERAL_MACHINES } from './machines.js';
 import { measuredByRun } from './measured.js';
 import { settingNames } from './names.js';
 import { hasOutage, notesOfRun, trendNote } from './notes.js';
@@ -15,8 +19,11 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
     trials.some(({ run_id }) => measured.has(run_id)),
   );
   const namesOf = settingNames(all);
+  const blocks = new Set(all.flatMap(({ trials }) => trials.map(({ in_block }) => in_block)));
+  const blockIds = new Map([...blocks].sort(naturalOrder).map((block, i) => [block, i + 1]));
   return all.flatMap((setting) => {
     const baseline = baselineAmong(setting, all);
+    const hasForeignBaseline = !baseline && setting.fault !== NO_FAULT && baselineOf(setting, all);
     const names = { ...namesOf(setting), baseline: baseline ? namesOf(baseline).setting : null };
     return setting.trials.flatMap((run) =>
       (measured.get(run.run_id) ?? []).map((row): PerformanceRow => {
@@ -24,10 +31,13 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
         const trend = hasOutage(run) ? undefined : trendOf(setting.trials, row.kind);
         if (trend !== undefined) notes.push(trendNote(trend));
         if (baseline && baseline.session !== setting.session) notes.push(NOTES.otherSession);
+        if (hasForeignBaseline) notes.push(NOTES.otherMachine);
+        if (setting.machine === SEVERAL_MACHINES) notes.push(NOTES.severalMachines);
         return {
           ...run,
           ...row,
           ...names,
+          block_id: blockIds.get(run.in_block) ?? null,
           note:
             [...new Set([...(row.note?.split(NOTE_SEPARATOR) ?? []), ...notes])].join(NOTE_SEPARATOR) || null,
         };

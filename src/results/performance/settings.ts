@@ -12,15 +12,17 @@ import {
   sessionOf,
 } from '../derived/configurations.js';
 import { queryTrials, type Trial } from '../derived/trials.js';
+import { machineByRun } from './machines.js';
 
 export interface Setting extends Configuration {
   /** Equal for the settings that were measured together. */
   session: string;
+  machine: string;
 }
 
 const COMPLETE = `status = 'complete' AND ${NOT_REPLACED} AND ${NOT_CALIBRATION}`;
 
-export const completeRuns = cached((data) => queryTrials(data, COMPLETE));
+const completeRuns = cached((data) => queryTrials(data, COMPLETE));
 
 /**
  * A limit counts with all of its runs, because to keep only those that reached it would pick the fast ones. Another fault counts with its
@@ -30,18 +32,28 @@ export const settings = cached(async (data): Promise<Setting[]> => {
   const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${CONFIRMED}`);
   const confirmed = new Set(rows.map(({ run_id }) => run_id));
   const counts = (run: Trial) => confirmed.has(run.run_id) || isBelowLimit(run);
-  return groupSessions(await completeRuns(data)).flatMap((runs) =>
-    configurations(runs).flatMap((one) => {
-      const trials = one.trials.filter(counts);
-      const missed = one.trials.length - trials.length;
-      return trials.length > missed ? { ...one, trials, missed, session: sessionOf(runs[0]!) } : [];
-    }),
+  const machines = await machineByRun(data);
+  const byMachine = groupBy(await completeRuns(data), ({ run_id }) => machines.get(run_id) ?? '');
+  return [...byMachine].flatMap(([machine, ofMachine]) =>
+    groupSessions(ofMachine).flatMap((runs) =>
+      configurations(runs).flatMap((configuration) => {
+        const trials = configuration.trials.filter(counts);
+        const missed = configuration.trials.length - trials.length;
+        // a limit relative to normal use has another amount in each session
+        const hasOneAmount = trials.every(({ severity }) => severity === configuration.severity);
+        const severity = hasOneAmount ? configuration.severity : null;
+        const session = sessionOf(runs[0]!);
+        return trials.length > missed ? { ...configuration, severity, trials, missed, session, machine } : [];
+      }),
+    ),
   );
 });
 
 /** The runs of the settings that have no row, because they failed or their fault was not confirmed. */
 export const uncountedRuns = cached(async (data): Promise<Trial[]> => {
-  const counted = new Set((await settings(data)).map(configurationKey));
+  // a failed run has only the amount of its limit
+  const keysOf = (run: Trial) => [run, { ...run, severity_share: null }].map(configurationKey);
+  const counted = new Set((await settings(data)).flatMap(({ trials }) => trials.flatMap(keysOf)));
   const runs = await queryTrials(data, `${NOT_REPLACED} AND ${NOT_CALIBRATION}`);
   return runs.filter((run) => !counted.has(configurationKey(run)));
 });
@@ -57,10 +69,11 @@ function groupSessions(runs: readonly Trial[]): Trial[][] {
   return [...groupBy(sessions, planOf).values()].map((same) => same.flat());
 }
 
-/** Prefers a baseline of the same session, and otherwise the one with the most trials. */
-export function baselineAmong<T extends Setting>(one: T, all: readonly T[]): T | undefined {
-  if (one.fault === NO_FAULT) return undefined;
-  const together = all.filter(({ session }) => session === one.session);
-  const largestFirst = all.toSorted((a, b) => b.trials.length - a.trials.length);
-  return baselineOf(one, together) ?? baselineOf(one, largestFirst);
+/** A baseline is of the same campaign and machine. One of the same session is preferred, and otherwise the one with the most trials. */
+export function baselineAmong(setting: Setting, all: readonly Setting[]): Setting | undefined {
+  if (setting.fault === NO_FAULT) return undefined;
+  const ofMachine = all.filter(({ machine }) => machine === setting.machine);
+  const together = ofMachine.filter(({ session }) => session === setting.session);
+  const largestFirst = ofMachine.toSorted((a, b) => b.trials.length - a.trials.length);
+  return baselineOf(setting, together) ?? baselineOf(setting, largestFirst);
 }

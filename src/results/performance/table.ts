@@ -18,10 +18,7 @@ export const PERFORMANCE = {
       'setting',
       'The fault, and all else in which the dataset’s runs differ, in one name. Its rows differ only by chance',
     ),
-    varchar(
-      'baseline?',
-      'The setting that a fault is compared with. A share is the mean of a setting, divided by the mean of its baseline',
-    ),
+    varchar('baseline?', 'The setting that a fault is compared with. It is of the same campaign and machine'),
     varchar('database', 'As in runs'),
     varchar('release?', 'As debian_release in runs'),
     varchar('workload', 'As in runs'),
@@ -54,6 +51,10 @@ export const PERFORMANCE = {
       'note?',
       'What a reader must know, separated by semicolons: a limit that was never reached, a trend, a disturbed run',
     ),
+    integer(
+      'block_id?',
+      'Equal for the runs of one block, by which ratios are paired. Unlike block, it differs between sessions and machines',
+    ),
   ],
 } as const satisfies TableDef;
 
@@ -62,5 +63,8 @@ export type PerformanceRow = RowOf<typeof PERFORMANCE>;
 export const LATENCY_STATISTICS = ['mean_ms', 'p50_ms', 'p99_ms'] as const;
 export const STATISTICS = ['throughput_per_s', 'failed_per_s', ...LATENCY_STATISTICS] as const;
 
+/** The statistics in `performance_summary`. */
+export const METRICS = ['throughput_per_s', ...LATENCY_STATISTICS] as const;
+export type Metric = (typeof METRICS)[number];
 export type LatencyStatistic = (typeof LATENCY_STATISTICS)[number];
 export type Statistic = (typeof STATISTICS)[number];

@@ -3,7 +3,7 @@
 import { meanOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import { WINDOW } from '../service-levels.js';
-import { pairedShare } from './share.js';
+import { pairedRatio } from './ratio.js';
 
 /** Successes per second in the first half, and in the last quarter, of the whole seconds that count. */
 interface Ends {
@@ -44,7 +44,7 @@ export async function trendFinder(data: Queryable): Promise<TrendFinder> {
     if (ends.length === 0) return undefined;
     const early = ends.map((one) => one.early);
     if (meanOf(early) === 0) return Infinity;
-    const { value, low, high } = pairedShare(
+    const { value, low, high } = pairedRatio(
       ends.map((one) => one.late),
       early,
     );

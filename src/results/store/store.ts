@@ -10,7 +10,6 @@ import { LOAD_TIMES_SQL, REQUESTS_SQL } from '../../dataset/requests.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { rowsSql } from '../core/result.js';
 import { ESTIMATES } from '../derived/estimates.js';
-import { createEstimates } from './derived-tables.js';
 import { declareDigests } from './digests.js';
 import { RESULT_TABLES } from './tables.js';
 
@@ -28,11 +27,12 @@ const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal)
 
 /**
  * Writes the results of every run, and the estimates, into the folder of a dataset. The folder must already have the dataset's other tables.
- * All of them stay in `duck`. * Returns what became of the writes of each run, because its verdict needs that too.
+ * All of them stay in `duck`. Returns what became of the writes of each run, because its verdict needs that too.
  */
 export async function storeResults(
   duck: Duck,
   folder: string,
+  createEstimates: (catalog: Catalog) => Promise<void>,
   keptRuns: readonly KeptRuns[] = [],
 ): Promise<Map<string, WriteCounts>> {
   const catalog = await makeResults(duck, folder);

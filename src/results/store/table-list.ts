@@ -2,6 +2,7 @@ import type { Catalog } from '../../dataset/catalog.js';
 import { literal, runSql } from '../../dataset/duck.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { REQUESTS } from '../../dataset/requests.js';
+import { PERFORMANCE_SUMMARY } from '../performance/summary-table.js';
 import { PERFORMANCE } from '../performance/table.js';
 import { CURRENT_TABLES } from './tables.js';
 
@@ -12,8 +13,8 @@ const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
  * or former names, and can still be queried. DuckDB itself lists all that has been created so far.
  */
 export async function hideInternalTables(catalog: Catalog): Promise<(sql: string) => string> {
-  const documented = [PERFORMANCE, REQUESTS, FAULT_LABELS, ...CURRENT_TABLES].map(({ name }) =>
-    literal(name),
+  const documented = [PERFORMANCE, PERFORMANCE_SUMMARY, REQUESTS, FAULT_LABELS, ...CURRENT_TABLES].map(
+    ({ name }) => literal(name),
   );
   const created = await runSql<{ name: string }>(catalog.duck, 'SHOW TABLES');
   const ours = [...created.map(({ name }) => name), ...catalog.names()].map(literal);

@@ -1,3 +1,4 @@
+import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
 import { type Contributor, parseContributor } from '../../dataset/contributors.js';
@@ -22,12 +23,15 @@ export function merge(
   out: string,
   campaign?: string,
   replace = false,
-  description: Pick<DescribeOptions, 'title' | 'by' | 'license'> = {},
+  description: Pick<DescribeOptions, 'title' | 'by' | 'license'> & { names?: readonly string[] } = {},
 ) {
+  const { names } = description;
+  if (names) checkNames(names, folders, campaign);
   const [title, authors] = [parseTitle(description.title), description.by?.map(parseContributor)];
   const chosen = description.license === undefined ? undefined : parseLicences(description.license);
   return rewrite(folders, out, {
     campaign,
+    names,
     replace,
     describe: (sources, runs) => ({
       ...describeRuns(runs, {
@@ -37,6 +41,19 @@ export function merge(
       ...mergedLicensing(sources, chosen),
     }),
   });
+}
+
+function checkNames(
+  names: readonly string[],
+  folders: readonly string[],
+  campaign: string | undefined,
+): void {
+  if (campaign)
+    throw new UserError('--names keeps the datasets apart, and --campaign pools them: use only one');
+  if (names.length !== folders.length || new Set(names.filter(Boolean)).size !== folders.length)
+    throw new UserError(
+      `--names needs ${folders.length} different names, one for each dataset. Received: ${names.join(',')}`,
+    );
 }
 
 /** A part with another licence than the whole is recorded, because its receivers are still bound by that. */

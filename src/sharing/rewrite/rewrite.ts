@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { refuseOverwrite } from '../../common/inputs.js';
+import { createEstimates } from '../../compat/estimates/create.js';
 import { openDataset } from '../../compat/open.js';
 import { ALL_TABLES } from '../../compat/tables.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
@@ -28,7 +29,7 @@ import { writeTable } from '../../dataset/write-table.js';
 import { type KeptRuns, storeResults } from '../../results/store/store.js';
 import { requireUnchanged } from '../verify/checksums.js';
 import { requireKnownContent } from './known-content.js';
-import { withUniqueRunIds } from './run-ids.js';
+import { notePooledCampaigns, withName, withUniqueRunIds } from './run-ids.js';
 
 interface ChosenRun {
   run: Row<'runs'>;
@@ -52,6 +53,8 @@ export interface RewriteOptions {
   choose?: (runs: readonly Row<'runs'>[]) => readonly Row<'runs'>[];
   /** The name of a campaign for all runs. Default: they keep their campaigns. */
   campaign?: string | undefined;
+  /** A new campaign name for each dataset. */
+  names?: readonly string[] | undefined;
   describe: (sources: readonly Source[], runs: readonly Row<'runs'>[]) => DatasetMetadata;
   /** Whether to copy the requests of a run. The new dataset has the run's results in any case. Default: true. */
   keepsRequests?: (run: Row<'runs'>) => boolean;
@@ -98,7 +101,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const slices = await copyRows('slices', chosen);
       if (slices.length > 0) await writeFile(join(folder, TABLES.slices.file), toCsv('slices', slices));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
-      await storeResults(duck, folder, copiedResults);
+      await storeResults(duck, folder, createEstimates, copiedResults);
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
       const description = { ...describe(sources, runs), ...descriptionWithTotals(runs, totals) };
@@ -121,7 +124,7 @@ async function sourceOf(dataset: Dataset, dataPackage: DataPackage, folder: stri
 }
 
 async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions): Promise<ChosenRun[]> {
-  const { choose = (runs) => runs, keepsRequests = () => true, campaign } = options;
+  const { choose = (runs) => runs, keepsRequests = () => true, campaign, names } = options;
   const sources = await Promise.all(
     datasets.map(async (dataset) => {
       const runs = choose(await dataset.query<Row<'runs'>>('select * from runs order by run_id'));
@@ -130,7 +133,8 @@ async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions)
       return { folder: dataset.folder, dataset, runs, stored, madeRequests };
     }),
   );
-  const renamed = withUniqueRunIds(sources);
+  const renamed = withUniqueRunIds(sources.map((source, i) => withName(source, names?.[i])));
+  if (!campaign) notePooledCampaigns(renamed);
   const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests }, i) =>
     renamed[i]!.map((renamedRun, j): ChosenRun => {
       const run = { ...renamedRun, campaign: campaign || renamedRun.campaign };

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { firstRepeated } from '../../common/repeated.js';
+import { say } from '../../common/say.js';
 import type { Row } from '../../dataset/schema.js';
 
 interface DatasetRuns {
@@ -52,4 +53,29 @@ function refuseDuplicateRuns(datasets: readonly DatasetRuns[]): void {
 
 function duplicateRunId(datasets: readonly Row<'runs'>[][]): string | undefined {
   return firstRepeated(datasets.flat().map(({ run_id }) => run_id));
+}
+
+/** Renames the campaign of a dataset. Several campaigns keep their names after the new one. */
+export function withName(dataset: DatasetRuns, name: string | undefined): DatasetRuns {
+  if (name === undefined) return dataset;
+  const hasOneCampaign = new Set(dataset.runs.map(({ campaign }) => campaign)).size === 1;
+  const runs = dataset.runs.map((run) => ({
+    ...run,
+    campaign: hasOneCampaign ? name : `${name}-${run.campaign}`,
+  }));
+  return { ...dataset, runs };
+}
+
+/** Runs of different machines are kept apart, but imported runs do not name theirs. */
+export function notePooledCampaigns(datasets: readonly Row<'runs'>[][]): void {
+  const campaigns = datasets.flatMap((runs) => [
+    ...new Set(
+      runs.filter(({ host, host_cpu_model }) => !host && !host_cpu_model).map(({ campaign }) => campaign),
+    ),
+  ]);
+  const shared = firstRepeated(campaigns);
+  if (shared !== undefined)
+    say(
+      `note: several datasets have the campaign ${shared}, so their runs are pooled. If they come from different machines, add --names`,
+    );
 }

@@ -7,9 +7,10 @@ import { createRandom } from '../../common/random.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../compat/open.js';
 import { configurationKey } from '../../results/derived/configurations.js';
-import { type MeasuredValues, measures } from '../../results/derived/measures.js';
+import { type MeasuredValues, measures } from '../../results/performance/run-measures.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { judge, type Point } from '../../workflows/compare/judge.js';
+import { simulateStudies } from './compare-studies.js';
 import { reportMetric } from './measure-commands.js';
 
 const COMPARISONS = 1000;
@@ -33,7 +34,8 @@ export async function run(): Promise<void> {
   // in a campaign file, the setting `trials` is the number of blocks
   const { trials: plannedBlocks, scenarios } = campaign as { trials: number; scenarios: string[] };
   const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
-  const runs = await withDataset(packagePath(DATASET), measures);
+  const measured = await withDataset(packagePath(DATASET), measures);
+  const runs = measured.map((run) => ({ ...run, served: run.onTime ?? run.served }));
   const configurations = [
     ...groupBy(runs, ({ configuration }) => configurationKey(configuration)).values(),
   ].flatMap((configurationRuns) => {
@@ -50,6 +52,9 @@ export async function run(): Promise<void> {
   const planned = rows.find(({ blocks }) => blocks === plannedBlocks)!;
   reportMetric('false alarms', planned['false alarms, %'], '%', MAX_FALSE_ALARMS);
   reportMetric('missed', planned['missed, %'], '%', MAX_MISSES);
+  const study = await simulateStudies(COMPARISONS);
+  reportMetric('equal studies called worse', study.falseAlarms, '%', 5);
+  reportMetric('halved read throughput missed', study.misses, '%', 5);
 }
 
 /** The measures of two runs. Each run has measures for its reads and for its writes. */
@@ -57,7 +62,11 @@ type RunPair = readonly [readonly MeasuredValues[], readonly MeasuredValues[]];
 
 /** Returns pairs of runs with the same configuration that were made one after the other in the same session (`sitting`). */
 function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair[] {
-  const trials = new Map(configurationRuns[0]!.configuration.trials.map((trial) => [trial.run_id, trial]));
+  const trials = new Map(
+    configurationRuns
+      .flatMap(({ configuration }) => configuration.trials)
+      .map((trial) => [trial.run_id, trial]),
+  );
   const runs = [...groupBy(configurationRuns, ({ run_id }) => run_id)]
     .map(([id, run]) => ({ ...trials.get(id)!, run }))
     .sort((a, b) => a.trial - b.trial);
@@ -93,6 +102,12 @@ export function percentWithVerdict(
 /** Returns what a run would have measured if each request had taken longer. A closed loop then serves fewer requests. */
 function slowDown(one: MeasuredValues): MeasuredValues {
   const lengthen = (wait: number | null) => wait && wait * (1 + SLOWDOWN);
-  const served = one.configuration.arrivals === 'open' ? one.served : one.served / (1 + SLOWDOWN);
-  return { ...one, served, median_ms: lengthen(one.median_ms), p99_ms: lengthen(one.p99_ms) };
+  const served = one.onTime ?? (one.served && one.served / (1 + SLOWDOWN));
+  return {
+    ...one,
+    served,
+    mean_ms: lengthen(one.mean_ms),
+    median_ms: lengthen(one.median_ms),
+    p99_ms: lengthen(one.p99_ms),
+  };
 }

@@ -16,7 +16,7 @@ import { textTable } from '../../common/table.js';
 import { withDataset } from '../../compat/open.js';
 import { type Estimate, meanOf } from '../../results/core/interval.js';
 import { performanceMeans } from '../../results/performance/means.js';
-import { pairedShare } from '../../results/performance/share.js';
+import { pairedRatio } from '../../results/performance/ratio.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
@@ -51,13 +51,13 @@ export async function compareWithItself(folder: string, trials = 4): Promise<voi
     Array.from({ length: trials }, (_, i) => meanOf(all.map((one) => ratesOf(one)[i] ?? Number.NaN)));
   const groups = groupBy(pairs, ({ own }) => (own.cluster === HEALTHY ? 'one cluster' : 'two clusters'));
   const table = [...groups].map(([on, same]) => {
-    const shares = same.map(({ own, baseline }) => pairedShare(ratesOf(own), ratesOf(baseline)));
+    const shares = same.map(({ own, baseline }) => pairedRatio(ratesOf(own), ratesOf(baseline)));
     return {
       on,
       comparisons: shares.length,
       'include 1': shares.filter(({ low, high }) => (low ?? 2) <= 1 && 1 <= (high ?? 0)).length,
       'all together': formatShare(
-        pairedShare(meansOf(same.map(({ own }) => own)), meansOf(same.map(({ baseline }) => baseline))),
+        pairedRatio(meansOf(same.map(({ own }) => own)), meansOf(same.map(({ baseline }) => baseline))),
       ),
     };
   });
@@ -95,7 +95,7 @@ async function sharesIn(dataset: string): Promise<Map<string, Estimate | null>> 
   const nameOf = ({ fault, target_role, severity, severity_share, kind }: (typeof means)[number]) =>
     [fault, target_role, severity_share ?? severity, `${kind}s`].filter(Boolean).join(', ');
   return new Map(
-    means.filter(({ baseline }) => baseline).map((one) => [nameOf(one), one.shares.throughput_per_s]),
+    means.filter(({ baseline }) => baseline).map((one) => [nameOf(one), one.ratios.throughput_per_s]),
   );
 }
 

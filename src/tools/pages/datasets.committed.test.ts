@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { isControl } from '../../results/derived/baseline.js';
-import { claims } from '../../results/derived/claims.js';
+import { claims } from '../../results/performance/claims.js';
 import { performanceMeans } from '../../results/performance/means.js';
 import { UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import {
@@ -263,7 +263,7 @@ test('what a slow follower costs writes', async () => {
   const all = await performanceMeans(await openCommitted('slow-follower'));
   const writes = all.filter((one) => one.kind === 'write' && one.baseline && !isControl(one));
   assert.ok(writes.length > 0);
-  for (const { shares } of writes) assert.ok(shares.p50_ms!.value < 1.11 && shares.p99_ms!.value <= 1.5);
+  for (const { ratios } of writes) assert.ok(ratios.p50_ms!.value < 1.11 && ratios.p99_ms!.value <= 1.5);
   assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
 });
 

@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { failoverTables } from '../../answers/failover/table.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
+import { markdownTable } from '../../answers/tables/markdown.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { TOOLS } from '../../ingest/logs/tools/index.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
-import { fillMarkers, markdownTable } from '../../pages/readme/markdown.js';
+import { fillMarkers } from '../../pages/readme/markdown.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';

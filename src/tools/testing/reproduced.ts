@@ -32,9 +32,9 @@ async function throughputRatiosOf(dataset: string): Promise<Map<string, number>>
     (one) => one.kind === 'read' && hasShares(one) && repeats2022(one) && !isLimit(one.fault),
   );
   return new Map(
-    compared.map(({ scenario, severity, kind, shares }) => [
+    compared.map(({ scenario, severity, kind, ratios }) => [
       [scenario, severity, kind].filter((part) => part !== null).join(' '),
-      shares.throughput_per_s?.value ?? 0,
+      ratios.throughput_per_s?.value ?? 0,
     ]),
   );
 }

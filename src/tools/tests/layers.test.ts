@@ -47,7 +47,14 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'type src/consistency/',
   ],
   'src/figures/render/': ['src/common/'],
-  'src/figures/': ['src/common/', 'src/vocabulary/', 'src/results/', 'src/answers/', 'type src/dataset/'],
+  'src/figures/': [
+    'src/common/',
+    'src/vocabulary/',
+    'src/results/',
+    'src/answers/',
+    'src/compat/estimates/figure-csv.ts',
+    'type src/dataset/',
+  ],
   'src/notebook/': [
     'src/common/',
     'src/frames/',

@@ -25,7 +25,7 @@ const GROUP_BY = `
 const COLUMNS = {
   throughput_per_s: /^(per second|throughput|served|answered|reads_per_s)/,
   failed_per_s: /^failed per second/,
-  mean_ms: /^(mean latency|(read_)?mean_ms)/,
+  mean_ms: /^(mean$|mean latency|(read_)?mean_ms)/,
   p50_ms: /^(median|p50)/,
   p99_ms: /^(99th|p99)/,
 };
@@ -169,7 +169,14 @@ async function assertOneTable(
     marks: await assertMarksAreMeans(data, plots),
     ...Object.fromEntries(withCsv.map((name) => [name, checkCsv(read(`plots/${name}.csv`), all)])),
     captions: checkCaptions(read('plots/captions.tex'), all),
-    summary: checkRows(rowsInText(await run('summary', '--data', folder), / {2,}/), all),
+    summary: checkRows(
+      rowsInText(await run('summary', '--data', folder, '--format', 'markdown'), / ?\| ?/).map((row) => ({
+        ...row,
+        of: row['type']!,
+        setting: row['configuration']!.replace(/ \\\[.*/, ''),
+      })),
+      all,
+    ),
     readme: checkRows(readme, all),
     readmeCaptions: checkCaptions(read('sent/README.md'), all),
     page: checkRows(onPage, all),

@@ -13,8 +13,8 @@ import { captionsOf } from '../../figures/parts/figure.js';
 import { type IngestOptions, ingest } from '../../ingest/ingest.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
 import { reportSections } from '../../pages/report/content.js';
-import { measures } from '../../results/derived/measures.js';
 import { summary } from '../../results/derived/summary.js';
+import { measures } from '../../results/performance/run-measures.js';
 import { datasetInfo } from '../../sharing/info.js';
 import { judge } from '../../workflows/compare/judge.js';
 import { commonConditions, ofDataset } from '../../workflows/compare/sides.js';
@@ -114,7 +114,7 @@ test('the sample of the manual is what a file with failed writes gives, and summ
   assert.ok(readFileSync(packagePath('docs/measurements.md'), 'utf8').includes(answers), answers);
   const summaryAs = async (format: string) =>
     (await cli(folder, 'summary', '--data', out, '--format', format)).stdout;
-  assert.match(await summaryAs('table'), /^configuration .*\n.* writes down for 10 s .*\n\nsetting /);
+  assert.match(await summaryAs('table'), /^configuration .*\n.* writes down for 10 s .*\n\nThroughput/m);
   assert.match(await summaryAs('csv'), /^\W?run_id,/);
 });
 
@@ -261,12 +261,10 @@ test('two datasets of closed loops are compared by their longest gaps', async (c
     return ofDataset(name, await measures(await open(context, Object.fromEntries(trials), options)));
   };
   const conditions = commonConditions(await side('before', 2), await side('after', 6));
-  const [only, ...others] = judge(
-    conditions.flatMap(({ points }) => points),
-    0.1,
+  const points = conditions.flatMap((condition) => condition.points);
+  const outage = judge(points, 0.1).find(({ question }) => question === 'outage');
+  assert.deepEqual(
+    outage?.ratios.map(({ measure, verdict, value }) => `${measure} ${verdict} ${value.toFixed(1)}`),
+    ['disruption_s worse 3.0', 'longest_gap_s worse 3.0'],
   );
-  assert.deepEqual([only!.kind, only!.measures.downtime_s, others], ['request', null, []]);
-  assert.equal(only!.measures.disruption_s!.verdict, 'worse');
-  assert.equal(only!.measures.longest_gap_s!.verdict, 'worse');
-  assert.equal(only!.measures.longest_gap_s!.value.toFixed(1), '3.0');
 });

@@ -3,8 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
 import { pythonWithPandas } from '../../setup/pandas.js';
+import { copyForSharing } from '../../sharing/copy-for-sharing.js';
 import { pack } from '../../sharing/pack.js';
+import { STUDY } from '../../vocabulary/shipped-data.js';
+import { ingestLogs } from '../testing/logs.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { openDatasetOfLoads } from '../testing/open-client.js';
 import { SLOW_DISK } from '../testing/slow-disk.js';
@@ -22,3 +26,21 @@ test('the recipe of a package prints the bars, in three lines of pandas', async 
     assert.match(stdout, /leader, 5 ms +read .*\n +write +25\.0 +15\.0 +15\.0/);
   }
 });
+
+test.for(['the shipped study', 'unpaired totals'])(
+  'SciPy reproduces performance_summary of %s',
+  async (name, context) => {
+    const cwd = temporaryFolder(context);
+    const totals =
+      'fault,role,ops_per_sec\nnone,,90\nnone,,104\nnone,,99\nbackup,leader,50\nbackup,leader,53\n';
+    const folder =
+      name === 'the shipped study' ? packagePath(STUDY) : await ingestLogs(context, { 'a.csv': totals });
+    await copyForSharing(folder, cwd);
+    const { stdout } = await execa(
+      await pythonWithPandas(),
+      [packagePath('src/tools/tests/performance-summary.py')],
+      { cwd },
+    );
+    assert.ok(Number(stdout) >= 2, stdout);
+  },
+);

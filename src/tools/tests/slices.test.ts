@@ -50,7 +50,7 @@ const assertNear = (actual: number, expected: number) =>
 test('a store that is slowed by 10 % is measured so, without the start of its slices', () => {
   assertNear(meanOf('none').means.throughput_per_s!.value, 1000);
   assertNear(meanOf('none').means.mean_ms!.value, 9);
-  assertNear(meanOf('crash').shares.throughput_per_s!.value, 0.9);
+  assertNear(meanOf('crash').ratios.throughput_per_s!.value, 0.9);
   assert.equal(meanOf('crash').rows.length, 2);
 });
 

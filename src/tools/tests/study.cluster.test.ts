@@ -42,7 +42,7 @@ test('a store that its follower’s crash slows by 10 % is measured so', async (
     read: 1,
     write: 0,
   });
-  const [rate, share] = [healthy!.means.throughput_per_s!.value, crashed!.shares.throughput_per_s!.value];
+  const [rate, share] = [healthy!.means.throughput_per_s!.value, crashed!.ratios.throughput_per_s!.value];
   assert.ok(
     Math.abs(rate - 250) < 10 && Math.abs(share - 0.9) < 0.04,
     `${rate} a second, and ${share} of that`,

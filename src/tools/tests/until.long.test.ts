@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { canEndCampaign, confidenceLevelOf, createUntil } from '../../../collect/planning/until.js';
 import { createRandom, shuffled } from '../../common/random.js';
-import { fitBlocks, type Observation } from '../../results/core/block-model.js';
-import type { Ratio } from '../../results/core/interval.js';
+import { type BlockValue, halfWidth, ratioOfMeans } from '../../results/performance/ratio.js';
 import { drawNormals } from '../testing/normals.js';
+
+type Run = BlockValue & { configuration: string };
 
 const TRUTH: Record<string, number> = { base: 1, a: 0.7, b: 0.9, c: 1 };
 
@@ -14,16 +15,16 @@ test('looked at after every block, and ended when sure enough, 95 of 100 interva
   const rounds = 400;
   let [atLook, printed, blocks, early] = [0, 0, 0, 0];
   for (let i = 0; i < rounds; i++) {
-    const runs: Observation[] = [];
+    const runs: Run[] = [];
     for (let block = 1; ; block++) {
       runs.push(...blockOfRuns(random, block));
-      const model = fitBlocks(runs);
-      const ratios = Object.keys(TRUTH)
-        .slice(1)
-        .map((name) => model.ratio(name, 'base', confidenceLevelOf(until)));
-      if (!canEndCampaign(until, block, ratios.map(reachOf))) continue;
-      atLook += holds(ratios[0]!) ? 1 : 0;
-      printed += holds(model.ratio('a', 'base')) ? 1 : 0;
+      const runsOf = (name: string) => runs.filter(({ configuration }) => configuration === name);
+      const ratios = ['a', 'b', 'c'].map((name) => ratioOfMeans(runsOf(name), runsOf('base')));
+      const widths = ratios.map((ratio) => halfWidth(ratio, confidenceLevelOf(until)));
+      if (!canEndCampaign(until, block, widths)) continue;
+      const error = Math.abs(ratios[0]!.value - TRUTH['a']!);
+      atLook += error <= widths[0]! ? 1 : 0;
+      printed += error <= halfWidth(ratios[0]!)! ? 1 : 0;
       blocks += block;
       early += block < until.most ? 1 : 0;
       break;
@@ -37,21 +38,13 @@ test('looked at after every block, and ended when sure enough, 95 of 100 interva
   console.log(words);
 });
 
-function holds({ low, high }: Ratio): boolean {
-  return low! <= TRUTH['a']! && TRUTH['a']! <= high!;
-}
-
-function reachOf({ value, low, high }: Ratio): number {
-  return Math.max(value - low!, high! - value);
-}
-
 /** A block in shuffled order: the machine drifts between and within blocks, and runs scatter by 6 %. */
-function blockOfRuns(random: () => number, block: number): Observation[] {
+function blockOfRuns(random: () => number, block: number): Run[] {
   const [drift, slope] = drawNormals(random, 2, 0, 0.1);
   const names = shuffled([...Object.keys(TRUTH), 'base'], random);
   return names.map((configuration, position) => {
     const [scatter] = drawNormals(random, 1, 0, 0.06);
     const value = TRUTH[configuration]! * Math.exp(drift! + slope! * (position / names.length) + scatter!);
-    return { configuration, block: String(block), value, otherCpu: null };
+    return { configuration, block: String(block), value };
   });
 }

@@ -1,6 +1,9 @@
 import { basename, join, relative, resolve } from 'node:path';
+import { faultLabels } from '../../answers/labels.js';
+import { commaList } from '../../answers/words.js';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
+import { groupBy } from '../../common/group.js';
 import { withDataset } from '../../compat/open.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
@@ -9,10 +12,12 @@ import { faultsOf } from '../../figures/parts/fault-choice.js';
 import { orEmpty } from '../../results/core/query.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { leaderOutages } from '../../results/derived/impacts.js';
-import { measures } from '../../results/derived/measures.js';
+import type { Mean } from '../../results/performance/means.js';
+import { measures } from '../../results/performance/run-measures.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { comparisonFigures, type FigureData } from './figures.js';
-import { comparisonCsv, comparisonNotes, comparisonTable } from './format.js';
-import { judge } from './judge.js';
+import { comparisonCsv, comparisonText } from './format.js';
+import { type Judgement, judge } from './judge.js';
 import { type CommonCondition, commonConditions, ofDataset, ofRelease, type Side } from './sides.js';
 
 type Pair<T> = readonly [a: T, b: T];
@@ -22,12 +27,16 @@ export interface CompareOptions {
   data?: string;
   /** The largest difference that counts as the same, as a fraction: 0.1 for 10 %. */
   margin: number;
+  /** The datasets that were made of arguments that are files. */
+  ingested?: ReadonlyMap<string, string>;
 }
 
 export interface Comparison {
   /** The table, and the notes below it. */
   readonly text: string;
   readonly isWorse: boolean;
+  /** False if no ratio had enough trials for a test. */
+  readonly isTested: boolean;
   /** The folder of `csv` and `figures`. */
   readonly folder: string;
   readonly csv: string;
@@ -35,21 +44,31 @@ export interface Comparison {
 }
 
 /** Tells for each fault whether B is worse than A, and writes the ratios and their figures. */
-export async function compare(args: Pair<string>, { data, margin }: CompareOptions): Promise<Comparison> {
-  const [a, b] = await loadSides(args, data);
+export async function compare(args: Pair<string>, options: CompareOptions): Promise<Comparison> {
+  const [a, b] = await loadSides(args, options);
   const conditions = commonConditions(a, b);
-  if (conditions.length === 0)
+  const points = conditions.flatMap((condition) => condition.points);
+  const judgements = judge(points, options.margin);
+  const judged = new Set(judgements.map(({ condition, kind }) => `${condition} ${kind}`));
+  const judgedPoints = points.filter(
+    ({ condition, kind, isBaseline }) => !isBaseline && judged.has(`${condition} ${kind}`),
+  );
+  const compared = new Set(judgedPoints.map(({ configuration }) => configuration));
+  const unmatched = unmatchedText(a, compared) + unmatchedText(b, compared);
+  if (judgements.length === 0)
     throw new UserError(
-      `${a.name} and ${b.name} cannot be compared: they need runs with the same fault, load and settings`,
+      `${a.name} and ${b.name} cannot be compared: they need runs with the same fault, load, settings and metric${unmatched.trimEnd()}`,
     );
-  const points = conditions.flatMap((one) => one.points);
-  const judgements = judge(points, margin);
-  const notes = comparisonNotes([a.name, b.name], conditions, judgements, margin);
+  const openLoopNote = points.some(({ onTime, served }) => onTime !== null && served === onTime)
+    ? 'In an open loop, throughput is the fraction of requests served within 1 s, counted as at least 1%.\n'
+    : '';
+  const rows = withLabels(judgements, conditions);
   const folder = join('figures', 'compare', [a, b].map(({ name }) => name.replaceAll('/', '-')).join('-'));
   const csv = join(folder, 'comparison.csv');
-  await writeFileWhole(csv, comparisonCsv(conditions, judgements));
+  await writeFileWhole(csv, comparisonCsv(rows));
   return {
-    text: `${comparisonTable(conditions, judgements)}\n${notes}`,
+    text: `${comparisonText([a.name, b.name], rows, options.margin)}${openLoopNote}${unmatched}`,
+    isTested: judgements.some(({ ratios }) => ratios.some(({ p }) => p !== null)),
     isWorse: judgements.some(({ verdict }) => verdict === 'worse'),
     folder,
     csv,
@@ -57,17 +76,54 @@ export async function compare(args: Pair<string>, { data, margin }: CompareOptio
   };
 }
 
+/** Lists the configurations of a side that are in no row of the comparison. */
+function unmatchedText({ name, runs }: Side, compared: ReadonlySet<Mean>): string {
+  const unmatched = new Set(
+    runs.map(({ configuration }) => configuration).filter((mean) => !compared.has(mean)),
+  );
+  const lines = [...groupBy([...unmatched], ({ setting }) => setting)].map(
+    ([setting, means]) => `  ${setting} (${means.map(({ kind }) => `${kind}s`).join(', ')})\n`,
+  );
+  return lines.length > 0 ? `\nOnly in ${name}, so not compared:\n${lines.join('')}` : '';
+}
+
+/** Labels each row with its fault, and with the load, settings and sources in which it differs from the others. */
+function withLabels(judgements: readonly Judgement[], conditions: readonly CommonCondition[]): Judgement[] {
+  const withoutSource = ({ configuration }: CommonCondition) => ({ ...configuration, campaign: '' });
+  // the outages beside slices have a load of their own, which is no news in every row
+  const loads = groupBy(conditions, ({ configuration }) => configuration.workload === SLICED_WORKLOAD);
+  const labels = new Map<string | undefined, string>();
+  for (const group of loads.values()) {
+    const labelOf = faultLabels(group.map(withoutSource), true);
+    for (const [label, tied] of groupBy(group, (condition) =>
+      commaList(labelOf(withoutSource(condition)), condition.sources),
+    ))
+      for (const { points, configuration } of tied)
+        labels.set(points[0]?.condition, commaList(label, tied.length > 1 && configuration.variant));
+  }
+  return judgements.map((row) => ({ ...row, condition: labels.get(row.condition) ?? '' }));
+}
+
 /** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
-async function loadSides([a, b]: Pair<string>, data: string | undefined): Promise<Pair<LoadedSide>> {
+async function loadSides(
+  [a, b]: Pair<string>,
+  { data, ingested }: CompareOptions,
+): Promise<Pair<LoadedSide>> {
   if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
   if (data) return loadReleases(datasetToRead(data), [a, b]);
-  const [first, second] = [findDataset(a), findDataset(b)];
-  if (first && second) return [await loadDataset(first, second), await loadDataset(second, first)];
+  const [first, second] = [a, b].map((arg) => ingested?.get(arg) ?? findDataset(arg));
+  if (first && second) {
+    // if the folders have the same name, the paths tell them apart
+    const isAmbiguous = basename(resolve(first)) === basename(resolve(second));
+    const nameOf = (arg: string, folder: string) =>
+      isAmbiguous ? relative('.', arg) || '.' : basename(resolve(folder));
+    return [await loadDataset(nameOf(a, first), first), await loadDataset(nameOf(b, second), second)];
+  }
   if (!first) refuseLeftOutOfPackage(a);
   if (!second) refuseLeftOutOfPackage(b);
   if (first || second)
     throw new UserError(
-      `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets, or two releases or builds`,
+      `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets or files, or two releases or builds`,
     );
   const { measureBoth } = await import('./measure-both.js');
   const { folder, releases } = await measureBoth([a, b]);
@@ -80,10 +136,7 @@ async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<
   return [sideOf(a), sideOf(b)];
 }
 
-/** Names the side after its folder. If the other side's folder has the same name, the path tells them apart. */
-async function loadDataset(folder: string, otherFolder: string): Promise<LoadedSide> {
-  const folderName = basename(resolve(folder));
-  const name = folderName === basename(resolve(otherFolder)) ? relative('.', folder) || '.' : folderName;
+async function loadDataset(name: string, folder: string): Promise<LoadedSide> {
   const results = await readResults(folder);
   return { ...results, ...ofDataset(name, results.runs) };
 }

@@ -1,130 +1,139 @@
-import { NOT_BACK } from '../../answers/disruption-words.js';
-import { faultLabels } from '../../answers/labels.js';
 import { cellText } from '../../answers/tables/table.js';
-import { UNPAIRED_EXPLANATION, UNPAIRED_MARK, unpairedMark } from '../../answers/words.js';
+import { round, shareWords } from '../../answers/words.js';
 import { spreadsheetCsv } from '../../common/csv.js';
 import { textTable } from '../../common/table.js';
-import { isOwnLoad } from '../../results/core/setting.js';
-import { LAST_UNTIL_BACK } from '../../results/derived/estimates.js';
-import { ALL_MEASURES, hasCommonBlock, type JudgedRatio, type Judgement, MEASURES } from './judge.js';
-import type { CommonCondition } from './sides.js';
+import {
+  type JudgedRatio,
+  type Judgement,
+  MEASURES,
+  type Measure,
+  type Question,
+  SPEED_MEASURES,
+} from './judge.js';
 
-/** Returns the table of ratios B / A. Each combination of fault, load and settings (a condition) has a row for reads and one for writes. */
-export function comparisonTable(conditions: readonly CommonCondition[], judgements: readonly Judgement[]) {
-  const labels = conditionLabels(conditions);
-  const measures = ALL_MEASURES.filter((name) => judgements.some((one) => one.measures[name]));
-  const rows = judgements.map((one) => ({
-    fault: labels.get(one.condition)!,
-    of: `${one.kind}s`,
-    verdict: describeVerdict(one),
-    ...Object.fromEntries(
-      measures.map((name) => [MEASURES[name].column, ratioCell(name, one.measures[name])]),
-    ),
-  }));
-  const columns = measures.map((name) => MEASURES[name].column);
-  return textTable(['fault', 'of', 'verdict', ...columns] as 'fault'[], rows);
+/** `condition` is the label of the row. */
+type Rows = readonly Judgement[];
+
+/** A table for each question, and how to read them. */
+export function comparisonText([a, b]: readonly [string, string], judgements: Rows, margin: number): string {
+  const section = (
+    question: Question,
+    heading: string,
+    tableOf: (rows: Rows) => Record<string, string>[],
+  ) => {
+    const rows = judgements.filter((row) => row.question === question);
+    if (rows.length === 0) return [];
+    const count = (verdict: Judgement['verdict']) => rows.filter((row) => row.verdict === verdict).length;
+    const total = `${b} is worse than ${a} in ${count('worse')} of ${rows.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} inconclusive.`;
+    const table = tableOf(rows);
+    return `${heading}\n${textTable(Object.keys(table[0] ?? {}), table)}${total}\n`;
+  };
+  const notes = [
+    `Ratios are B / A, with 95% confidence intervals. "The same" means within ${round(100 * margin)}%.`,
+    'The verdicts allow for the number of tests, and use the mean, p50 and p99 of latency.',
+    !judgements.some(({ ratios }) => ratios.some(({ paired }) => paired)) &&
+      'A and B were not measured side by side, so a difference may also be due to the machine.',
+    sensitivityNote(judgements),
+  ];
+  return [
+    `A: ${a}\nB: ${b}\n`,
+    section('speed', 'Is B slower?', speedTable),
+    section('cost', 'Does a fault hurt B more? Each side is relative to its own baseline.', costTable),
+    section('outage', 'Does B have longer outages, or lose more writes?', outageTable),
+    `${notes.filter(Boolean).join('\n')}\n`,
+  ]
+    .flat()
+    .join('\n');
 }
 
-/** The time of a run that was not back only tells how long the run was, so no ratio of it is shown. */
-function ratioCell(measure: string, ratio: JudgedRatio | null): string {
-  const isUntilBack = measure === 'back_s' || LAST_UNTIL_BACK.includes(measure);
-  if (isUntilBack && ratio?.censored.length) return `${ratio.censored.join(', ')} ${NOT_BACK}`;
-  return cellText(withUsefulInterval(ratio));
+const ratioIn = ({ ratios }: Judgement, name: Measure) => ratios.find(({ measure }) => measure === name);
+const measuredIn = (rows: Rows) => SPEED_MEASURES.filter((name) => rows.some((row) => ratioIn(row, name)));
+const headingOf = (name: Measure) => `${MEASURES[name].column}${name === 'served' ? '' : ' latency'}`;
+
+function speedTable(rows: Rows): Record<string, string>[] {
+  const shown = measuredIn(rows).slice(0, 2);
+  return rows.map((row) => ({
+    configuration: row.condition,
+    type: `${row.kind}s`,
+    ...Object.fromEntries(shown.map((name) => [headingOf(name), ratioCell(ratioIn(row, name))])),
+    verdict: describeVerdict(row),
+  }));
+}
+
+function costTable(rows: Rows): Record<string, string>[] {
+  const [shown = 'served'] = measuredIn(rows);
+  return rows.map((row) => {
+    const ratio = ratioIn(row, shown);
+    return {
+      configuration: row.condition,
+      type: `${row.kind}s`,
+      A: ratio && !ratio.censored.includes('A') ? shareWords(ratio.a) : '–',
+      B: ratio && !ratio.censored.includes('B') ? shareWords(ratio.b) : '–',
+      [headingOf(shown)]: ratioCell(ratio),
+      verdict: describeVerdict(row),
+    };
+  });
+}
+
+function outageTable(rows: Rows): Record<string, string>[] {
+  const shown = (['disruption_s', 'first_write_s', 'longest_gap_s', 'lost_writes'] as const).filter((name) =>
+    rows.some((row) => ratioIn(row, name)),
+  );
+  return rows.map((row) => ({
+    configuration: row.condition,
+    ...Object.fromEntries(shown.map((name) => [MEASURES[name].column, ratioCell(ratioIn(row, name))])),
+    verdict: describeVerdict(row),
+  }));
+}
+
+/** A time that did not end only reflects the length of the run, so no ratio of it is shown. */
+function ratioCell(ratio: JudgedRatio | undefined): string {
+  if (!ratio) return '–';
+  const reason = SPEED_MEASURES.includes(ratio.measure) ? 'failed' : 'did not recover';
+  if (ratio.censored.length > 0) return `${ratio.censored.join(', ')} ${reason}`;
+  const isVague = ratio.low !== null && ratio.high !== null && ratio.high > 1000 * ratio.low;
+  return isVague ? `${cellText({ ...ratio, low: null })} (too noisy)` : cellText(ratio);
+}
+
+/** Returns the verdict with the measures that decided it, unless all did: `worse: p50, p99`. */
+function describeVerdict({ verdict, ratios }: Judgement): string {
+  const differences = (['worse', 'better'] as const).flatMap((direction) => {
+    const names = ratios
+      .filter((ratio) => ratio.verdict === direction)
+      .map(({ measure }) => MEASURES[measure].column);
+    if (names.length === ratios.length) return direction;
+    return names.length > 0 ? `${direction}: ${names.join(', ')}` : [];
+  });
+  return differences.join('; ') || (verdict === 'undecided' ? 'inconclusive' : verdict);
+}
+
+/** If an interval reaches from ratio / 1.2 to ratio × 1.2, a smaller difference is missed at least half of the time. This is the median row. */
+function sensitivityNote(judgements: Rows): string | false {
+  const ratios = judgements.flatMap((row) => (row.question === 'cost' ? [] : row.ratios));
+  const limits = (['served', 'mean_ms', 'p99_ms', 'disruption_s'] as const).flatMap((name) => {
+    const factors = ratios.flatMap(({ measure, value, high, censored }) =>
+      measure === name && high && censored.length === 0 ? high / value : [],
+    );
+    const median = factors.sort((a, b) => a - b)[Math.floor(factors.length / 2)];
+    return median === undefined ? [] : `${MEASURES[name].column} × ${median.toFixed(2)}`;
+  });
+  return limits.length > 0 && `Differences below these are usually missed: ${limits.join(', ')}.`;
 }
 
 const CSV_COLUMNS = 'fault,kind,measure,ratio,low,high,verdict,a,b,cut_short,trials,method'.split(',');
 
-/** Returns every ratio as a line of CSV, with the means of A and B, so that each number in the table can be traced. */
-export function comparisonCsv(conditions: readonly CommonCondition[], judgements: readonly Judgement[]) {
-  const labels = conditionLabels(conditions);
-  const unpaired = conditions.filter((one) => areUnpaired([one])).map(({ points }) => points[0]!.condition);
-  const rows = judgements.flatMap(({ condition, kind, measures }) =>
-    ALL_MEASURES.flatMap((measure) => {
-      const ratio = measures[measure];
-      if (!ratio) return [];
-      const names = { fault: labels.get(condition), kind, measure };
-      const method = unpaired.includes(condition) ? { method: 'unpaired means' } : {};
-      return [
-        { ...ratio, ...names, ...method, ratio: ratio.value, cut_short: ratio.censored.join(' ') || null },
-      ];
-    }),
+/** Returns every ratio as a line of CSV, with the values of A and B. */
+export function comparisonCsv(judgements: Rows): string {
+  const rows = judgements.flatMap(({ condition, kind, question, ratios }) =>
+    ratios.map((ratio) => ({
+      ...ratio,
+      fault: condition,
+      kind,
+      measure: question === 'cost' ? `relative_${ratio.measure}` : ratio.measure,
+      ratio: ratio.value,
+      cut_short: ratio.censored.join(' ') || null,
+      method: ratio.paired ? 'within blocks' : 'unpaired means',
+    })),
   );
   return spreadsheetCsv(CSV_COLUMNS, rows);
-}
-
-/** Whether A and B have no block in common under any condition. */
-function areUnpaired(conditions: readonly CommonCondition[]): boolean {
-  return !conditions.some(({ points }) => hasCommonBlock(points));
-}
-
-/** Labels each condition with its fault, and with the load and settings in which it differs from the others. */
-function conditionLabels(conditions: readonly CommonCondition[]): Map<string, string> {
-  const configurations = conditions.map(({ configuration }) => configuration);
-  const labelOf = faultLabels(configurations, true);
-  return new Map(
-    conditions.map(({ configuration, points }) => [points[0]!.condition, labelOf(configuration)]),
-  );
-}
-
-/** Drops the interval of a ratio if it is too wide to be useful. */
-function withUsefulInterval(ratio: JudgedRatio | null): JudgedRatio | null {
-  // if numerator and denominator are both only lower bounds, their ratio is unknown
-  if (ratio?.censored.length === 2) return null;
-  const isUseful = ratio?.low && ratio.high && ratio.high / ratio.low < 1000;
-  return ratio && !isUseful ? { ...ratio, low: null, high: null } : ratio;
-}
-
-/** Returns the verdict with the measures that decided it: `worse: median wait`. */
-function describeVerdict({ verdict, measures }: Judgement): string {
-  const differences = (['worse', 'better'] as const).flatMap((direction) => {
-    const names = ALL_MEASURES.filter((name) => measures[name]?.verdict === direction);
-    return names.length > 0 ? `${direction}: ${names.map((name) => MEASURES[name].column).join(', ')}` : [];
-  });
-  return differences.join('; ') || verdict;
-}
-
-/** Returns the text below the table: how many rows have each verdict, and what the columns mean. */
-export function comparisonNotes(
-  [a, b]: readonly [string, string],
-  conditions: readonly CommonCondition[],
-  judgements: readonly Judgement[],
-  margin: number,
-): string {
-  const count = (verdict: Judgement['verdict']) => judgements.filter((one) => one.verdict === verdict).length;
-  const unpairedNote = areUnpaired(conditions)
-    ? `${a} and ${b} were not measured side by side, so a difference may also be due to the machine.\n`
-    : '';
-  const isMarked = judgements.some(({ measures }) =>
-    Object.values(measures).some((one) => unpairedMark(withUsefulInterval(one)) !== ''),
-  );
-  const ownLoadNote = conditions.some(({ configuration }) => isOwnLoad(configuration))
-    ? 'An own load has its disruption and downtime after any fault. In a closed loop, its longest time without an answer stands for the downtime.\n'
-    : '';
-  const markNote = isMarked ? `“${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.\n` : '';
-  return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
-Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
-"The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. A row's verdict combines all columns, but ignores "undecided" in the noisy column "${MEASURES.p99_ms.column}".
-Disruption and downtime: if the leader was lost, those of all requests, as in the table impact. Lost writes have a column if any run lost one.
-${ownLoadNote}Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
-First write: if the leader was lost, the time from the fault until writes succeed again.
-Service back: if the leader was lost, the time until the disruption was over. "${NOT_BACK}": a run of ${a} (A) or ${b} (B) ended before that.
-A request that never succeeded counts as if it had waited for the whole fault. If both ${a} and ${b} have such waits, their ratio is unknown.
-${sensitivityNote(judgements)}${markNote}${unpairedNote}`;
-}
-
-/**
- * Says how large a difference must be for these runs to show it. If a confidence interval reaches from ratio / 1.2 to ratio × 1.2, a true
- * difference by a factor below 1.2 is missed at least half of the time. For each measure, the note gives the rows' median factor.
- */
-function sensitivityNote(judgements: readonly Judgement[]): string {
-  const limits = ALL_MEASURES.flatMap((name) => {
-    const factors = judgements.flatMap(({ measures }) => {
-      const ratio = withUsefulInterval(measures[name]);
-      return ratio?.low && ratio.high ? Math.sqrt(ratio.high / ratio.low) : [];
-    });
-    const median = factors.sort((a, b) => a - b)[Math.floor(factors.length / 2)];
-    return median === undefined ? [] : `${MEASURES[name].column} × ${median.toFixed(2)}`;
-  });
-  if (limits.length === 0) return '';
-  return `With these runs, differences up to this size are missed at least half of the time: ${limits.join(', ')}.\n`;
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
-import { comparisonTable } from './format.js';
+import { comparisonText } from './format.js';
 import { judge, type Point } from './judge.js';
 
 /** Each block is faster than the one before, and has a run of A and one of B, which takes `slower` times as long. */
@@ -19,6 +19,7 @@ function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
       block: `${block}`,
       served: 1,
       median_ms,
+      mean_ms: null,
       p99_ms: null,
       disruption_s: null,
       downtime_s: null,
@@ -30,7 +31,12 @@ function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
   });
 }
 
-const verdict = (points: readonly Point[], margin = 0.1) => judge(points, margin)[0]!.verdict;
+const verdict = (points: readonly Point[], margin = 0.1) =>
+  judge(points, margin).findLast(({ condition }) => condition === 'none')?.verdict;
+const ratioOf = (points: readonly Point[], name: string) =>
+  judge(points, 0.1)
+    .flatMap(({ ratios }) => ratios)
+    .find(({ measure }) => measure === name);
 
 test('B is worse if it takes longer, and better if it takes less time', () => {
   assert.equal(verdict(campaign(1.2)), 'worse');
@@ -47,7 +53,7 @@ test('a difference within the margin is the same, and runs that scatter are unde
 test('serving fewer requests is worse', () => {
   const points = campaign(1).map((one) => ({ ...one, served: one.side === 'B' ? 0.5 : 1 }));
   assert.equal(verdict(points), 'worse');
-  assert.equal(judge(points, 0.1)[0]!.measures.median_ms!.verdict, 'the same');
+  assert.equal(ratioOf(points, 'median_ms')!.verdict, 'the same');
 });
 
 test('runs that were not made beside each other are compared without blocks', () => {
@@ -87,15 +93,14 @@ test('one run of each side decides nothing', () => {
 });
 
 test('requests that only one side has are not compared', () => {
-  assert.equal(verdict(campaign(1).filter(({ side }) => side === 'A')), 'undecided');
+  assert.equal(verdict(campaign(1).filter(({ side }) => side === 'A')), undefined);
 });
 
 test('a side that loses writes is worse, and no loss on either side gets no column', () => {
   const losing = (lost: number) =>
     campaign(1).map((one) => ({ ...one, lost_writes: one.side === 'B' ? lost : 0 }));
-  const [worse] = judge(losing(1), 0.1);
-  assert.deepEqual([worse!.verdict, worse!.measures.lost_writes!.verdict], ['worse', 'worse']);
-  assert.equal(judge(losing(0), 0.1)[0]!.measures.lost_writes, null);
+  assert.equal(verdict(losing(1)), 'worse');
+  assert.equal(ratioOf(losing(0), 'lost_writes'), undefined);
 });
 
 test('a longer disruption is worse although the downtime is the same, and one without an end shows no ratio', () => {
@@ -104,10 +109,20 @@ test('a longer disruption is worse although the downtime is the same, and one wi
     downtime_s: 5,
     disruption_s: (one.side === 'B' ? 15 : 5) + i / 100,
   }));
-  const { verdict, measures } = judge(points, 0.1)[0]!;
-  assert.deepEqual([verdict, measures.disruption_s!.value.toFixed(1)], ['worse', '3.0']);
+  assert.deepEqual([verdict(points), ratioOf(points, 'disruption_s')!.value.toFixed(1)], ['worse', '3.0']);
   const endless = points.map(
     (one): Point => (one.side === 'B' ? { ...one, censored: ['disruption_s'] } : one),
   );
-  assert.match(comparisonTable([], judge(endless, 0.1)), /worse: disruption +B not back /);
+  assert.match(comparisonText(['a', 'b'], judge(endless, 0.1), 0.1), /B did not recover +worse: outage/);
+});
+
+test('whether B is slower, and whether a fault hurts it more, are separate questions', () => {
+  const verdicts = (withFault: number, without: number) => {
+    const baseline = campaign(without).map((point) => ({ ...point, isBaseline: true }));
+    return judge([...campaign(withFault), ...baseline], 0.1).map(
+      ({ question, verdict }) => `${question}: ${verdict}`,
+    );
+  };
+  assert.deepEqual(verdicts(2, 2), ['speed: worse', 'cost: the same']);
+  assert.deepEqual(verdicts(1, 0.5), ['speed: the same', 'cost: worse']);
 });

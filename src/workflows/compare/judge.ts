@@ -1,25 +1,38 @@
-import { headingOf } from '../../answers/measures.js';
 import { groupBy } from '../../common/group.js';
-import { fitBlocks } from '../../results/core/block-model.js';
 import { holm } from '../../results/core/holm.js';
-import { geometricEstimate, type Ratio } from '../../results/core/interval.js';
-import type { MeasuredValues } from '../../results/derived/measures.js';
+import { meanOf } from '../../results/core/interval.js';
+import {
+  type BlockValue,
+  pValue,
+  quotient,
+  type RatioEstimate,
+  ratioOfMeans,
+  withLogInterval,
+} from '../../results/performance/ratio.js';
+import type { MeasuredValues } from '../../results/performance/run-measures.js';
 
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
-  disruption_s: { column: headingOf('disruption_s'), worseIf: 'more', floor: 1 },
-  downtime_s: { column: headingOf('downtime_s'), worseIf: 'more', floor: 1 },
-  longest_gap_s: { column: headingOf('longest_gap_s'), worseIf: 'more', floor: 0.25 },
+  disruption_s: { column: 'outage', worseIf: 'more', floor: 1 },
+  downtime_s: { column: 'downtime', worseIf: 'more', floor: 1 },
+  longest_gap_s: { column: 'longest gap', worseIf: 'more', floor: 0.25 },
   // the floor is below 1, so that one lost write differs from none
-  lost_writes: { column: headingOf('lost_writes'), worseIf: 'more', floor: 0.1 },
-  served: { column: 'served', worseIf: 'less', floor: 0.01 },
-  median_ms: { column: 'median wait', worseIf: 'more', floor: 0.001 },
-  p99_ms: { column: 'slowest 1 %', worseIf: 'more', floor: 0.001 },
+  lost_writes: { column: 'lost writes', worseIf: 'more', floor: 0.1 },
+  served: { column: 'throughput', worseIf: 'less', floor: 0.01 },
+  mean_ms: { column: 'mean', worseIf: 'more', floor: 0.001 },
+  median_ms: { column: 'p50', worseIf: 'more', floor: 0.001 },
+  p99_ms: { column: 'p99', worseIf: 'more', floor: 0.001 },
   first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
-  back_s: { column: 'service back', worseIf: 'more', floor: 1 },
+  back_s: { column: 'recovery', worseIf: 'more', floor: 1 },
 } as const;
-type Measure = keyof typeof MEASURES;
-export const ALL_MEASURES = Object.keys(MEASURES) as Measure[];
+
+export type Measure = keyof typeof MEASURES;
+export const SPEED_MEASURES: readonly Measure[] = ['served', 'mean_ms', 'median_ms', 'p99_ms'];
+const OUTAGE_MEASURES = (Object.keys(MEASURES) as Measure[]).filter((name) => !SPEED_MEASURES.includes(name));
+
+/** `speed`: is B slower? `cost`: does a fault slow B down more, relative to its own baseline? `outage`: is it down for longer? */
+const QUESTIONS = { speed: SPEED_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_MEASURES };
+export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
 export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block'> {
@@ -27,12 +40,17 @@ export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block'> 
   censored?: MeasuredValues['censored'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
   condition: string;
+  /** Set for the runs without the fault, with which the others of this side are compared. */
+  isBaseline?: boolean;
 }
 
 type Verdict = 'worse' | 'better' | 'the same' | 'undecided';
 
-/** The ratio B / A of a measure, and the geometric means of A and of B. */
-export interface JudgedRatio extends Ratio {
+/** The ratio B / A of a measure, and the values of A and of B: their means, or for `cost` their ratios to the baseline. */
+export interface JudgedRatio extends RatioEstimate {
+  measure: Measure;
+  /** Null if there is no test. */
+  p: number | null;
   a: number;
   b: number;
   verdict: Verdict;
@@ -43,12 +61,13 @@ export interface JudgedRatio extends Ratio {
 /** The verdict on the reads, or on the writes, under one condition. */
 export interface Judgement extends Pick<Point, 'condition' | 'kind'> {
   verdict: Verdict;
-  /** A measure is null if A or B has no value for it. */
-  measures: Readonly<Record<Measure, JudgedRatio | null>>;
+  question: Question;
+  /** The measures that both sides have. */
+  ratios: readonly JudgedRatio[];
 }
 
 /**
- * Judges whether B is worse than A, from the ratios B / A of runs in the same block.
+ * Judges whether B is worse than A, from the ratios B / A of their means.
  *
  * - "the same": the 95 % interval lies within the margin.
  * - "worse" or "better": the interval reaches beyond the margin, and the ratio differs significantly from 1. Holm's correction keeps the
@@ -58,55 +77,62 @@ export interface Judgement extends Pick<Point, 'condition' | 'kind'> {
  */
 export function judge(points: readonly Point[], margin: number): Judgement[] {
   const groups = [...groupBy(points, ({ condition, kind }) => `${condition}\n${kind}`).values()];
-  const comparisons = groups.flatMap((group) =>
-    ALL_MEASURES.map((measure) => ({ measure, ...compareSides(group, measure) })),
+  const rows = (Object.keys(QUESTIONS) as Question[]).flatMap((question) =>
+    groups.flatMap((group) => {
+      const { condition, kind } = group[0]!;
+      const ratios = QUESTIONS[question].flatMap((measure) => compareSides(group, question, measure) ?? []);
+      return ratios.length > 0 ? { condition, kind, question, ratios } : [];
+    }),
   );
-  const isSignificant = holm(comparisons.map(({ pValue }) => pValue));
-  const judgedRatios = comparisons.map(({ measure, ratio }, i) => [
-    measure,
-    ratio ? { ...ratio, verdict: verdictOfRatio(ratio, measure, isSignificant[i]!, margin) } : null,
-  ]);
-  return groups.map(([first], i) => {
-    const entries = judgedRatios.slice(i * ALL_MEASURES.length, (i + 1) * ALL_MEASURES.length);
-    const measures: Judgement['measures'] = Object.fromEntries(entries);
-    const { condition, kind } = first!;
-    return { condition, kind, verdict: overallVerdict(measures), measures };
+  const tests = rows.flatMap(({ ratios }) => ratios);
+  const isSignificant = holm(tests.map(({ p }) => p));
+  const significant = new Set(tests.filter((_, i) => isSignificant[i]));
+  return rows.map((row) => {
+    const ratios = row.ratios.map((ratio) => ({
+      ...ratio,
+      verdict: verdictOfRatio(ratio, significant.has(ratio), margin),
+    }));
+    return { ...row, ratios, verdict: overallVerdict(ratios) };
   });
 }
 
-export function hasCommonBlock(points: readonly Point[]): boolean {
-  const blocks = new Set(points.filter(({ side }) => side === 'A').map(({ block }) => block));
-  return points.some(({ side, block }) => side === 'B' && blocks.has(block));
-}
-
-/** Returns the ratio B / A of a measure, and the p-value for the hypothesis that it is 1. The ratio is null if A or B has no value. */
-function compareSides(points: readonly Point[], measure: Measure) {
-  const pointsWithValue = points.filter((point) => point[measure] !== null);
-  const hasNoLoss =
-    measure === 'lost_writes' && pointsWithValue.every(({ lost_writes }) => lost_writes === 0);
-  if (hasNoLoss || new Set(pointsWithValue.map(({ side }) => side)).size < 2)
-    return { ratio: null, pValue: null };
-  // if A and B have no block in common, all runs count as one block
-  const hasBlocks = hasCommonBlock(pointsWithValue);
-  const runs = pointsWithValue.map((point) => ({
-    configuration: point.side,
-    block: hasBlocks ? point.block : '',
-    value: Math.max(point[measure]!, MEASURES[measure].floor),
-    otherCpu: null,
-  }));
-  const model = fitBlocks(runs);
-  const meanOf = (side: Point['side']) =>
-    geometricEstimate(runs.flatMap((run) => (run.configuration === side ? run.value : []))).value;
+/** Undefined if A or B has no value. */
+function compareSides(
+  points: readonly Point[],
+  question: Question,
+  measure: Measure,
+): Omit<JudgedRatio, 'verdict'> | undefined {
+  const valuesOf = (side: Point['side'], isBaseline = false): BlockValue[] =>
+    points
+      .filter((point) => point.side === side && Boolean(point.isBaseline) === isBaseline)
+      .flatMap(({ block, [measure]: value }) =>
+        value == null ? [] : { block, value: Math.max(value, MEASURES[measure].floor) },
+      );
+  const [a, b] = [valuesOf('A'), valuesOf('B')];
+  if (a.length === 0 || b.length === 0) return undefined;
+  if (measure === 'lost_writes' && [...a, ...b].every(({ value }) => value < 1)) return undefined;
+  const bounds = points.filter((point) => point.censored?.some((name) => name === measure));
   const censored = (['A', 'B'] as const).filter((side) =>
-    pointsWithValue.some((point) => point.side === side && point.censored?.some((one) => one === measure)),
+    bounds.some((point) => point.side === side && !point.isBaseline),
   );
-  const ratio = { ...model.ratio('B', 'A'), a: meanOf('A'), b: meanOf('B'), censored };
-  return { ratio, pValue: censored.length < 2 ? (model.test('B', 'A', 1) ?? null) : null };
+  const tested = (ratio: RatioEstimate) => ({
+    ...withLogInterval(ratio),
+    measure,
+    censored,
+    p: censored.length < 2 ? pValue(ratio, 1) : null,
+  });
+  const mean = (values: readonly BlockValue[]) => meanOf(values.map(({ value }) => value));
+  if (question !== 'cost') return { ...tested(ratioOfMeans(b, a)), a: mean(a), b: mean(b) };
+
+  const [baselineA, baselineB] = [valuesOf('A', true), valuesOf('B', true)];
+  if (baselineA.length === 0 || baselineB.length === 0 || bounds.some(({ isBaseline }) => isBaseline))
+    return undefined;
+  const [relativeA, relativeB] = [ratioOfMeans(a, baselineA), ratioOfMeans(b, baselineB)];
+  return { ...tested(quotient(relativeB, relativeA)), a: relativeA.value, b: relativeB.value };
 }
 
 function verdictOfRatio(
-  { value, low, high, censored }: Omit<JudgedRatio, 'verdict'>,
-  measure: Measure,
+  { measure, value, low, high, censored }: Omit<JudgedRatio, 'verdict'>,
   isSignificant: boolean,
   margin: number,
 ): Verdict {
@@ -120,11 +146,11 @@ function verdictOfRatio(
 }
 
 /** Combines the verdicts of all measures. An "undecided" 99th percentile is ignored, because that measure is noisy. */
-function overallVerdict({ p99_ms, ...others }: Judgement['measures']): Verdict {
-  const verdicts = Object.values(others).flatMap((one) => one?.verdict ?? []);
-  // only A, or only B, has requests of this kind
-  if (verdicts.length === 0) return 'undecided';
-  const all = [...verdicts, p99_ms?.verdict];
-  const difference = (['worse', 'better'] as const).find((verdict) => all.includes(verdict));
-  return difference ?? (verdicts.every((verdict) => verdict === 'the same') ? 'the same' : 'undecided');
+function overallVerdict(ratios: readonly JudgedRatio[]): Verdict {
+  const counted = ratios.filter(({ measure, verdict }) => measure !== 'p99_ms' || verdict !== 'undecided');
+  const verdicts = counted.map(({ verdict }) => verdict);
+  return (
+    (['worse', 'better', 'undecided', 'the same'] as const).find((verdict) => verdicts.includes(verdict)) ??
+    'undecided'
+  );
 }

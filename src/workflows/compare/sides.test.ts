@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { measures } from '../../results/derived/measures.js';
+import { measures } from '../../results/performance/run-measures.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { commonConditions, ofDataset, ofRelease } from './sides.js';
@@ -11,7 +11,7 @@ const all = await measures(await openClientDataset(afterFile));
 const built = (debian_release: string, dqlite_version: string | null = null) =>
   all.map((run) => ({ ...run, configuration: { ...run.configuration, debian_release, dqlite_version } }));
 
-const conditions = new Set(all.map(({ configuration }) => configuration)).size;
+const conditions = new Set(all.map(({ configuration }) => configuration.setting)).size;
 
 test('releases of a dataset are found by name or version, and share their blocks', () => {
   const both = [...built('trixie', '1.18.1-1'), ...built('mine')];

@@ -1,7 +1,10 @@
+import { commaList } from '../../answers/words.js';
 import { unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
-import type { MeasuredValues } from '../../results/derived/measures.js';
+import type { Mean } from '../../results/performance/means.js';
+import { hasOutage } from '../../results/performance/notes.js';
+import type { MeasuredValues } from '../../results/performance/run-measures.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import type { Point } from './judge.js';
 
@@ -29,12 +32,16 @@ export function ofDataset(name: string, allRuns: readonly MeasuredValues[]): Sid
   return { name, runs: allRuns.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
 }
 
-/** A combination of fault, load and settings that both sides have measured. Unlike a `Configuration`, it can span campaigns. */
+/** A combination of fault, load and settings that both sides have measured. */
 export interface CommonCondition {
-  configuration: Configuration;
-  /** The runs of both sides, each marked with its side and condition. */
+  configuration: Mean;
+  /** Which sources are compared, if a side has several. */
+  sources: string;
+  /** The runs of both sides and of their baselines. */
   points: readonly (Point & MeasuredValues)[];
 }
+
+type Runs = readonly MeasuredValues[];
 
 /** If the sides have a release in common, runs are compared only within each release. Otherwise, the release is ignored. */
 export function commonConditions(a: Side, b: Side): CommonCondition[] {
@@ -45,15 +52,82 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
     database_label: null,
     ...(!hasCommonRelease && { database: null, debian_release: null }),
   };
-  const points = (side: Point['side'], { runs }: Side) =>
-    runs.map((run) => ({
-      ...run,
-      side,
-      condition: configurationKey({ ...withoutVerification(run.configuration), ...ignored }),
-    }));
-  return [...groupBy([...points('A', a), ...points('B', b)], ({ condition }) => condition).values()]
-    .filter((group) => new Set(group.map(({ side }) => side)).size === 2)
-    .map((group) => ({ configuration: group[0]!.configuration, points: group }));
+  const keyOf = ({ configuration }: MeasuredValues) =>
+    configurationKey({ ...withoutVerification(configuration), ...ignored });
+  const [groupsA, groupsB] = [groupBy(a.runs, keyOf), groupBy(b.runs, keyOf)];
+  const restA = [...groupsA].flatMap(([key, runs]) => (groupsB.has(key) ? [] : [runs]));
+  const restB = [...groupsB].flatMap(([key, runs]) => (groupsA.has(key) ? [] : [runs]));
+  const alike = ([run]: Runs, others: readonly Runs[]) =>
+    others.filter(
+      ([other]) => run && other && mayBeSame(run.configuration, other.configuration, hasCommonRelease),
+    );
+  const onlyMatch = (runs: Runs): Runs => {
+    const [match, second] = alike(runs, restB);
+    return match && !second && alike(match, restA).length === 1 ? match : [];
+  };
+  const pairs = [...groupsA].flatMap(([key, runs]) => pairSources(runs, groupsB.get(key) ?? onlyMatch(runs)));
+  return pairs.map(({ runsA, runsB, sources }, i) => {
+    const points = [...pointsOf('A', runsA, a), ...pointsOf('B', runsB, b)];
+    // an open loop keeps its rate while requests queue, so it is judged by the requests that were on time
+    const isOpen = points.every(({ onTime }) => onTime !== null);
+    return {
+      configuration: runsA[0]!.configuration,
+      sources,
+      points: points.map((point) => ({
+        ...point,
+        condition: `${i}`,
+        served: isOpen ? point.onTime : point.served,
+      })),
+    };
+  });
+}
+
+/** An imported run says little about its set-up, and its scenario may be a file name. It matches if what both sides state is equal. */
+function mayBeSame(a: Mean, b: Mean, needsSameRelease: boolean): boolean {
+  if (a.source !== 'imported' && b.source !== 'imported') return false;
+  if (needsSameRelease && releaseOf(a) !== releaseOf(b)) return false;
+  const stated = (mean: Mean): Record<string, unknown> => ({
+    ...JSON.parse(mean.client_settings ?? '{}'),
+    workers: mean.workers,
+  });
+  const ofB = stated(b);
+  const agree = Object.entries(stated(a)).every(
+    ([name, value]) => value == null || String(ofB[name] ?? value) === String(value),
+  );
+  const faultOf = (mean: Mean) =>
+    [mean.fault, mean.target_role, mean.severity, mean.arrivals === 'open'].join();
+  return agree && faultOf(a) === faultOf(b);
+}
+
+/** Systems, campaigns and machines of one side are never pooled. Each meets its namesake, or else all those of the other side. */
+function pairSources(allA: Runs, allB: Runs) {
+  const bySource = (runs: Runs) => {
+    const hasSystems = new Set(runs.map(({ configuration }) => releaseOf(configuration))).size > 1;
+    return groupBy(runs, ({ configuration }) =>
+      commaList(hasSystems && releaseOf(configuration), configuration.origin),
+    );
+  };
+  const [sourcesA, sourcesB] = [bySource(allA), bySource(allB)];
+  const hasNamesakes = [...sourcesA.keys()].some((name) => sourcesB.has(name));
+  return [...sourcesA].flatMap(([nameA, runsA]) =>
+    [...sourcesB]
+      .filter(([nameB]) => !hasNamesakes || nameA === nameB)
+      .map(([nameB, runsB]) => {
+        const names = new Set([sourcesB.size > 1 && nameB, sourcesA.size > 1 && nameA]);
+        return { runsA, runsB, sources: [...names].filter(Boolean).join(' / ') };
+      }),
+  );
+}
+
+function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
+  const baselines = new Set(
+    runs.map(({ configuration }) => !hasOutage(configuration) && configuration.baseline),
+  );
+  const baselineRuns = whole.runs.filter(({ configuration }) => baselines.has(configuration));
+  return [
+    ...runs.map((run) => ({ ...run, side })),
+    ...baselineRuns.map((run) => ({ ...run, side, isBaseline: true })),
+  ];
 }
 
 /** Drops the settings that only serve to verify writes, so that a scenario is still compared with its runs from before it had them. */

@@ -55,7 +55,7 @@ function summariseSystem(means: readonly Mean[], losses: readonly Impact[]): str
   const main = candidates.filter((one) => one.kind === kind);
   const writes = kind === 'read' ? sliced.filter((one) => one.kind === 'write') : [];
   const wordsOf = (one: Mean | undefined) => {
-    const share = one?.shares.throughput_per_s;
+    const share = one?.ratios.throughput_per_s;
     return share ? effectWords(share) : NOT_MEASURED;
   };
   const shares = main.filter(hasShares).map((one) => ({

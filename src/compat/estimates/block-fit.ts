@@ -1,5 +1,5 @@
 import { groupBy } from '../../common/group.js';
-import { meanOf, moments, type Ratio, sumOf } from './interval.js';
+import { meanOf, moments, type Ratio, sumOf } from '../../results/core/interval.js';
 import { dot, leastSquares, sparseDot } from './least-squares.js';
 
 export interface Observation {

@@ -1,7 +1,7 @@
 import jstat from 'jstat';
 import { groupBy } from '../../common/group.js';
+import { meanOf, type Ratio } from '../../results/core/interval.js';
 import { type Difference, fitDifferences, type Observation, unpairedDifference } from './block-fit.js';
-import { meanOf, type Ratio } from './interval.js';
 
 export type { Observation } from './block-fit.js';
 

@@ -2,30 +2,16 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
-import { type MeasuredValues, measures } from './measures.js';
+import { measures } from './run-measures.js';
 
 const all = await measures(await openClientDataset(afterFile));
 
 /** The measures of the first trial of a scenario. */
-function of(
-  scenario: string,
-  kind: 'read' | 'write',
-): Omit<
-  MeasuredValues,
-  | 'disruption_s'
-  | 'configuration'
-  | 'block'
-  | 'kind'
-  | 'run_id'
-  | 'censored'
-  | 'downtime_s'
-  | 'longest_gap_s'
-  | 'lost_writes'
-> {
-  const { served, median_ms, p99_ms, first_write_s, back_s } = all.find(
+function of(scenario: string, kind: 'read' | 'write') {
+  const { served, onTime, median_ms, p99_ms, first_write_s, back_s } = all.find(
     (one) => one.run_id === `${scenario}-t1` && one.kind === kind,
   )!;
-  return { served, median_ms, p99_ms, first_write_s, back_s };
+  return { served: onTime ?? served!, median_ms, p99_ms, first_write_s, back_s };
 }
 
 test('a run without a fault is measured as a whole', () => {

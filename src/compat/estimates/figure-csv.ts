@@ -1,25 +1,24 @@
 import type { Queryable } from '../../results/core/query.js';
 import {
-  absoluteEstimates,
   type EstimateRow,
   type Estimates,
   estimatesCsv,
   type Measure,
-  ratioEstimates,
 } from '../../results/derived/estimates.js';
 import type { Impact } from '../../results/derived/impacts.js';
-import { estimateRow, round } from '../../results/derived/run-values.js';
-import { type Mean, performanceMeans } from '../../results/performance/means.js';
-import { drawnMean, drawnShare, isUnbounded, type Statistic, THROUGHPUT } from './statistic.js';
+import { estimateRow, round } from '../../results/derived/make-estimates.js';
+import { countUnbounded, type Mean, performanceMeans } from '../../results/performance/means.js';
+import type { Metric } from '../../results/performance/table.js';
+import { absoluteEstimates, ratioEstimates } from './read.js';
 
 /** The statistic behind each value of the column `measure`. */
 const STATISTICS = {
-  served: THROUGHPUT,
-  answered: THROUGHPUT,
+  served: 'throughput_per_s',
+  answered: 'throughput_per_s',
   mean_ms: 'mean_ms',
   p50_ms: 'p50_ms',
   p99_ms: 'p99_ms',
-} as const satisfies Record<string, Statistic>;
+} as const satisfies Record<string, Metric>;
 
 type Name = keyof typeof STATISTICS;
 
@@ -62,8 +61,8 @@ export function meansCsv(
 
 function rowsOf(one: Mean, name: Name): EstimateRow[] {
   const statistic = STATISTICS[name];
-  const [mean, share] = [drawnMean(one, statistic), drawnShare(one, statistic)];
-  if (!mean && !isUnbounded(one, statistic)) return [];
+  const [mean, share] = [one.means[statistic], one.ratios[statistic]];
+  if (!mean && countUnbounded(one, statistic) === 0) return [];
   const ofMean = estimateRow(one, one.kind, name as Measure, mean && { ...mean, method: 'mean' });
   if (!share || !one.baseline) return [ofMean];
   const ofShare = {

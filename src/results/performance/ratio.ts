@@ -1,0 +1,111 @@
+// The ratio of two means, with its confidence interval by the delta method. docs/method.md has the formulas.
+
+import jstat from 'jstat';
+import { groupBy } from '../../common/group.js';
+import { type Estimate, meanOf, moments } from '../core/interval.js';
+
+export interface BlockValue {
+  block: string;
+  value: number;
+}
+
+/** `trials` counts the values of the numerator that were used. */
+export interface RatioEstimate extends Estimate {
+  /** NaN if a side has a single trial. */
+  standardError: number;
+  degreesOfFreedom: number;
+  paired: boolean;
+}
+
+/** Divides within the blocks that both sides have, so that the changing speed of the machine cancels out. Without them, it uses all values. */
+export function ratioOfMeans(own: readonly BlockValue[], baseline: readonly BlockValue[]): RatioEstimate {
+  const blocks = pairedBlocks(own, baseline);
+  if (blocks.length === 0) return unpairedRatio(valuesOf(own), valuesOf(baseline));
+  const trials = own.filter(({ block }) => blocks.includes(block)).length;
+  return { ...pairedRatio(blockMeans(own, blocks), blockMeans(baseline, blocks)), trials };
+}
+
+/** The common blocks. Empty if they give no interval, or if pairing would discard most of the numerator's trials. */
+export function pairedBlocks(own: readonly BlockValue[], baseline: readonly BlockValue[]): string[] {
+  const baselineBlocks = new Set(baseline.map(({ block }) => block));
+  const matched = own.filter(({ block }) => baselineBlocks.has(block));
+  const blocks = [...new Set(matched.map(({ block }) => block))];
+  return blocks.length >= 2 && 2 * matched.length >= own.length ? blocks : [];
+}
+
+/** The values at the same position belong together. */
+export function pairedRatio(own: readonly number[], baseline: readonly number[]): RatioEstimate {
+  const value = meanOf(own) / meanOf(baseline);
+  const { variance } = moments(own.map((numerator, i) => numerator - value * (baseline[i] ?? Number.NaN)));
+  const standardError = Math.sqrt(variance / own.length) / meanOf(baseline);
+  return withInterval({
+    value,
+    standardError,
+    degreesOfFreedom: own.length - 1,
+    trials: own.length,
+    paired: true,
+  });
+}
+
+type Uncertain = Pick<RatioEstimate, 'value' | 'standardError' | 'degreesOfFreedom' | 'trials'>;
+
+function unpairedRatio(own: readonly number[], baseline: readonly number[]): RatioEstimate {
+  const uncertainMean = (values: readonly number[]): Uncertain => {
+    const { mean, variance } = moments(values);
+    const trials = values.length;
+    return { value: mean, standardError: Math.sqrt(variance / trials), degreesOfFreedom: trials - 1, trials };
+  };
+  return quotient(uncertainMean(own), uncertainMean(baseline));
+}
+
+/** Divides two independent estimates. The degrees of freedom are Welch's. */
+export function quotient(numerator: Uncertain, denominator: Uncertain): RatioEstimate {
+  const value = numerator.value / denominator.value;
+  const above = numerator.standardError ** 2;
+  const below = (value * denominator.standardError) ** 2;
+  const weights = above ** 2 / numerator.degreesOfFreedom + below ** 2 / denominator.degreesOfFreedom;
+  return withInterval({
+    value,
+    standardError: Math.sqrt(above + below) / denominator.value,
+    degreesOfFreedom: weights > 0 ? (above + below) ** 2 / weights : numerator.degreesOfFreedom,
+    trials: numerator.trials,
+    paired: false,
+  });
+}
+
+/** Null if a side has a single trial. */
+export function halfWidth({ standardError, degreesOfFreedom }: Uncertain, confidence = 0.95): number | null {
+  if (Number.isNaN(standardError)) return null;
+  return standardError && jstat.studentt.inv((1 + confidence) / 2, degreesOfFreedom) * standardError;
+}
+
+function withInterval(ratio: Omit<RatioEstimate, 'low' | 'high'>): RatioEstimate {
+  const margin = halfWidth(ratio);
+  if (margin === null) return { ...ratio, low: null, high: null };
+  return { ...ratio, low: Math.max(0, ratio.value - margin), high: ratio.value + margin };
+}
+
+/** Takes the interval on the logarithm. It then agrees with `pValue`, and that of A / B is the inverse of that of B / A. */
+export function withLogInterval(ratio: RatioEstimate): RatioEstimate {
+  if (ratio.high === null || ratio.value === 0) return ratio;
+  const factor = Math.exp((ratio.high - ratio.value) / ratio.value);
+  return { ...ratio, low: ratio.value / factor, high: ratio.value * factor };
+}
+
+/** A two-sided t-test of whether the ratio equals `expected`, on the logarithm. Null if a side has a single trial. */
+export function pValue(
+  { value, standardError, degreesOfFreedom }: Uncertain,
+  expected: number,
+): number | null {
+  if (Number.isNaN(standardError)) return null;
+  if (standardError === 0) return value === expected ? 1 : 0;
+  const t = Math.log(value / expected) / (standardError / value);
+  return 2 * jstat.studentt.cdf(-Math.abs(t), degreesOfFreedom);
+}
+
+function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {
+  const byBlock = groupBy(values, ({ block }) => block);
+  return blocks.map((block) => meanOf(valuesOf(byBlock.get(block) ?? [])));
+}
+
+const valuesOf = (all: readonly BlockValue[]) => all.map(({ value }) => value);
