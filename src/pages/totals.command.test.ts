@@ -21,7 +21,7 @@ await runCli(['ingest', file, '--out', data]);
 test('the summary of totals has their shares, and says what they cannot show', async () => {
   const { stdout } = await runCli(['summary', '--data', data]);
   assert.match(stdout, /outages and lost writes are not measured/);
-  assert.match(stdout, /^Crash, leader .* 200\b.* 25\.0/m);
+  assert.match(stdout, /^Crash, leader .* 200\b.* 25 %/m);
 });
 
 test('their README invents no latency, length or year', async () => {

@@ -32,7 +32,7 @@ function throughputTable(all: readonly Mean[]): CaptionedTable {
   const hasFailures = measured.some(({ means }) => means.failed_per_s?.value);
   const cells = (mean: Mean) => ({
     'per second': meanCell(mean, 'throughput_per_s'),
-    'relative, %': ratioCell(mean, 'throughput_per_s'),
+    relative: ratioCell(mean, 'throughput_per_s'),
     'failed/s': hasFailures && mean.means.failed_per_s ? number(mean.means.failed_per_s.value) : null,
   });
   return {
@@ -67,7 +67,14 @@ function meanCell(mean: Mean, metric: Metric): string | null {
 
 function ratioCell(mean: Mean, metric: Metric): string | null {
   const ratio = hasShares(mean) ? mean.ratios[metric] : null;
-  return ratio && plusMinus({ value: 100 * ratio.value, high: ratio.high && 100 * ratio.high });
+  if (!ratio) return null;
+  // whole points, as in the figures, but no small value or margin is rounded to 0
+  const points = (fraction: number) =>
+    fraction >= 0.01
+      ? Math.round(100 * fraction)
+      : Number(Number((100 * fraction).toFixed(6)).toPrecision(1));
+  const margin = ratio.high === null ? '' : ` ± ${points(ratio.high - ratio.value)}`;
+  return `${points(ratio.value)} %${margin}`;
 }
 
 /** Returns `0.580 ± 0.023`: three digits of the value, and as many decimals of the margin. */

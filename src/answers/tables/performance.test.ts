@@ -16,7 +16,7 @@ test('a share is the mean of a fault over the mean of its baseline', async () =>
 
 test('the summary has the means, and names a run that is in none', async () => {
   const text = await performanceText(data);
-  assert.match(text, /leader, 5 ms +writes +2 +25.0 ± \S+ +50.0 ± /);
+  assert.match(text, /leader, 5 ms +writes +2 +25.0 ± \S+ +50 % ± /);
   assert.match(text, /leader, 5 ms +writes +2( +15.0 ± \S+){3}/);
   assert.match(text, /^Left out.*not confirmed.*: missed$/m);
 });
