@@ -4,12 +4,11 @@ import { meanDisruptionWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { faultLabels } from './labels.js';
 import { headingOf, NOT_MEASURED } from './measures.js';
-import type { CaptionedTable } from './tables/formats.js';
 
 export const TOTALS_NOTE = `The dataset has only totals, so outages and lost writes are ${NOT_MEASURED}.`;
 
 /** The outage and the lost writes of each configuration. It has no rows if the dataset has only totals. */
-export async function outageTable(data: Queryable): Promise<CaptionedTable> {
+export async function outageTable(data: Queryable) {
   const all = await orEmpty(impacts(data));
   const labelOf = faultLabels(all, true);
   const rows = all.map((one) => ({

@@ -10,7 +10,6 @@ import { outageCell, timeCell } from './cell-words.js';
 import { depthWords, meanDisruptionWords, runOutageWords } from './disruption-words.js';
 import { failoverTables } from './failover/table.js';
 import { meanTrialsWords } from './impact-words.js';
-import { TABLE_FORMATS } from './tables/formats.js';
 
 /** A run of 30 s with a fault at 5 s. */
 const hit = (scenario: string, load: MadeUpLoad, run: MadeUpLoad['run'] = {}): MadeUpLoad => ({
@@ -100,11 +99,8 @@ test('the table of failover tells a run that was down before, and unreadable wri
 });
 
 test('the summary has both answers for each configuration', async () => {
-  const lines = TABLE_FORMATS.table
-    .table(await outageTable(data))
-    .trimEnd()
-    .split('\n');
-  assert.equal(lines.length, 2 + 6);
+  const lines = (await outageTable(data)).rows.map((row) => Object.values(row).join('  '));
+  assert.equal(lines.length, 6);
   // 900 writes, of which 300 were refused
   assert.ok(lines.some((line) => / 1 +writes down for 10 s +no write lost, 600 of 600 verified$/.test(line)));
 });

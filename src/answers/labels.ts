@@ -174,7 +174,10 @@ export function systemAndLoadWords(
         );
   const name =
     workload !== OWN_WORKLOAD && workload !== NOT_KNOWN && uncapitalize(RUN_WORKLOADS[workload].label);
-  const load = commaList(name, amount);
+  const isMixed = all.some(
+    (other) => other.workload !== workload || (other.arrivals === 'open') !== (arrivals === 'open'),
+  );
+  const load = isMixed ? 'several workloads' : commaList(name, amount);
   const parts = [systems && `system: ${systems}`, load && `load: ${load}`].filter(Boolean);
   return parts.length > 0 ? `${capitalize(parts.join('; '))}.` : '';
 }

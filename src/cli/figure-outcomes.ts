@@ -2,7 +2,7 @@ import { adaptCommands } from '../common/adapt-commands.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { beyondPdflatex } from '../common/latex.js';
-import { FIVE_PLOTS, figures } from '../figures/index.js';
+import { figures, MAIN_FIGURES } from '../figures/index.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
@@ -15,7 +15,7 @@ export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 
 export function describeOutcome({ figure, files, note }: FigureOutcome, dataset?: string): string {
   const name = figure.name.padEnd(NAME_WIDTH);
-  const extensions = files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]).join(', ');
+  const extensions = [...new Set(files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]))].join(', ');
   const origin = dataset ? `${dataset.padEnd(STUDY.length)}  ` : '';
   return `${name}  ${origin}${extensions}${note ? ` (${adaptCommands(note)})` : ''}\n`;
 }
@@ -56,9 +56,9 @@ export function captionsWarning(outcomes: readonly FigureOutcome[]): string {
   return `warning: pdflatex cannot set ${characters.join(' ')} in captions.tex: use LuaLaTeX or XeLaTeX with a font that has them\n`;
 }
 
-/** Among all figures, only the five plots, the user's own and those with a warning get a line each. */
+/** Among all figures, only the main ones, the user's own and those with a warning get a line each. */
 export function hasOwnLine({ figure, note }: FigureOutcome): boolean {
-  return Boolean(note) || [...FIVE_PLOTS, ...added.flat().map(({ name }) => name)].includes(figure.name);
+  return Boolean(note) || [...MAIN_FIGURES, ...added.flat().map(({ name }) => name)].includes(figure.name);
 }
 
 export function describeOthers(drawn: readonly FigureOutcome[]): string {

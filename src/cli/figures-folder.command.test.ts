@@ -73,12 +73,12 @@ test.for([
 
 test('captions of the five plots are filed under their dataset, and keep their former names', async (t) => {
   const out = temporaryFolder(t);
-  for (const name of ['baseline', 'errors']) await runCli(['figures', '--only', name, '--out', out]);
+  for (const name of ['baseline', 'databases']) await runCli(['figures', '--only', name, '--out', out]);
   assertTells(
     readFileSync(join(out, 'captions.tex'), 'utf8'),
     '\\dqfigadd{study}{baseline}',
     '\\dqfigalias{reference/baseline}{study/baseline}',
     '\\dqfigalias{2022/baseline}{study/baseline}',
-    '\\dqfigadd{reference}{errors}',
+    '\\dqfigadd{reference}{databases}',
   );
 });

@@ -9,14 +9,13 @@ import { readInput } from '../common/inputs.js';
 import { validateJson } from '../common/parse-json.js';
 import { parseYaml } from '../common/parse-yaml.js';
 import { datasetToRead, isShippedName } from '../dataset/places.js';
-import { checkOptions } from '../figures/output/check-choices.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
+import { checkOptions, STYLE_OPTIONS } from '../figures/parts/options.js';
 import type { Style } from '../notebook/style.js';
 
 export interface PaperOptions extends FigureOptions, Style {
   figure?: string;
   data?: string;
-  database?: string;
 }
 
 export interface Paper {
@@ -38,24 +37,12 @@ const FILE = z.looseObject(
   },
   'expected the field figures',
 );
-const COLOURS = 'expected a file, or colours in quotes, such as { measured: "#7fb3d9" }';
-/** `checkOptions` and `checkStyle` check the others. */
+/** `checkOptions` checks the others. In a notebook, a bare width is px, which nobody means here. */
 const OPTIONS = z
   .looseObject({
     figure: z.string(),
     data: z.string(),
-    database: z.string(),
-    run: z.string(),
-    without2022: z.boolean(),
-    width: z.string('expected column, full, slide, or a length such as 84mm'),
-    font: z.union(
-      [z.string().transform((text) => text.split(/, */)), z.array(z.string())],
-      'expected one or two files',
-    ),
-    palette: z.union(
-      [z.string(), z.record(z.string(), z.string().regex(/^#[\da-f]{6}$/i, COLOURS))],
-      COLOURS,
-    ),
+    width: z.string(`expected ${STYLE_OPTIONS.width.expected}`),
   })
   .partial();
 
@@ -103,13 +90,14 @@ async function readOptions(file: string, name: string, entry: z.output<typeof EN
     key.replace(/-(.)/g, (_, letter) => letter.toUpperCase()),
     value,
   ]);
-  const options = validateJson(Object.fromEntries(pairs), file, OPTIONS, [name]);
+  const options: PaperOptions = validateJson(Object.fromEntries(pairs), file, OPTIONS, [name]);
   return locateErrors(file, name, () => {
-    checkOptions(options as PaperOptions, ['figure', 'data']);
+    checkOptions(options, ['figure', 'data']);
     const { figure, data, font, palette } = options;
     if (figure && isFigureFile(figure)) options.figure = beside(file, figure);
     if (data) options.data = dataPath(file, data);
-    if (font) options.font = font.map((one) => beside(file, one));
+    if (font)
+      options.font = (typeof font === 'string' ? font.split(/, */) : font).map((path) => beside(file, path));
     if (typeof palette === 'string') options.palette = beside(file, palette);
     return options;
   });

@@ -23,7 +23,7 @@ test('the file of the guide draws what the same options draw on the command line
   const { folder, draw, read } = paperIn(t);
   const { exitCode, all } = await draw(EXAMPLE);
   assert.equal(exitCode, 0, all);
-  assertTells(read('figs/captions.tex'), '{baseline}', '{tail}', '{writes}', 'latency of writes');
+  assertTells(read('figs/captions.tex'), '{baseline}', '{tail}', '{writes}', 'write latency');
   await runCli([
     ...'figures --only leader-latency --width 84mm --without-title --statistic p99'.split(' '),
     ...[
@@ -92,6 +92,6 @@ figures:
   first: { database: a }
   second: { database: b, labels: { No fault: Calm } }`);
   assert.equal(exitCode, 0, all);
-  assert.match(read('figs/first.svg'), /Healthy.*>50\s%/s);
-  assert.match(read('figs/second.svg'), /Calm.*>20\s%/s);
+  assert.match(read('figs/first.svg'), /Healthy.*>50%/s);
+  assert.match(read('figs/second.svg'), /Calm.*>20%/s);
 });

@@ -7,21 +7,20 @@ import { isCheckout, packagePath } from '../common/paths.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
-import { contentChecksum, sourceOf } from '../dataset/source.js';
-import { FIVE_PLOTS, figures, figuresOf, shippedDataOf } from '../figures/index.js';
+import { sourceOf } from '../dataset/source.js';
+import { figures, figuresOf, MAIN_FIGURES, shippedDataOf } from '../figures/index.js';
 import { cacheKey, lacksFurtherFigures, rememberNoFurtherFigures } from '../figures/output/cache.js';
-import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
+import { checkChoices } from '../figures/output/check-choices.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
 import { added, compileErrors } from '../figures/parts/added.js';
-import { type Choices, choicesIn, givenChoices } from '../figures/parts/choices.js';
-import type { Figure } from '../figures/parts/figure.js';
-import type { Theme } from '../figures/render/theme.js';
-import type { Width } from '../figures/render/width.js';
-import { readStyle } from '../notebook/style.js';
+import { givenChoices } from '../figures/parts/choices.js';
+import type { Figure, FigureOptions } from '../figures/parts/figure.js';
+import { readStyle, type Style } from '../notebook/style.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
-import { type ChosenData, chooseData, isLog } from './data-or-log.js';
+import { type ChosenData, isLog } from './data-or-log.js';
+import { dataPool } from './figure-data.js';
 import {
   describeFolder,
   describeLeftOut,
@@ -36,21 +35,12 @@ import { reportBroken } from './figures-broken.js';
 import { readOwnFigures } from './own-figures.js';
 import { print, printAside } from './terminal.js';
 
-export interface FiguresOptions extends Choices {
+export interface FiguresOptions extends FigureOptions, Style {
   paper?: string;
   data?: string;
-  database?: string;
   out?: string;
   only?: string[];
-  run?: string;
-  width?: Width | number;
-  theme: Theme;
-  dpi?: number;
-  font?: string[];
-  fontSize?: number;
-  palette?: string;
   spec?: string;
-  without2022?: boolean;
   check?: true;
   watch?: true;
   list?: true;
@@ -66,10 +56,6 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     const { drawPaper } = await import('./figures-paper.js');
     return drawPaper(options.paper, options);
   }
-  checkOptions(choicesIn(options), []);
-  const { width, fontSize } = options;
-  if (fontSize && width === 'slide')
-    throw new UserError('--font-size does not go with --width slide, whose letters are as large as fit');
   const style = await readStyle(options);
   if (options.spec) {
     const paths = await drawSpecFile(options.spec, options.out, style);
@@ -88,25 +74,27 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   // beside the five plots, each figure names its own dataset, so no note tells of the default
   const isMixed = files.length === 0 && !options.watch && studyBeside(REFERENCE) !== undefined;
   const unnamed = isBareInPackage ? EXAMPLE : isMixed ? pathOf(REFERENCE) : undefined;
-  using source = await chooseData({ ...options, data: options.data ?? unnamed });
+  await using datasets = dataPool();
+  const source = await datasets.choose({ ...options, data: options.data ?? unnamed });
   const { data, database } = source;
   if (options.watch) {
-    (await openForDrawing(data, database)).close(); // fail now if the dataset cannot be opened
+    await datasets.open(data, database); // fail now if the dataset cannot be opened
     const { watchFigures } = await import('./watch.js');
     return watchFigures(data, files);
   }
   const out = options.out ?? join(figuresFolder(data), database ?? '');
   const study = options.data === undefined && files.length === 0 ? studyBeside(data) : undefined;
-  await using datasets = datasetsFor(database);
   const drawsAll = files.length === 0 && !options.only && !options.run && !options.check;
   const dataKey = drawsAll && cacheKey([await datasets.checksum(study ?? data), database], {});
   const figuresOfData = async () =>
-    dataKey && lacksFurtherFigures(out, dataKey) ? figures : figuresOf(await datasets.open(study ?? data));
+    dataKey && lacksFurtherFigures(out, dataKey)
+      ? figures
+      : figuresOf(await datasets.open(study ?? data, database));
   const drawing: Drawing = {
     ...source,
     ...(await selectFigures(files, options, figuresOfData)),
     checksum: datasets.checksum,
-    open: datasets.open,
+    open: (folder) => datasets.open(folder, database),
     style,
     out,
     study,
@@ -125,7 +113,7 @@ interface Drawing extends Pick<ChosenData, 'data' | 'database' | 'answers'> {
   chosen: readonly Figure[];
   loadErrors: readonly string[];
   /** What was read from the files that the options name. */
-  style: Pick<FigureJob, 'fonts' | 'palette'>;
+  style: Pick<FigureJob, 'fonts' | 'palette' | 'width'>;
   /** The dataset of the five plots. If it is set, figures that have shipped data of their own are not drawn from `data`. */
   study: string | undefined;
   hasOwnFiles: boolean;
@@ -163,10 +151,12 @@ async function drawInPackage(example: Drawing, options: FiguresOptions): Promise
 async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
   const { data, database, answers, out, chosen, loadErrors, style, study, hasOwnFiles, isBrief } = drawing;
   const folderOf = ({ name }: Pick<Figure, 'name'>) => {
-    const shipped = study && shippedDataOf(name);
+    const shipped = study && shippedDataOf(name, options.run);
     return shipped ? (pathOf(shipped) ?? data) : data;
   };
   const nameOf = (folder: string) => [basename(resolve(folder)), database ?? []].flat().join('/');
+  const noteOf = (figure: Figure) =>
+    study && folderOf(figure) !== study ? nameOf(folderOf(figure)) : undefined;
   const folders = [...new Set(chosen.map(folderOf))];
   const leftOut: FigureOutcome[] = [];
   const drawn: FigureOutcome[] = [];
@@ -175,9 +165,10 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
   const isFirstLook = study && hasAllFigures && added.length === 0 && !options.check;
   const checksums = new Map<string, string>();
   for (const folder of folders) checksums.set(folder, await drawing.checksum(folder));
-  const { only: _only, out: _out, palette: _palette, ...drawOptions } = options;
+  const { only: _only, out: _out, palette: _palette, width: _width, ...drawOptions } = options;
   const job: FigureJob = {
     ...options,
+    width: style.width,
     fonts: style.fonts,
     palette: style.palette,
     out,
@@ -188,10 +179,14 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     withFormerNames: !hasOwnFiles && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), answers === undefined ? undefined : options.data),
     open: (figure) => drawing.open(folderOf(figure)),
+    optionsOf: (figure) => ({ datasetNote: noteOf(figure) }),
     cacheKeyOf(figure) {
       // the user's own code may read anything
       if (hasOwnFiles || added.flat().includes(figure)) return undefined;
-      return cacheKey([figure.name, checksums.get(folderOf(figure))], { ...drawOptions, ...style });
+      return cacheKey([figure.name, noteOf(figure), checksums.get(folderOf(figure))], {
+        ...drawOptions,
+        ...style,
+      });
     },
     onOutcome(outcome) {
       if (outcome.threw) broken.push(outcome);
@@ -200,7 +195,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
         drawn.push(outcome);
         if (!isBrief && (!job.hasAllFigures || hasOwnLine(outcome)))
           print(describeOutcome(outcome, folders.length > 1 ? folderOf(outcome.figure) : undefined));
-        if (isFirstLook && outcome.figure.name === FIVE_PLOTS.at(-1))
+        if (isFirstLook && outcome.figure.name === MAIN_FIGURES.at(-1))
           print(`${join(out, 'overview.pdf')} is ready; the other figures follow\n`);
       }
     },
@@ -264,33 +259,6 @@ async function selectFigures(
     );
   }
   return { chosen, loadErrors };
-}
-
-/** Opens and hashes each dataset once, when it is first needed. */
-function datasetsFor(database: string | undefined) {
-  const opened = new Map<string, Promise<Dataset>>();
-  const checksums = new Map<string, Promise<string>>();
-  return {
-    checksum(folder: string): Promise<string> {
-      const checksum = checksums.get(folder) ?? contentChecksum(folder);
-      checksums.set(folder, checksum);
-      return checksum;
-    },
-    open(folder: string): Promise<Dataset> {
-      const dataset = opened.get(folder) ?? openForDrawing(folder, database);
-      opened.set(folder, dataset);
-      return dataset;
-    },
-    async [Symbol.asyncDispose]() {
-      await Promise.allSettled([...opened.values()].map(async (dataset) => (await dataset).close()));
-    },
-  };
-}
-
-async function openForDrawing(folder: string, database?: string): Promise<Dataset> {
-  const { openDataset } = await import('../compat/open.js');
-  // one thread is enough for the short queries, and leaves the other cores for drawing
-  return openDataset(folder, { threads: '1' }, database);
 }
 
 function listFigures(): void {

@@ -1,87 +1,127 @@
-import { commaList, loadWords, number } from '../answers/words.js';
-import { counted } from '../common/counted.js';
-import type { LoadCurve, LoadPoint } from '../results/performance/load-curve.js';
-import { baselineOffer, baselinePart } from './parts/baseline-plot.js';
-import { COLUMN_PX, type FigureOptions, figure, MissingData, type Queryable } from './parts/figure.js';
-import { machineSentence, sentences, singleSpec, withMovedWords } from './parts/five-plots.js';
+import { commaList } from '../answers/words.js';
+import { capitalize } from '../common/capitalize.js';
+import { formerLabels } from '../compat/figure-labels.js';
+import { loadOf } from '../results/performance/load-curve.js';
+import { type BarCell, barTable } from './parts/bar-table.js';
+import { type CaptionParts, captionsFrom, methodSentences } from './parts/captions.js';
+import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
+import { curvePanel } from './parts/curve-panel.js';
+import { barAxis } from './parts/fault-rows.js';
+import { COLUMN_PX, figure } from './parts/figure.js';
+import { kindsIn } from './parts/kinds.js';
+import { contentWidth, type Strip, stackSpec } from './parts/layout.js';
+import { loadText } from './parts/load-panels.js';
 import {
+  baselinePanels,
+  hasCurve,
+  hasSeveralLoads,
   type LoadPlot,
   loadCsv,
+  loadNotes,
   loadPlot,
-  pointsOf,
-  RECOMPUTED_SENTENCE,
-  variantOf,
+  plateauSentence,
+  seriesOf,
+  statisticsOf,
 } from './parts/load-plot.js';
-import { noteSentences } from './parts/marks.js';
-import { settingSentence, systemLabel } from './parts/names.js';
-import { THROUGHPUT } from './parts/statistic.js';
+import { NO_FAULT_NAMES, systemNames } from './parts/names.js';
+import { absenceText, amountText, axisNames, metricWords, statisticWords } from './parts/statistic.js';
 
 export default figure<LoadPlot>({
   name: 'baseline',
   order: 2,
   title: 'Throughput and latency without a fault',
   question: 'How many requests are answered at each load without a fault, and how long do they take?',
-  query: queryBaseline,
+  query: (data, options) => loadPlot(data, choicesIn(options)),
   namesDatabase: true,
-  isWide: ({ systems, has2022 }) => systems.length + Number(has2022) > 2,
-  spec: (plot, widthPx = COLUMN_PX) => singleSpec(baselinePart(plot, widthPx), widthPx),
+  spec: (plot, widthPx = COLUMN_PX) => {
+    const width = contentWidth(widthPx);
+    const curves = baselinePanels(plot).map((panel) => curvePanel({ ...panel, marginPx: 30 }, width));
+    const strips = [...curves, ...systemBars(plot, width)];
+    return stackSpec(strips, relabel(plot.choices, ...headingNames(plot)), caption(plot), widthPx);
+  },
   tables: loadCsv,
   offer: baselineOffer,
-  short: (plot) => captionOf(plot),
-  caption: (plot) => captionOf(plot, baselineDetails(plot)),
+  ...captionsFrom(caption),
 });
 
-export async function queryBaseline(data: Queryable, options: FigureOptions): Promise<LoadPlot> {
-  const plot = await loadPlot(data, options);
-  const hasBoth = (one: LoadPoint) => one.means[THROUGHPUT] && one.means[plot.latency];
-  const systems = plot.systems.filter(({ points }) => points.some(hasBoth));
-  if (systems.length === 0)
-    throw new MissingData('no load with both a throughput and a latency (load-curve shows either)');
-  return { ...plot, systems };
+function subjectOf(plot: LoadPlot): string {
+  const names = statisticsOf(plot).map(statisticWords);
+  if (!hasSeveralLoads(plot)) return names.join(' and ');
+  return ['load', ...names].slice(-2).reverse().join(' against ');
 }
 
-function captionOf(plot: LoadPlot, details: readonly string[] = []): string {
-  const caption = sentences(peakWords(plot), settingSentence(pointsOf(plot), plot.choices), ...details);
-  return withMovedWords(caption, plot.choices, () => [baselinePart(plot, COLUMN_PX)]);
+function headingNames(plot: LoadPlot): Names {
+  const former = ['workers', 'load (% of capacity)', 'load (requests/s)'].map(
+    (load) => `No fault: latency against throughput, by ${load}`,
+  );
+  return [`${relabel(plot.choices, ...NO_FAULT_NAMES)}: ${subjectOf(plot)}`, ...former];
 }
 
-const perS = ({ means }: LoadPoint) => means.throughput_per_s?.value ?? 0;
-const peakOf = ({ points }: LoadCurve) => points.reduce((a, b) => (perS(b) > perS(a) ? b : a));
-
-/** Empty if the plot has only one system. */
-export function systemOf(point: LoadPoint, plot: LoadPlot): string {
-  return plot.systems.length > 1
-    ? commaList(systemLabel(point, pointsOf(plot), plot.choices), variantOf(point, plot))
-    : '';
+function caption(plot: LoadPlot): CaptionParts {
+  const { curves, choices, leftOut } = plot;
+  const isThinned = baselinePanels(plot).some((panel) =>
+    panel.curves.some(({ points }) => points.some((point) => point.hidesErrorBars)),
+  );
+  const ownHeading = choices.withoutTitle && labelFor(choices, headingNames(plot));
+  return {
+    subject: `${ownHeading || `${capitalize(subjectOf(plot))} without a fault`}.`,
+    method: methodSentences(curves.flat(), choices, isThinned ? ' at selected loads' : ''),
+    findings: [plateauSentence(plot)],
+    notes: loadNotes(plot),
+    details: leftOut.length > 0 ? [`Not drawn: ${leftOut.join('; ')}.`] : [],
+    choices,
+  };
 }
 
-/** Tells the highest throughput of all systems. */
-export function peakWords(plot: LoadPlot): string {
-  const curve = plot.systems.reduce((a, b) => (perS(peakOf(b)) > perS(peakOf(a)) ? b : a));
-  const best = peakOf(curve);
-  const system = systemOf(best, plot);
-  const peak = `${number(perS(best))} ${best.kind}s a second`;
-  if (curve.served_all)
-    return `${system || 'The cluster'} kept up with every load, up to ${peak}, so its capacity is higher.`;
-  const caveat = best.load.endsWith('%') && curve.capacity_unsure ? ` (${curve.capacity_unsure})` : '';
-  return `Throughput peaks at ${peak}, with ${loadWords(best.load)}${system && ` on ${system}`}${caveat}.`;
+/** Systems that were measured at one load get a bar each. */
+function systemBars(plot: LoadPlot, width: number): Strip[] {
+  const all = plot.curves.flat();
+  const statistics = statisticsOf(plot);
+  const loadsDiffer = new Set(all.map(loadOf)).size > 1;
+  return kindsIn(all)
+    .filter((kind) => !hasCurve(plot, kind))
+    .flatMap((kind) => {
+      const rows = seriesOf(plot).flatMap(({ label, points }) =>
+        points
+          .filter((mean) => mean.kind === kind)
+          .map((mean) => ({
+            label: commaList(label, loadsDiffer && loadOf(mean) > 0 && loadText(mean)),
+            cells: statistics.map((statistic): BarCell => {
+              const bar = mean.means[statistic];
+              return bar
+                ? { bar, text: amountText(statistic, bar.value) }
+                : { text: absenceText(mean, statistic) };
+            }),
+          })),
+      );
+      const columns = statistics.map((statistic, i) => ({
+        title: capitalize(metricWords(statistic, kind)),
+        axis: barAxis(
+          rows.flatMap(({ cells }) => cells[i] ?? []),
+          { statistic, kind, isRelative: false },
+          plot.choices,
+        ),
+      }));
+      return barTable(columns, rows, width);
+    });
 }
 
-/** The sentences for which the picture has no room. */
-export function baselineDetails(plot: LoadPlot): string[] {
-  const points = pointsOf(plot);
-  const marks = points.map((one) => ({
-    notes: one.notes,
-    workload: one.workload,
-    label: commaList(systemOf(one, plot), `${one.kind}s`, loadWords(one.load)),
-  }));
-  const [example] = plot.leftOut;
-  const leftOut = example
-    ? `Not drawn: ${counted(plot.leftOut.length, 'more setting')} in the table performance, such as “${example}”.`
-    : '';
-  return [
-    ...noteSentences(marks),
-    leftOut,
-    ...(plot.has2022 ? [RECOMPUTED_SENTENCE, machineSentence(points)] : []),
-  ];
+export function baselineOffer(plot: LoadPlot): Offer {
+  const points = plot.curves.flat();
+  const axes = kindsIn(points).flatMap((kind) =>
+    statisticsOf(plot).map((statistic) => axisNames(statistic, kind)),
+  );
+  const curves = seriesOf({ ...plot, choices: {} }).map(({ label }): Names => [label]);
+  return {
+    options: CHOICE_NAMES.filter((name) => name !== 'faults' && name !== 'shares'),
+    faults: [],
+    labels: [
+      NO_FAULT_NAMES,
+      ...points.map(systemNames(points)),
+      ...curves,
+      headingNames(plot),
+      ...axes,
+      ['', ...formerLabels()],
+    ],
+  };
 }

@@ -8,6 +8,7 @@ import { CRITICAL_SHARES, type Sweep, sweeps } from '../results/derived/sweep.js
 import { severityRank } from '../vocabulary/faults.js';
 import { plotTitle } from './parts/axis.js';
 import { figure, type Plot } from './parts/figure.js';
+import { MIN_FONT_PX } from './render/theme.js';
 
 /** A smaller share of unserved requests is shown as 0 %. */
 const MIN_SHARE = 0.005;
@@ -144,7 +145,7 @@ function heatMap(title: string, all: readonly Sweep[], isLast: boolean): Plot {
         },
       },
       {
-        mark: { type: 'text', fontSize: 8 },
+        mark: { type: 'text', fontSize: MIN_FONT_PX },
         encoding: {
           x,
           y,

@@ -1,5 +1,5 @@
 import { faultLabels } from '../answers/labels.js';
-import { capitalize, faultOnRole, faultVariantWords, percent, round } from '../answers/words.js';
+import { capitalize, faultOnRole, faultVariantWords, onRole, percent, round } from '../answers/words.js';
 import { groupBy } from '../common/group.js';
 import { keepOneDatabase, mainSetting } from '../results/core/setting.js';
 import { isControl } from '../results/derived/baseline.js';
@@ -12,7 +12,7 @@ import {
 } from '../results/derived/find-service-levels.js';
 import { faultDescription, NO_FAULT, severityRank } from '../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
-import { minRowHeight, noteBelow, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
+import { minRowHeight, noteBelow, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { textsAtRight } from './parts/layers.js';
 import { wrapLabel } from './parts/wrap.js';
@@ -126,7 +126,10 @@ function spec(all: readonly Estimates[]): Spec {
   const kinds = KINDS.filter((kind) => all.some((one) => one.kind === kind));
   const plot = (kind: Kind, i: number): Plot => {
     const ofKind = all.filter((one) => one.kind === kind);
-    const texts = ofKind.map((one) => ({ label: labelOf(one), text: failedPercent(one) }));
+    const texts = ofKind.map((one) => ({
+      label: labelOf(one),
+      text: percent(Number(successShare(one).toFixed(9))),
+    }));
     const y = rowAxis(labels, i === 0);
     return {
       height: { step: Math.max(16, minRowHeight(labels)) },
@@ -141,7 +144,7 @@ function spec(all: readonly Estimates[]): Spec {
               field: 'start',
               type: 'quantitative',
               title: null,
-              axis: { labelExpr: PERCENT_LABEL, values: [0, 0.5, 1] },
+              axis: { labelExpr: "100 * datum.value + (datum.value == 1 ? '%' : '')", values: [0, 0.5, 1] },
               scale: { domain: [0, 1] },
             },
             x2: { field: 'end' },
@@ -152,15 +155,16 @@ function spec(all: readonly Estimates[]): Spec {
       ],
     };
   };
-  const failed = all.some(({ arrivals }) => arrivals === 'open') ? 'failed, or took over 1 s' : 'failed';
+  const deadline = all.some(({ arrivals }) => arrivals === 'open') ? ' within 1 s' : '';
   const failsAnyway = all.some((one) => one.fault === NO_FAULT && successShare(one) < MAX_SUCCESS_SHARE);
   const notes = [
-    `Number: the share that ${failed}`,
-    ...(failsAnyway ? ['Requests of this load also fail without a fault: see the first row'] : []),
+    ...(roles.size === 1 ? [...roles].map((role) => `Faults ${onRole(role)}`) : []),
+    `At right: requests that succeeded${deadline}`,
+    ...(failsAnyway ? ['This load also has failures without a fault (first row)'] : []),
   ];
   return {
     title: noteBelow(notes),
-    spacing: 30,
+    spacing: 12,
     hconcat: kinds.map(plot),
     resolve: { scale: { color: 'shared' } },
   };

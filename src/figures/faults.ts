@@ -1,21 +1,36 @@
-import { capitalize, faultWords, onRole } from '../answers/words.js';
+import { capitalize, commaList, faultWords, onRole } from '../answers/words.js';
 import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
 import { campaignAdvice } from '../results/core/setting.js';
-import { published } from '../results/derived/published.js';
+import { levelKey } from '../results/derived/configurations.js';
+import { KINDS } from '../results/derived/find-service-levels.js';
+import { bySystem } from '../results/derived/systems.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
-import { type Choices, choicesIn, givenChoices, UnmetChoice } from './parts/choices.js';
-import { faultDetails, faultFindings } from './parts/fault-caption.js';
+import { captionsFrom } from './parts/captions.js';
 import {
-  allFaultsOf,
+  CHOICE_NAMES,
+  type Choices,
+  choicesIn,
+  labelFor,
+  type Names,
+  relabel,
+  UnmetChoice,
+} from './parts/choices.js';
+import { faultCaption } from './parts/fault-caption.js';
+import {
   chooseFaults,
-  type FaultPlot,
+  comparableStatistic,
+  everyFault,
   type Faults,
   faultsOf,
+  filterFaults,
+  ROLES,
   type Role,
+  requireFewRows,
   roleOf,
 } from './parts/fault-choice.js';
-import { faultOffer, faultPart, isWidePlot } from './parts/fault-plot.js';
+import { faultOffer } from './parts/fault-labels.js';
+import { type FaultPlot, faultCurves, faultStrips } from './parts/fault-plot.js';
 import {
   COLUMN_PX,
   type Figure,
@@ -24,8 +39,9 @@ import {
   MissingData,
   type Queryable,
 } from './parts/figure.js';
-import { sentences, singleSpec, withMovedWords } from './parts/five-plots.js';
-import { type Measure, requireMeasured, THROUGHPUT } from './parts/statistic.js';
+import { contentWidth, stackSpec } from './parts/layout.js';
+import { allNames } from './parts/names.js';
+import { type Measure, requireMeasured, statisticWords, THROUGHPUT } from './parts/statistic.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {
   role: Role;
@@ -89,7 +105,7 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
   );
   const levels = faults.flatMap((fault, i) => {
     const isUnique = stems.filter((other) => other === stems[i]).length === 1;
-    return (['leader', 'follower', 'node'] as const).map(
+    return ROLES.map(
       (role): Definition => ({
         name: `${stems[i]}${isUnique ? '' : `-${i + 1}`}-${role}-levels`,
         order: 8.5,
@@ -109,67 +125,110 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
 
 function faultFigure(definition: Definition): Figure {
   const { role, measures, faults, ...metadata } = definition;
-  return figure<FaultPlot & WithOpenLoops>({
+  const caption = (plot: RolePlot) => {
+    const hasCurves = faultCurves(plot).length > 0;
+    const subject = `${capitalize(statisticWords(plot.statistic))} ${hasCurves ? 'at each load, ' : ''}${plot.levelsOf ? 'at each level of one' : 'with a'} fault ${onRole(role)}${hasCurves ? '' : ', compared with no fault'}.`;
+    const ownHeading = plot.choices.withoutTitle && labelFor(plot.choices, headingNames(plot, role));
+    return faultCaption(
+      plot,
+      plot.statistic,
+      ownHeading ? `${ownHeading}.` : subject,
+      hasCurves ? '' : undefined,
+    );
+  };
+  return figure<RolePlot & WithOpenLoops>({
     ...metadata,
+    ...captionsFrom(caption),
     file: 'faults',
     namesDatabase: true,
     query: async (data, options) => withOpenLoops(data, await queryFaults(data, definition, options)),
-    isWide: isWidePlot,
-    spec: (plot, widthPx = COLUMN_PX) => singleSpec(faultPart(plot, widthPx), widthPx),
-    offer: faultOffer,
-    short: (plot) => captionOf(plot),
-    caption: (plot) => captionOf(plot, faultDetails(plot)),
+    isWide: (plot) => bySystem(everyFault(plot)).length > 2,
+    spec: (plot, widthPx = COLUMN_PX) =>
+      stackSpec(
+        faultStrips(plot, contentWidth(widthPx)),
+        relabel(plot.choices, ...headingNames(plot, role)),
+        caption(plot),
+        widthPx,
+      ),
+    offer: (plot) => {
+      const { faults, labels } = faultOffer(plot, [plot.statistic]);
+      const unused = [
+        plot.statistic === THROUGHPUT && 'statistic',
+        faultCurves(plot).length === 0 && 'yRange',
+      ];
+      return {
+        options: CHOICE_NAMES.filter((name) => !unused.includes(name)),
+        faults,
+        labels: [...labels, headingNames(plot, role)],
+      };
+    },
     tables: ({ means, outages, statistic, openLoops }) =>
       meansCsv(means, statistic === THROUGHPUT ? ['served'] : LATENCY_STATISTICS, outages, openLoops),
   });
 }
 
-function captionOf(plot: FaultPlot, details: readonly string[] = []): string {
-  const caption = sentences(faultFindings(plot), ...details);
-  return withMovedWords(caption, plot.choices, () => [faultPart(plot, COLUMN_PX)]);
+interface RolePlot extends FaultPlot {
+  /** Set for a plot of the levels of this fault. */
+  levelsOf?: string;
 }
 
-function plotOf(
+export function headingNames(
+  { statistic, levelsOf, choices }: Pick<RolePlot, 'statistic' | 'levelsOf' | 'choices'>,
+  role: Role,
+): Names {
+  const subject = levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults';
+  const ownSubject = levelsOf ? relabel(choices, subject, levelsOf, formerFaultWords(levelsOf)) : subject;
+  const rest = `${onRole(role)}: ${statistic === THROUGHPUT ? 'throughput' : 'latency'}`;
+  return [
+    `${ownSubject} ${rest}`,
+    `${subject} ${rest}`,
+    ...KINDS.map((kind) => `${subject} ${rest} of ${kind}s`),
+  ];
+}
+
+/** Undefined if the plot would have nothing to compare. */
+export function plotOf(
   all: Faults,
   { role, measures, faults }: Definition,
-  of2022: FaultPlot['published'] = [],
   choices: Choices = {},
-): FaultPlot | undefined {
-  const question = { role, measures, published: of2022, choices };
-  if (!faults) return chooseFaults(all, question);
-  return faults.map((levelsOf) => chooseFaults(all, { ...question, levelsOf })).find(Boolean);
+): RolePlot | undefined {
+  for (const levelsOf of faults ?? [undefined]) {
+    const available = filterFaults(
+      all,
+      (item) => roleOf(item) === role && item.fault === (levelsOf ?? item.fault),
+    );
+    const hasLevels = bySystem(available.means).some((system) => new Set(system.map(levelKey)).size > 1);
+    const chosen = chooseFaults(available, choices);
+    const statistic = comparableStatistic(chosen, choices.statistic && levelsOf ? ['latency'] : measures);
+    if (statistic && (!levelsOf || hasLevels)) return { ...chosen, statistic, levelsOf };
+  }
+  return undefined;
 }
 
-export async function queryFaults(
+async function queryFaults(
   data: Queryable,
   definition: Definition,
   options: FigureOptions,
-): Promise<FaultPlot> {
-  const of2022 = published().filter((one) => one.figure === definition.name);
-  const usual = plotOf(await faultsOf(data), definition, of2022);
+): Promise<RolePlot> {
+  const all = await faultsOf(data);
+  const usual = plotOf(all, definition);
   if (!usual) throw new MissingData(await whyMissing(data, definition));
-  let plot: FaultPlot | undefined = usual;
-  if (givenChoices(options).length > 0) {
-    const choices = choicesIn(options);
-    if (!definition.measures.includes('latency')) delete choices.statistic;
-    const all = await (choices.kind ? allFaultsOf : faultsOf)(data);
-    requireMeasured(
-      all.means.filter((one) => roleOf(one) === definition.role),
-      choices,
-    );
-    const measures = choices.statistic ? (['latency'] as const) : definition.measures;
-    plot = plotOf(all, { ...definition, measures }, of2022, choices);
-  }
-  if (!plot) throw noBarError(usual, options);
+  const choices = choicesIn(options);
+  if (!definition.measures.includes('latency')) delete choices.statistic;
+  requireMeasured(usual.available.means, choices);
+  const plot = plotOf(all, definition, choices);
+  if (!plot) throw noBarError(usual, choices);
   if (options.shares && !plot.means.some(({ baseline }) => baseline))
     throw new UnmetChoice('shares need runs without a fault, which the data lacks');
-  return options.without2022 ? { ...plot, published: [] } : plot;
+  requireFewRows(plot);
+  return plot;
 }
 
-function noBarError({ role, available }: FaultPlot, { faults = [], kind, statistic }: Choices): UnmetChoice {
-  const chosen = [...faults, kind, statistic].filter(Boolean).join(', ');
-  const labels = [...new Set(available.map(([label]) => label))];
-  return new UnmetChoice(`no bar ${onRole(role)} for ${chosen}. There are: ${labels.join('; ')}`);
+export function noBarError(available: Faults, { faults = [], kind, statistic }: Choices): UnmetChoice {
+  const labels = new Set(everyFault(available).map((item) => allNames(item)[0]));
+  return new UnmetChoice(
+    `no bar for ${commaList(...faults, kind, statistic)}. There are: ${[...labels].join('; ')}`,
+  );
 }
 
 async function whyMissing(data: Queryable, { role, measures, faults }: Definition): Promise<string> {

@@ -1,4 +1,4 @@
-import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
+import { STUDY } from '../vocabulary/shipped-data.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
 import closedLoop from './closed-loop.js';
@@ -53,7 +53,7 @@ export async function figuresOf(data: Queryable): Promise<Figure[]> {
   );
 }
 
-export const FIVE_PLOTS: readonly FigureName[] = [
+export const FIVE_PLOTS: readonly string[] = [
   'baseline',
   'leader-throughput',
   'leader-latency',
@@ -61,23 +61,24 @@ export const FIVE_PLOTS: readonly FigureName[] = [
   'follower-latency',
 ];
 
-const OF_STUDY: readonly FigureName[] = [
-  'overview',
-  ...FIVE_PLOTS,
-  'cpu-levels',
-  'memory-levels',
-  'load-curve',
-];
-/** These need the severities of 2022, which are the same on the leader and on a follower. */
-const OF_2022: readonly FigureName[] = ['published', 'leader-or-follower'];
+export const MAIN_FIGURES: readonly string[] = ['overview', ...FIVE_PLOTS, 'published'];
 
-/** Returns the shipped dataset that a figure comes from if none is chosen. Undefined for those of the reference. */
-export function shippedDataOf(name: string): string | undefined {
-  const figure = figures.find((one) => one.name === name);
-  if (!figure) return name.endsWith('-levels') ? STUDY : undefined;
-  const drawnName = figure.drawnAs ?? name;
-  if (OF_2022.some((one) => one === drawnName)) return CAMPAIGN_2022;
-  return OF_STUDY.some((one) => one === drawnName) ? STUDY : undefined;
+/** The figures that the shipped study has runs for. A test compares this list with the data. */
+const OF_STUDY: readonly string[] = [
+  ...MAIN_FIGURES,
+  'load-curve',
+  'leader-or-follower',
+  'every-request',
+  'outage-anatomy',
+  'errors',
+  'evidence',
+];
+
+/** Returns the shipped dataset that a figure comes from if none is chosen. Undefined for the reference, whose runs the option `run` names. */
+export function shippedDataOf(name: string, run?: string): string | undefined {
+  const figure = figures.find((candidate) => candidate.name === name);
+  if (figure && (added.flat().includes(figure) || (run && figure.ofRun))) return undefined;
+  return name.endsWith('-levels') || OF_STUDY.includes(figure?.drawnAs ?? name) ? STUDY : undefined;
 }
 
 /** The names of the built-in figures. */

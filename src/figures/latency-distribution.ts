@@ -17,6 +17,7 @@ import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { DURATION_LABEL, logTicks, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
 import { COLUMN_PX, figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { withoutRareWrites } from './parts/kinds.js';
+import { MIN_FONT_PX } from './render/theme.js';
 
 /** More lines in one plot would be hard to tell apart. */
 const MAX_FAULTS = 2;
@@ -138,11 +139,11 @@ function spec(all: readonly Distribution[], widthPx = COLUMN_PX): Spec {
     height: roles.length > 1 ? 60 : 90,
     title: {
       text: `${capitalize(kind)}s, fault ${onRole(role)}`,
-      fontSize: 9,
+      fontSize: MIN_FONT_PX,
       offset: 4,
     },
     data: { values: rows.filter((row) => row.role === role && row.kind === kind) },
-    mark: { type: 'line', strokeWidth: 1.4, interpolate: 'monotone', clip: true },
+    mark: { type: 'line', strokeWidth: 1.4, point: { size: 10 }, clip: true },
     encoding: {
       x: {
         field: 'ms',

@@ -35,15 +35,21 @@ async function barOf(context: TestContext, load: MadeUpLoad) {
 
 test('a bar lasts until service was back for good, or else until the run ended', async (context) => {
   const outage = { fromS: 1, toS: 4 };
-  assert.deepEqual(await barOf(context, { outage }), ['no leader 2', 'no answer 3']);
-  assert.equal((await barOf(context, { outage, failing: { fromS: 15, toS: 22 } })).at(-1), 'some answers 21');
-  assert.equal((await barOf(context, { outage, failing: { fromS: 15, toS: 30 } })).at(-1), 'some answers 29');
+  assert.deepEqual(await barOf(context, { outage }), ['no leader 2', 'clients still wait 3']);
+  assert.equal(
+    (await barOf(context, { outage, failing: { fromS: 15, toS: 22 } })).at(-1),
+    'some responses 21',
+  );
+  assert.equal(
+    (await barOf(context, { outage, failing: { fromS: 15, toS: 30 } })).at(-1),
+    'some responses 29',
+  );
 });
 
 test('no bar ends at a write of the old leader', async (context) => {
   // cut off at 2 s, it acknowledges writes until 10 s. Another node leads at 12 s, and answers at 16 s
   const stops = await barOf(context, { outage: { faultS: 2, fromS: 10, toS: 16 } });
-  assert.match(stops.join(', '), /^old leader [78], no leader 10, no answer 1[34]/);
+  assert.match(stops.join(', '), /^old leader [78], no leader 10, clients still wait 1[34]/);
   assert.match(stops.at(-1)!, / 14$/);
   const goesOn = { outage: { faultS: 2, fromS: 10, toS: 10.01 }, verify: { lost: { fromS: 2, toS: 12 } } };
   assert.deepEqual(await barOf(context, goesOn), ['old leader 10']);

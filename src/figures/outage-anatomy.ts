@@ -28,6 +28,7 @@ import { minRowHeight, noteBelow, rowAxis, styleEncoding } from './parts/axis.js
 import { figure, MissingData, type Spec } from './parts/figure.js';
 import { textsAtRight } from './parts/layers.js';
 import { wrapLabel } from './parts/wrap.js';
+import { MIN_FONT_PX } from './render/theme.js';
 
 const MAX_ROWS = 10;
 /** Longer labels are wrapped, to leave room for the bars. */
@@ -35,13 +36,13 @@ const MAX_LINE_LENGTH = 30;
 /** A leader loss is left out unless it lost writes, or writes waited longer than this in some trial. Clients do not notice shorter waits. */
 const MIN_WAIT_S = 0.05;
 /** The height of a line of the texts at the right. */
-const LINE_PX = 9;
+const LINE_PX = 10;
 
 const PHASES = [
   { name: 'old leader', colour: '$ok' },
   { name: 'no leader', colour: '$muted' },
-  { name: 'no answer', colour: '$second' },
-  { name: 'some answers', colour: '$none' },
+  { name: 'clients still wait', colour: '$second' },
+  { name: 'some responses', colour: '$none' },
 ];
 
 /** `onlyRelease` is set if the rows of other releases were left out. `notes` say what else was. */
@@ -192,7 +193,7 @@ function spec(all: readonly Row[]): Spec {
         },
       },
       textsAtRight(means, y, { fontWeight: 600, dy }),
-      ...(remarks.length > 0 ? [textsAtRight(remarks, y, { fontSize: 7.5, dy })] : []),
+      ...(remarks.length > 0 ? [textsAtRight(remarks, y, { fontSize: MIN_FONT_PX, dy })] : []),
     ],
   };
 }

@@ -1,11 +1,12 @@
 import { UserError } from '../common/errors.js';
-import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
+import { checkChoices } from '../figures/output/check-choices.js';
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
+import { checkOptions } from '../figures/parts/options.js';
 import { type Rendered, type RenderOptions, renderAtWidth } from '../figures/render/render.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { figureTooltips } from './interactive/meanings.js';
 import type { Interaction } from './interactive/output.js';
-import { checkStyle, type Layout, saveDrawing, tracked } from './save.js';
+import { type Layout, saveDrawing, tracked } from './save.js';
 import { readStyle, type Style } from './style.js';
 
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
@@ -59,15 +60,11 @@ export interface MissingDrawing {
   readonly missing: string;
 }
 
-export interface DrawingOptions extends Style, Pick<RenderOptions, 'title' | 'fonts'>, FigureOptions {
-  /** Draws only the runs of this database, such as `etcd`. Default: all; a figure that can show only one names it. */
-  database?: string;
-}
+export interface DrawingOptions extends Style, Pick<RenderOptions, 'title' | 'fonts'>, FigureOptions {}
 
 export async function drawFigure(data: Queryable, figure: Figure, options: DrawingOptions): Promise<Drawing> {
   const { name, title, question } = figure;
   checkOptions(options, ['title', 'fonts']);
-  checkStyle({ theme: options.theme, palette: options.palette });
   await checkChoices([figure], async () => data, options);
   try {
     const result = await figure.query(data, options);

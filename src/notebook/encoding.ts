@@ -139,7 +139,7 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
 }
 
 /** About the width of a letter on an axis, with its share of the gap between two names. */
-const LETTER_PX = 5.2;
+const LETTER_PX = 5.4;
 
 /** Turns names only if two neighbours would collide. Vega decides, because `save` lays a plot out again for another width. */
 function axisOfNames({ field, names }: PlotChannel, values: DataRow[]) {

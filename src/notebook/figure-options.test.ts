@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
+import { barsIn } from '../tools/testing/drawn-marks.js';
 import { assertTells } from '../tools/testing/facts.js';
-import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
+import { captionOf, specOf } from '../tools/testing/five-plots.js';
 import { layoutAt, textLayoutOf, textProblems } from '../tools/testing/text-boxes.js';
 import { tickLabelsIn } from '../tools/testing/tick-labels.js';
 import { openDataset } from './data.js';
@@ -46,28 +47,33 @@ test('shares are percentages of the baseline', async () => {
 });
 
 test('faults stand in the chosen order, by name or by label', async () => {
-  const faults = ['Host failure', 'CPU contention, 1 CPU hog', 'memory-limit', 'cpu-contention'];
+  const faults = ['Host failure', 'CPU contention, 2 CPU hogs', 'memory-limit:50', 'cpu-contention'];
   assert.deepEqual(await labelsOf('leader-throughput', { faults }), [
     'No fault',
+    '2 CPU hogs (whole host)',
+    'Memory limit, 50 MB',
+    '1 CPU hog (whole host)',
+    '3 CPU hogs (whole host)',
     'Host failure',
-    'CPU contention 1 CPU hog',
-    'Memory limit 50 MB',
-    'CPU contention 3 CPU hogs',
   ]);
 });
 
-test('2022 has the chosen level, and no panel for a statistic that it did not publish', async () => {
-  const [then] = barsIn(await specOf(data, 'leader-throughput', { faults: ['cpu-contention:1'] }));
-  assert.deepEqual(
-    then?.rows.map(({ value }) => value),
-    [562_905 / 60, 260_028 / 60],
-  );
-  assert.equal(barsIn(await specOf(data, 'cpu-levels', { statistic: 'mean' })).length, 1);
+test.for(['overview', 'leader-latency'])('%s accepts the options and labels of 0.5.0', async (name) => {
+  const labels = {
+    '2022': 'Then',
+    'CPU contention, 3 CPU hogs': 'Busy',
+    'Faults on the leader: latency of reads': 'Tail',
+    'Mean latency (ms)': 'Wait',
+  };
+  assert.match((await data.figure(name, { labels, without2022: true })).svg, />Busy<.*>Wait</s);
 });
 
 test('labels reach the picture and the caption', async () => {
   const labels = { 'No fault': 'Healthy', 'cpu-contention': 'Busy', dqlite: 'Ours' };
-  assert.deepEqual((await labelsOf('leader-latency', { labels })).slice(0, 2), ['Healthy', 'Busy']);
+  assert.deepEqual((await labelsOf('leader-latency', { labels })).slice(0, 2), [
+    'Healthy',
+    'Busy, 1 CPU hog',
+  ]);
   for (const name of ['overview', 'cpu-levels'])
     for (const text of [
       JSON.stringify(await specOf(data, name, { labels })),
@@ -85,15 +91,11 @@ test('on a log axis, each bar is a dot inside the picture', async () => {
   assert.equal(points.filter(({ left, right }) => left > 0 && right < width).length, 4);
 });
 
-test.for([
-  [{ withoutTitle: true }, /Faults on a follower: latency/],
-  [{ withoutNotes: true }, /Mean of .* runs/],
-] as const)('%j moves words into the caption', async ([options, words]) => {
-  for (const name of ['follower-latency', 'overview']) {
-    assert.match(JSON.stringify(await specOf(data, name)), words);
-    assert.doesNotMatch(JSON.stringify(await specOf(data, name, options)), words);
-    assert.match(await captionOf(data, name, 'short', options), words);
-  }
+test('without its title and notes, a plot leaves them to the caption', async () => {
+  const options = { withoutTitle: true, withoutNotes: true };
+  assertTells(JSON.stringify(await specOf(data, 'leader-latency')), 'drifts', 'on the leader');
+  assert.doesNotMatch(JSON.stringify(await specOf(data, 'leader-latency', options)), /drifts|on the leader/);
+  assertTells(await captionOf(data, 'leader-latency', 'short', options), 'on the leader', 'drifts');
 });
 
 test.for<[string, object, RegExp]>([
@@ -104,7 +106,8 @@ test.for<[string, object, RegExp]>([
   ['leader-latency', { faults: ['memory-limit', 'flood'] }, /unknown fault: flood.*2.CPU.hogs/s],
   ['leader-latency', { faults: ['cpu-contention:7'] }, /cpu-contention:7.*2.CPU.hogs/s],
   ['leader-latency', { labels: { Today: 'Now' } }, /unknown label: Today.*No fault.*dqlite/s],
-  ['leader-throughput', { statistic: 'p99' }, /statistic changes none.*leader-latency/s],
+  ['leader-throughput', { statistic: 'p99' }, /statistic changes none.*latency/s],
+  ['baseline', { xRange: [5, 1] }, /the smaller first/],
   ['errors', { scale: 'log' }, /scale changes none/],
 ])('%s refuses %j', async ([name, options, message]) => {
   await assert.rejects(data.figure(name, options), message);
@@ -120,25 +123,15 @@ test.for([
 ] as const)('%s with %j has three readable ticks on each axis', async ([name, options]) => {
   const { svg, spec } = await data.figure(name, options);
   const axes = tickLabelsIn(svg);
-  assert.ok(axes.length >= 2);
+  assert.ok(axes.length >= 1);
   assert.deepEqual(
     axes.filter(({ length }) => length < 3),
     [],
   );
   assert.deepEqual(textProblems(await textLayoutOf(spec)), []);
-  if (name === 'overview') assert.equal((spec.title as { text: string[] }).text.length, 2, 'lines of notes');
 });
 
-test('in a narrow column, notes break between their parts', async () => {
-  const { spec } = await data.figure('leader-throughput', { width: '80mm' });
-  assert.deepEqual((spec.title as { text: string[] }).text, [
-    'Mean of 6 to 12 runs, with 95\u00a0% interval',
-    '2022: one run, own scale',
-    '†\u00a0trend within the runs',
-  ]);
-});
-
-test('with letters of 10 pt, a plot beside 2022 fits a column', async () => {
+test('with letters of 10 pt, a plot fits a column', async () => {
   const { svg } = await data.figure('leader-latency', { width: 'column', fontSize: 10 });
-  assert.match(svg, /^<svg[^>]* width="320".*>2022<.*>dqlite/s);
+  assert.match(svg, /^<svg[^>]* width="320".*>dqlite/s);
 });

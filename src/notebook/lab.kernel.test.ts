@@ -36,9 +36,8 @@ test('in JupyterLab, a plot has tooltips and zooms, and a cell saves a PDF', {
   assert.match(pdf, /^%PDF.*\/FontName \/\w+\+Inter.*\/FontFile2/s);
 
   const drawings = page.locator('.jp-OutputArea svg.marks');
-  // the first bar is that of 2022, which published 9381.75
   const bar = drawings.nth(1).locator('.role-mark.mark-rect path').first();
-  assert.match(await tooltipAt(bar), /No fault\s+Reads\/s:?\s+9,382/);
+  assert.match(await tooltipAt(bar), /1 CPU hog.*\s+Throughput \(reads\/s\):?\s+10,694 \(95/);
   const point = drawings.first().locator('.role-mark.mark-symbol').last().locator('path').nth(2);
   assert.match(await tooltipAt(point), /Time \(s\):?\s+40\s+Reads\/s:?\s+1,235/);
 

@@ -49,18 +49,22 @@ export function panelOf(
   const arranged: Arrangement = standsInGroups
     ? sideBySide(options, rows, placeAxis, isStacked)
     : inOrder(options, rows);
-  const colours: { color?: object } = color
+  const colours: { color?: { legend?: object; scale?: object } } = color
     ? withLegend(encodeColour(color, mark, rows.values, isGrey), options, rows)
     : {};
   if (palette && colours.color)
-    colours.color = { ...colours.color, scale: { ...Object(colours.color).scale, range: palette } };
+    colours.color = { ...colours.color, scale: { ...colours.color.scale, range: palette } };
+  const style: { fillOpacity?: number; box?: { opacity: number } } = styleOf(options, rows, isStacked);
+  const symbolOpacity = style.fillOpacity ?? style.box?.opacity;
+  if (symbolOpacity && colours.color?.legend)
+    colours.color.legend = { ...colours.color.legend, symbolOpacity };
   const isOriented = valueAxis !== undefined && !['point', 'tick', 'rect'].includes(mark);
   const main = {
     mark: {
       type: mark,
       // with numbers on both axes, Vega-Lite cannot infer the direction
       ...(isOriented ? { orient: valueAxis === 'x' ? 'horizontal' : 'vertical' } : {}),
-      ...styleOf(options, rows, isStacked),
+      ...style,
       ...(palette && !color ? { color: palette[0] } : {}),
       ...arranged.mark,
     },

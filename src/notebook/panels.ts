@@ -1,12 +1,12 @@
 import { UserError } from '../common/errors.js';
 import { noteBelow, plotHeading } from '../figures/parts/axis.js';
 import type { Spec } from '../figures/parts/figure.js';
+import { invalidOption } from '../figures/parts/options.js';
 import type { Theme } from '../figures/render/theme.js';
 import { type Drawing, type PendingDrawing, pendingDrawing } from './drawing.js';
 import type { Tooltips } from './interactive/tooltips.js';
 import { type PlotSource, plotSources } from './plot.js';
 import { channelOptions } from './plot-options.js';
-import { invalidOption } from './style.js';
 import { drawPlotSpec } from './vega-lite.js';
 
 /**

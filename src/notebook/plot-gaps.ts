@@ -1,19 +1,22 @@
 import type { DrawnRows } from './drawn-rows.js';
 import { numberOf, typeOf } from './encoding.js';
+import { namesTime } from './interactive/zoom.js';
 import { equalIn } from './plot-notes.js';
 import { facetsOf, type PlotOptions } from './plot-options.js';
 import type { DataRow } from './rows.js';
 
-/** Points are evenly spaced if this share of their distances is about the usual one. 1, 2, 3, 4, 8 and 16 workers are not. */
+/** Points are evenly spaced if this share of their distances is about the usual one. */
 const MIN_EVEN = 0.75;
 const JITTER = 0.2;
 
-/** Adds a row without a value wherever evenly spaced points lack one, as the seconds of an outage do. Vega-Lite breaks a line there. */
+/** Adds a row without a value wherever evenly spaced times lack one, as the seconds of an outage do. Vega-Lite breaks a line there. */
 export function withGaps(options: PlotOptions<DataRow>, rows: DrawnRows, placeAxis: 'x' | 'y'): DataRow[] {
   const { values, color, [placeAxis]: place } = rows;
   const runsAlongAxis = ['line', 'area'].includes(options.mark) && options.order === undefined;
   const isLinear = typeOf(place, values) !== 'nominal' && place.scale !== 'log';
-  if (options.connect || !runsAlongAxis || !isLinear) return values;
+  // other numbers, such as those of workers, were chosen, so none is missing
+  const isTime = typeOf(place, values) === 'temporal' || namesTime(place.field, place.title);
+  if (options.connect || !runsAlongAxis || !isLinear || !isTime) return values;
   const keys = [...facetsOf(options), ...(color ? [color.field] : [])];
   const valueField = rows[placeAxis === 'x' ? 'y' : 'x'].field;
   const bin = place.bins?.at(0);

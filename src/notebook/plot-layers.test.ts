@@ -64,7 +64,7 @@ test('notes tell of mixed means, single trials, and values beyond an axis', asyn
   );
 });
 
-test('a line and its band break at missing seconds, but not between 4 and 8 workers', async () => {
+test('a line and its band break at missing seconds, but not between 8 and 12 workers', async () => {
   const pieces = (svg: string, role = 'line') =>
     new RegExp(`"${role} mark"[^>]* d="([^"]+)`).exec(svg)?.[1]?.match(/M/g)?.length;
   const svg = await draw(seconds, { ...overTime, interval: true });
@@ -72,7 +72,7 @@ test('a line and its band break at missing seconds, but not between 4 and 8 work
   assert.equal(pieces(await draw(seconds, { ...overTime, connect: true })), 1);
   const dates = seconds.map(({ second, rate }) => ({ second: new Date(1.8e12 + 1000 * second), rate }));
   assert.equal(pieces(await draw(dates, overTime)), 2);
-  const load = [1, 2, 3, 4, 8, 16].map((workers) => ({ workers, rate: 5 }));
+  const load = [1, 2, 3, 4, 5, 6, 7, 8, 12, 16].map((workers) => ({ workers, rate: 5 }));
   assert.equal(pieces(await draw(load, { ...overTime, x: 'workers' })), 1);
 });
 
@@ -346,4 +346,19 @@ test('bars at numbers fill most of their room', async () => {
 test('Unix times in ns, which a frame has as text, are times', async () => {
   const table = ['1798367805964000000', '1798367810976000000'].map((time_ns) => ({ time_ns, rate: 1 }));
   assert.match(await draw(table, { mark: 'line', x: 'time_ns', y: 'rate' }), /for a utc scale/);
+});
+
+test.for([
+  { mark: 'bar', interval: true },
+  { mark: 'bar', points: true },
+  { mark: 'boxplot' },
+  { mark: 'area' },
+] as const)('the keys of a legend are as transparent as the marks of %j', async (options) => {
+  const rows = ['read', 'write'].flatMap((kind) =>
+    [1, 1, 2, 2].map((workers, rate) => ({ kind, workers, rate })),
+  );
+  const svg = await draw(rows, { ...options, x: 'workers', y: 'rate', color: 'kind' });
+  const opacityIn = (group: string) =>
+    /opacity="(0\.\d+)"/.exec(new RegExp(`${group}[^>]*><path[^>]*`).exec(svg)![0])?.[1];
+  assert.equal(opacityIn('role-legend-symbol'), opacityIn('mark-(rect|area) role-mark'));
 });

@@ -2,11 +2,10 @@ import { basename, extname } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import { fileErrorMessage } from '../common/file-errors.js';
 import { writeFileWhole } from '../common/files.js';
+import { checkOptions, STYLE_OPTIONS } from '../figures/parts/options.js';
 import { type Rendered, type RenderOptions, TooNarrow } from '../figures/render/render.js';
 import { fixTextWidths } from '../figures/render/text-widths.js';
-import { COLOUR_NAMES, THEMES } from '../figures/render/theme.js';
-import { parseFontSize, parseWidth } from '../figures/render/width.js';
-import { invalidOption, readStyle, type Style } from './style.js';
+import { readStyle, type Style } from './style.js';
 
 /** What it takes to draw a drawing again. */
 export interface Layout {
@@ -27,7 +26,7 @@ const FORMATS: Record<string, Format> = {
   '.json': async ({ spec }) => `${JSON.stringify(spec, null, 1)}\n`,
 };
 
-const OPTION_NAMES: readonly string[] = ['width', 'theme', 'font', 'fontSize', 'dpi', 'palette'];
+const OPTION_NAMES = Object.keys(STYLE_OPTIONS);
 
 export async function saveDrawing(layout: Layout, title: string, path: string, style: Style): Promise<void> {
   const extension = extname(path).toLowerCase();
@@ -65,16 +64,7 @@ function csvOf(layout: Layout): string {
 export function checkStyle(style: Style): void {
   for (const name of Object.keys(style))
     if (!OPTION_NAMES.includes(name)) throw unknownName('option of save', name, OPTION_NAMES);
-  const { width, theme = 'light', fontSize, palette = {} } = style;
-  if (typeof width === 'number' && !parseWidth(`${width}px`))
-    throw invalidOption('width', width, "a number of px up to 48in, or a length such as '84mm'");
-  if (!THEMES.includes(theme)) throw invalidOption('theme', theme, 'light, dark or grey');
-  if (fontSize !== undefined && parseFontSize(String(fontSize)) !== fontSize)
-    throw invalidOption('fontSize', fontSize, 'a number of pt from 4 to 24, such as 9');
-  if (fontSize && width === 'slide')
-    throw new UserError("fontSize does not go with the width 'slide', whose letters are as large as fit");
-  for (const name of typeof palette === 'string' ? [] : Object.keys(palette))
-    if (!COLOUR_NAMES.includes(name)) throw unknownName('colour', name, COLOUR_NAMES);
+  checkOptions(style);
 }
 
 /** A cell waits for these, even without `await`. Otherwise `npm run notebooks` could end before the file is written. */

@@ -50,8 +50,8 @@ test('shows a plot so large that its letters match the text of Jupyter, which ha
   const [width, height] = svgSize(drawn.svg);
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [2 * width, 2 * height].map(Math.ceil));
   const sizes = [...drawn.svg.matchAll(/font-size="([\d.]+)px"/g)].map(([, px]) => Number(px));
-  const shownSizes = new Set(sizes.map((px) => (px * shownWidth) / width));
-  assert.deepEqual(shownSizes, new Set([13.5, 14.25, 12]), 'labels, titles and a footnote');
+  const shownSizes = new Set(sizes.map((px) => ((px * shownWidth) / width).toFixed(2)));
+  assert.deepEqual(shownSizes, new Set(['14.10', '14.25']), 'labels and titles');
   assert.deepEqual(Object.keys(bundle!), ['image/png', 'application/vnd.vega.v5+json', 'text/plain']);
 });
 

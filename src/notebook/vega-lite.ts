@@ -4,6 +4,7 @@ import { wrapPx } from '../figures/parts/wrap.js';
 import { refuseUnknownFields } from '../figures/render/fields.js';
 import { type RenderOptions, renderRaw, renderResized, renderSpec } from '../figures/render/render.js';
 import type { Theme } from '../figures/render/theme.js';
+import { MIN_FONT_PX } from '../figures/render/theme.js';
 import { PX_PER_UNIT, widthInPx } from '../figures/render/width.js';
 import {
   type Drawing,
@@ -70,10 +71,10 @@ export async function drawPlotSpec(
 }
 
 /** The letters of a title, and the smallest ones of a plot. */
-const [TITLE_PX, SMALLEST_PX] = [12, 8];
+const TITLE_PX = 12;
 
 function wrappedTitle({ title = '', width = 'column', fontSize }: RenderOptions): string {
-  const enlargement = fontSize ? (fontSize * PX_PER_UNIT.bp) / SMALLEST_PX : 1;
+  const enlargement = fontSize ? (fontSize * PX_PER_UNIT.bp) / MIN_FONT_PX : 1;
   return wrapPx(title, TITLE_PX, (0.95 * widthInPx(width)) / enlargement).join('\n');
 }
 

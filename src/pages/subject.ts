@@ -4,14 +4,6 @@ import { performanceMeans } from '../results/performance/means.js';
 import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 
-export const FIVE_PLOTS = [
-  'baseline',
-  'leader-throughput',
-  'leader-latency',
-  'follower-throughput',
-  'follower-latency',
-];
-
 /** Whether a dataset is a study of speed, and not of outages: most of its faults are bars, or it has only a load curve, or only totals. */
 export async function isAboutSpeed(data: Queryable): Promise<boolean> {
   const all = await performanceMeans(data);

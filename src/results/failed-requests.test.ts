@@ -104,6 +104,6 @@ test('estimates have the share that failed, and a throughput without it', async 
 
 test('in a comparison, failed requests wait until the end of the fault', async () => {
   const writes = (await measures(data)).find(({ run_id, kind }) => run_id === 'writes' && kind === 'write')!;
-  assert.deepEqual([writes.served, writes.median_ms], [0.25, 4000]);
+  assert.deepEqual([writes.onTime, writes.median_ms], [0.25, 4000]);
   assert.ok(writes.censored.includes('median_ms'));
 });

@@ -378,9 +378,11 @@ export function severityWords({
   if (share != null) return `${100 * share} % = ${severityWords({ fault, severity, severity_unit: unit })}`;
   if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
   if (severity === faultDescription(fault)?.controlSeverity) return 'control';
-  const amount = severity.toLocaleString('en-US', { maximumSignificantDigits: 15 });
+  const amount = AMOUNT_FORMAT.format(severity);
   if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;
   if (unit === 'bytes_per_s') return `${bytes(severity)}/s`;
   if (unit === 'percent') return `${amount} %`;
   return `${amount} ${unit === 'cpus' ? 'CPU' : unit}`;
 }
+
+const AMOUNT_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 15 });

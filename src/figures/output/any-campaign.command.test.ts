@@ -19,6 +19,12 @@ const REASONS: [RegExp, (shape: Shape, word: string) => boolean][] = [
     /^no usable run with a fault on the leader, or no/,
     (shape) => !hasRatio(shape, 'leader') && !losesLeader(shape),
   ],
+  [
+    /^fewer than two of: a load curve/,
+    (shape) =>
+      [shape.baselines > 1, hasRatio(shape, 'leader'), hasRatio(shape, 'follower')].filter(Boolean).length <
+      2,
+  ],
   [/^no fault on the leader with a ratio/, (shape) => !hasRatio(shape, 'leader')],
   [/^no usable run with a fault on a follower, or no/, (shape) => !hasRatio(shape, 'follower')],
   [
@@ -73,9 +79,9 @@ for (const shape of [WITHOUT_MEANS, ...campaignShapes(Number(process.env['SHAPES
     const data = await openCampaign(context, shape);
     const open = async () => data;
     const problems: string[] = [];
-    for await (const { figure, drawn } of drawFigures(open, chooseFigures(await figuresOf(data), []), {
+    for await (const { figure, drawn } of drawFigures(open, chooseFigures(await figuresOf(data), []), () => ({
       skipPictures: true,
-    })) {
+    }))) {
       const { missing, note, captions } = drawn;
       const isTrue = ([pattern, holds]: (typeof REASONS)[number]) => {
         const match = pattern.exec(missing!);

@@ -1,10 +1,7 @@
 // Refuses choices that are misspelt, that the data cannot meet, or that would change no figure.
 
-import { inspect } from 'node:util';
-import { closestName, UserError, unknownName } from '../../common/errors.js';
+import { closestName, UserError } from '../../common/errors.js';
 import {
-  CHOICE_NAMES,
-  CHOICE_VALUES,
   type Choices,
   givenChoices,
   isAmong,
@@ -13,47 +10,7 @@ import {
   UnmetChoice,
 } from '../parts/choices.js';
 import { type Figure, type FigureOptions, MissingData, type Queryable } from '../parts/figure.js';
-
-/** The options of a figure in a notebook and in a paper's file. */
-const OPTION_NAMES = [
-  ...CHOICE_NAMES,
-  'without2022',
-  'database',
-  'run',
-  'width',
-  'theme',
-  'font',
-  'fontSize',
-  'dpi',
-  'palette',
-];
-
-/** Checks the names of options, and the types of the choices among them. */
-export function checkOptions(options: Choices, furtherNames: readonly string[]): void {
-  const known = [...OPTION_NAMES, ...furtherNames];
-  for (const name of Object.keys(options))
-    if (!known.includes(name)) throw unknownName('option', name, known);
-  const expect = (name: keyof Choices, expected: string, isValid: (value: unknown) => boolean) => {
-    if (options[name] !== undefined && !isValid(options[name]))
-      throw new UserError(`the option ${name} is ${inspect(options[name])}\nExpected: ${expected}`);
-  };
-  const areTexts = (all: unknown[]) => all.every((one) => typeof one === 'string');
-  for (const name of ['statistic', 'kind', 'scale'] as const)
-    expect(name, CHOICE_VALUES[name].join(', '), (value) => CHOICE_VALUES[name].some((one) => one === value));
-  for (const name of ['shares', 'withoutTitle', 'withoutNotes'] as const)
-    expect(name, 'true or false', (value) => typeof value === 'boolean');
-  expect(
-    'faults',
-    "a list such as ['memory-limit', 'cpu-contention:2']",
-    (value) => Array.isArray(value) && value.length > 0 && areTexts(value),
-  );
-  expect(
-    'labels',
-    "old and new texts, such as { 'No fault': 'Healthy' }",
-    (value) =>
-      typeof value === 'object' && value !== null && !Array.isArray(value) && areTexts(Object.values(value)),
-  );
-}
+import { CHOICE_OPTIONS } from '../parts/options.js';
 
 /**
  * Checks that each choice changes at least one of the figures.
@@ -81,12 +38,6 @@ export async function checkChoices(
   refuseUnused(options, offers);
 }
 
-const USED_BY: Partial<Record<keyof Choices, string>> = {
-  statistic: 'baseline, leader-latency, follower-latency',
-  shares: 'the four plots of faults',
-  faults: 'the four plots of faults',
-};
-
 function unusedOption(choices: Choices, offers: readonly Offer[]): keyof Choices | undefined {
   return givenChoices(choices).find((name) => !offers.some(({ options }) => options.includes(name)));
 }
@@ -95,7 +46,7 @@ export function refuseUnused(choices: Choices, offers: readonly Offer[]): void {
   const unused = unusedOption(choices, offers);
   if (unused)
     throw new UserError(
-      `the option ${unused} changes none of the figures that are drawn\nIt applies to ${USED_BY[unused] ?? 'the five plots'}, overview and the levels`,
+      `the option ${unused} changes none of the figures that are drawn\nIn the five plots, overview and the levels, it sets: ${CHOICE_OPTIONS[unused].help}`,
     );
   refuseUnknown(
     'fault',

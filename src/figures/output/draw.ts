@@ -9,14 +9,17 @@ import {
   type FigureOptions,
   MissingData,
   type Queryable,
+  withNote,
 } from '../parts/figure.js';
 import { refuseUnknownFields } from '../render/fields.js';
+import { PAGE_HEIGHT_PX, pagesOfSpec } from '../render/fixed-layout.js';
 import type { Fonts } from '../render/fonts.js';
 import { type Rendered, type RenderOptions, renderAtWidth, TooNarrow } from '../render/render.js';
 import { svgSize } from '../render/svg.js';
 import { fixTextWidths } from '../render/text-widths.js';
 import { loadVega } from '../render/view.js';
 import type { Width } from '../render/width.js';
+import { widthInPx } from '../render/width.js';
 
 export interface FigureNotes {
   captions?: Captions;
@@ -38,21 +41,23 @@ export interface Drawing extends FigureNotes {
 
 export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions {
   skipPictures?: boolean;
+  /** The picture names this dataset. */
+  datasetNote?: string;
 }
 
 /** Draws figures one after another, as SVG, PDF, PNG and spec. The queries of later figures run while earlier figures are drawn. */
 export async function* drawFigures(
   open: (figure: Figure) => Promise<Queryable>,
   figures: readonly Figure[],
-  options: DrawOptions,
+  optionsOf: (figure: Figure) => DrawOptions,
 ): AsyncGenerator<{ figure: Figure; drawn: Drawing }> {
-  const vegaLoading = loadVega(options.fonts);
+  const vegaLoading = loadVega();
   vegaLoading.catch(() => {}); // avoids an unhandled rejection: `await vegaLoading` below throws the error
   const datasets = await Promise.all(figures.map(open));
   // the queries run one after another, so that the first figure can be drawn early
   let queue: Promise<unknown> = Promise.resolve();
   const answers = figures.map((figure, i) => {
-    const answer = queue.then(() => figure.query(datasets[i]!, options));
+    const answer = queue.then(() => figure.query(datasets[i]!, optionsOf(figure)));
     queue = answer.catch(() => {}); // `drawFigure` reports the error
     return answer;
   });
@@ -64,7 +69,7 @@ export async function* drawFigures(
     const laidOut = new Promise<void>((resolve) => {
       onLaidOut = resolve;
     });
-    const drawing = drawFigure(figure, answers[i]!, options, onLaidOut);
+    const drawing = drawFigure(figure, answers[i]!, optionsOf(figure), onLaidOut);
     drawing.then(onLaidOut, onLaidOut); // its error is thrown when its turn comes
     await laidOut;
     if (previous) yield { figure: previous.figure, drawn: await previous.drawing };
@@ -86,24 +91,25 @@ export async function drawFigure(
     const fullTitle = [figure.title, databaseToName(answer)].filter(Boolean).join(': ');
     const title = options.width === 'slide' && !options.withoutTitle ? fullTitle : undefined;
     const width = options.width ?? (figure.isWide?.(answer) ? 'full' : 'column');
-    const specAt = (px: number) => {
-      const spec = figure.spec(answer, px);
-      refuseUnknownFields(spec, figure.name);
-      return spec;
-    };
-    const rendered = await renderAtWidth(specAt, { ...options, width, title });
+    const parts = await renderParts(figure, answer, { ...options, width, title });
     if (onLaidOut) setImmediate(onLaidOut); // by then, the compression below has begun
     const stem = fileStem(figure, options);
-    const files = {
-      ...(options.skipPictures ? {} : await renderPictures(rendered, figure.title, options.fonts)),
-      'vl.json': `${JSON.stringify(rendered.spec, null, 1)}\n`,
-      ...figure.tables?.(answer),
-    };
-    return {
-      note: rendered.note ?? heightWarning(rendered.svg, width),
-      captions: captionsOf(figure, answer),
-      files: Object.fromEntries(Object.entries(files).map(([suffix, file]) => [`${stem}.${suffix}`, file])),
-    };
+    const stems = parts.map((_, i) => (i === 0 ? stem : `${stem}-part${i + 1}`));
+    const files: Drawing['files'] = {};
+    for (const [i, part] of parts.entries()) {
+      const contents = {
+        ...(options.skipPictures ? {} : await renderPictures(part, figure.title, options.fonts)),
+        'vl.json': `${JSON.stringify(part.spec, null, 1)}\n`,
+        ...(i === 0 && figure.tables?.(answer)),
+      };
+      for (const [suffix, content] of Object.entries(contents)) files[`${stems[i]}.${suffix}`] = content;
+    }
+    const notes = new Set(parts.flatMap((part) => part.note ?? heightWarning(part.svg, width) ?? []));
+    if (parts.length > 1)
+      notes.add(
+        `too high for a page, so it continues in ${stems.slice(1).join(', ')}; ${figure.offer ? '--faults, --kind or ' : ''}--database narrows it`,
+      );
+    return { note: [...notes].join('; ') || undefined, captions: captionsOf(figure, answer), files };
   } catch (error) {
     if (error instanceof MissingData) return { missing: error.message, lacksData: true, files: {} };
     if (error instanceof TooNarrow || error instanceof UnmetChoice)
@@ -115,19 +121,41 @@ export async function drawFigure(
   }
 }
 
+/** Returns a picture for each page that the figure needs. */
+async function renderParts(
+  figure: Figure,
+  answer: unknown,
+  options: DrawOptions & RenderOptions,
+): Promise<Rendered[]> {
+  const { width = 'column', datasetNote } = options;
+  const parts: Rendered[] = [];
+  let count = 1;
+  // a larger font lays the figure out for fewer px, so only the last layout tells the number of pages
+  const nextPartAt = (px: number) => {
+    const spec = withNote(figure.spec(answer, px), 'Dataset', datasetNote);
+    refuseUnknownFields(spec, figure.name);
+    const pages = pagesOfSpec(spec, width === 'slide' ? Infinity : (PAGE_HEIGHT_PX * px) / widthInPx(width));
+    count = pages.length;
+    return withNote(
+      pages[parts.length] ?? spec,
+      'Part',
+      count > 1 ? `${parts.length + 1} of ${count}` : undefined,
+    );
+  };
+  while (parts.length < count) parts.push(await renderAtWidth(nextPartAt, options));
+  return parts;
+}
+
 export async function renderPictures({ svg, pdf, png }: Rendered, title: string, fonts?: Fonts) {
   // `Promise.all` saves time, because the PNG is compressed on another thread
   const [image, page, text] = await Promise.all([png(), pdf(title), fixTextWidths(svg, fonts)]);
   return { svg: text, pdf: page, png: image };
 }
 
-/** A column of a page has this much room for a figure with a caption of two lines. */
-const MAX_COLUMN_HEIGHT_PX = 720;
-
 function heightWarning(svg: string, width: Width | number): string | undefined {
   const [, height] = svgSize(svg);
-  if (width !== 'column' || height <= MAX_COLUMN_HEIGHT_PX) return undefined;
-  return `${Math.round(height)} px high, but a column has room for ${MAX_COLUMN_HEIGHT_PX} px. Try --width full, or draw a dataset with fewer runs: npm run dataset -- subset`;
+  if (height <= PAGE_HEIGHT_PX || widthInPx(width) > widthInPx('full')) return undefined;
+  return `${Math.round(height)} px high, but a page has room for ${PAGE_HEIGHT_PX} px. Try ${width === 'full' ? '--database' : '--width full'}, or draw a dataset with fewer runs: npm run dataset -- subset`;
 }
 
 /** Returns the name of a figure's files without extension, such as `every-request-a-t1` if the user chose the run `a-t1`. */

@@ -54,7 +54,10 @@ test('a figure is written as SVG, PDF, PNG and spec, with an index and captions'
   const spec = JSON.parse(await readFile(join(out, 'baseline.vl.json'), 'utf8'));
   assert.ok(JSON.stringify(spec).includes('"value":'));
   const captions = await readFile(join(out, 'captions.tex'), 'utf8');
-  assert.match(captions, /\\dqfigadd\{mine\}\{baseline\}%\n.*%\n\{Throughput peaks at .* a second, with /);
+  assert.match(
+    captions,
+    /\\dqfigadd\{mine\}\{baseline\}%\n.*%\n\{Mean latency against throughput without a fault/,
+  );
   assert.match(await readFile(join(out, 'index.html'), 'utf8'), /<img src="evidence\.svg"/);
 });
 
@@ -72,8 +75,8 @@ test('the user can choose font, colours and width', async () => {
   assert.match(svg, /font-family="'?Inter Black'?, /);
   assert.ok(Math.abs(svgSize(svg)[0] - (120 / 25.4) * 96) < 3, `${svgSize(svg)[0]} px`);
   await assert.rejects(
-    renderFigures(job({ out: own, width: 90 })),
-    /no figure could be rendered.*\n.*baseline: it needs more width than 90 px \(24 mm\)/,
+    renderFigures(job({ out: own, width: 70 })),
+    /no figure could be rendered.*\n.*baseline: it needs more width/,
   );
 });
 
@@ -101,7 +104,7 @@ test('a check names each figure that differs, is missing or has no data', async 
   const changed = (by: number) =>
     writeFile(
       spec,
-      text.replace(/"value": ([\d.]+)/, (_, value) => `"value": ${value * by}`),
+      text.replace(/"x": ([\d.]+)/, (_, value) => `"x": ${value * by}`),
     );
   await changed(1 + 1e-9);
   assert.deepEqual(await checkFigures(job()), []);
@@ -109,7 +112,7 @@ test('a check names each figure that differs, is missing or has no data', async 
   await changed(1.01);
   await rm(join(out, 'evidence.vl.json'));
   const [differs, ...others] = await checkFigures(job());
-  assert.match(differs!, /baseline\.vl\.json: .*\.value is [\d.]+, but the dataset gives [\d.]+$/);
+  assert.match(differs!, /baseline\.vl\.json: .*\.x is [\d.]+, but the dataset gives [\d.]+$/);
   assert.deepEqual(others, [`${join(out, 'evidence.vl.json')}: is missing`]);
 
   const lacks = { ...some[0]!, query: async () => [] };

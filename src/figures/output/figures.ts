@@ -9,9 +9,9 @@ import { readText } from '../../common/read-text.js';
 import type { Figure, Queryable } from '../parts/figure.js';
 import { STAND_INS } from '../parts/former-figures.js';
 import { type FigureCache, openCache } from './cache.js';
-import { type Drawing, drawFigures, fileStem } from './draw.js';
+import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js';
 import { formerFilesOf, linkFormerNames } from './former-files.js';
-import { type FigureOutcome, PAGE_FILES, type PagesJob, pagesOf } from './pages.js';
+import { captionsTex, entriesOf, type FigureOutcome, PAGE_FILES, type PagesJob, pagesOf } from './pages.js';
 
 const SPEC_EXTENSION = '.vl.json';
 
@@ -26,6 +26,10 @@ export interface FigureJob extends PagesJob {
   exceptNames?: readonly string[];
   /** A figure is skipped if `out` has its files from a job with the same key. Without a key, it is always drawn. */
   cacheKeyOf?(figure: Figure): string | undefined;
+  /** Options of one figure, which replace those of the job. */
+  optionsOf?(figure: Figure): DrawOptions;
+  /** For the file of a paper: nothing is written unless all figures can be drawn, and the only page is captions.tex. */
+  paperFile?: string;
   onOutcome?(outcome: FigureOutcome): void;
 }
 
@@ -58,7 +62,7 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
 }
 
 /** Tells how a stored spec differs from `content`. Other files are not compared. */
-export function fileDifference(path: string, content: unknown): string | undefined {
+function fileDifference(path: string, content: unknown): string | undefined {
   if (!path.endsWith(SPEC_EXTENSION)) return undefined;
   const difference = existsSync(path)
     ? specDifference(parseJson(readText(path), path, z.unknown()), JSON.parse(String(content)))
@@ -74,7 +78,9 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
   const cache = openCache(job.out);
   const drawings = drawChanged(job, cache);
   const mayHitInput = write === writeFileWhole && containsInput(job.out);
-  for await (const { figure, drawn } of mayHitInput ? await checkedFirst(job, drawings) : drawings) {
+  for await (const { figure, drawn } of mayHitInput || job.paperFile
+    ? await checkedFirst(job, drawings)
+    : drawings) {
     if (!drawn.isUnchanged) await writeAll(drawn.files);
     const outcome = outcomeOf({ figure, drawn });
     outcomes.push(outcome);
@@ -85,7 +91,11 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
     throw new UserError(`no figure could be rendered:\n${reasons.join('\n')}`);
   }
   if (job.withFormerNames) await linkFormerNames(job.out, outcomes, job.exceptNames);
-  await writeAll(pagesOf(job, outcomes));
+  await writeAll(
+    job.paperFile
+      ? { 'captions.tex': captionsTex(entriesOf(job, outcomes), job.dataset) }
+      : pagesOf(job, outcomes),
+  );
   await cache.save();
   return outcomes;
 }
@@ -106,7 +116,7 @@ async function* drawChanged(job: FigureJob, cache: FigureCache): AsyncGenerator<
     return { figure, name, key, cached: cache.get(name, key) };
   });
   const changed = plans.filter(({ cached }) => !cached).map(({ figure }) => figure);
-  const drawings = drawFigures(job.open, changed, job);
+  const drawings = drawFigures(job.open, changed, (figure) => ({ ...job, ...job.optionsOf?.(figure) }));
   for (const { figure, name, key, cached } of plans) {
     const drawn: Drawing = cached ?? (await drawings.next()).value.drawn;
     cache.set(name, key, drawn);
@@ -119,6 +129,8 @@ async function checkedFirst(job: FigureJob, drawings: AsyncIterable<DrawnFigure>
   const all: DrawnFigure[] = [];
   for await (const drawing of drawings) all.push(drawing);
   const outcomes = all.map(outcomeOf);
+  const failed = job.paperFile && outcomes.find(({ missing }) => missing !== undefined);
+  if (failed) throw new UserError(`${job.paperFile}: ${failed.figure.name}: ${failed.missing}`);
   const links = job.withFormerNames ? formerFilesOf(outcomes, job.exceptNames) : [];
   const names = [...outcomes.flatMap(({ files }) => files), ...links.map(({ link }) => link), ...PAGE_FILES];
   refuseOverwrite(names.map((name) => join(job.out, name)));

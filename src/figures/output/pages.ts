@@ -51,7 +51,22 @@ export function pagesOf(
   job: PagesJob,
   outcomes: readonly FigureOutcome[],
 ): Record<(typeof PAGE_FILES)[number], string> {
-  const newEntries = outcomes.map(({ figure, files, captions, missing, lacksData }): Entry => {
+  const newEntries = entriesOf(job, outcomes);
+  const oldEntries = readEntries(job.out);
+  // a job that draws all built-in figures replaces all of their entries, including entries under former names
+  const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
+  const exists = (file: string) => existsSync(join(job.out, file));
+  const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));
+  const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
+  return {
+    'index.html': indexPage(entries, job),
+    'captions.tex': captionsTex(entries, job.dataset),
+    [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n`,
+  };
+}
+
+export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Entry[] {
+  return outcomes.map(({ figure, files, captions, missing, lacksData }): Entry => {
     const { order, title, question } = figure;
     const name = fileStem(figure, job);
     return {
@@ -67,17 +82,6 @@ export function pagesOf(
       dataset: job.otherDatasetOf?.(figure),
     };
   });
-  const oldEntries = readEntries(job.out);
-  // a job that draws all built-in figures replaces all of their entries, including entries under former names
-  const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
-  const exists = (file: string) => existsSync(join(job.out, file));
-  const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));
-  const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
-  return {
-    'index.html': indexPage(entries, job),
-    'captions.tex': captionsTex(entries, job.dataset),
-    [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n`,
-  };
 }
 
 export function readEntries(out: string): Entry[] {
@@ -99,7 +103,7 @@ function indexPage(entries: readonly Entry[], job: PagesJob): string {
 <h2>${title}</h2>
 <p>${question}</p>
 <figure>
-<img src="${encodeURI(`${name}.svg`)}" alt="${title}" loading="lazy">
+${files.filter((file) => file.endsWith('.svg')).map((file) => html`<img src="${encodeURI(file)}" alt="${title}" loading="lazy">`)}
 <figcaption>${long}</figcaption>
 </figure>
 <p>${origin.filter(Boolean).join(' ')} ${links}</p>

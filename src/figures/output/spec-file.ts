@@ -7,6 +7,7 @@ import { parseJson } from '../../common/parse-json.js';
 import { say } from '../../common/say.js';
 import type { Spec } from '../parts/figure.js';
 import { refuseUnknownFields } from '../render/fields.js';
+import { fixedLayoutOf } from '../render/fixed-layout.js';
 import { fontStack, INTER } from '../render/fonts.js';
 import { type RenderOptions, renderSpec } from '../render/render.js';
 import { restoreColourNames } from '../render/theme.js';
@@ -18,7 +19,8 @@ export async function drawSpecFile(file: string, out = dirname(file), options: R
   const { fonts } = options;
   const spec = { ...json, config: { ...json.config, font: fontStack(fonts ?? INTER) } } as unknown as Spec;
   refuseUnknownFields(spec, file);
-  const rendered = await renderSpec(restoreColourNames(spec), options).catch((cause: Error) => {
+  const width = options.width ?? fixedLayoutOf(spec)?.width;
+  const rendered = await renderSpec(restoreColourNames(spec), { ...options, width }).catch((cause: Error) => {
     throw new UserError(`${file} cannot be drawn: ${cause.message}`, { cause });
   });
   if (rendered.note) say(`warning: ${file}: ${rendered.note}`);

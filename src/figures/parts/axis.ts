@@ -1,5 +1,7 @@
+import { MIN_FONT_PX } from '../render/theme.js';
+
 /** Less than Vega's default, so that the lines of one label stay together. */
-const LINE_HEIGHT_PX = 9;
+const LINE_HEIGHT_PX = 10;
 
 /** An axis for labels of several lines. Vega centres only the first line on the row, so `labelOffset` moves the label up. */
 const MULTILINE_AXIS = {
@@ -34,11 +36,18 @@ export function plotHeading(text: string) {
 
 /** Returns a title in normal weight, for one of several plots of the same kind. */
 export function plotTitle(text: string) {
-  return { text, anchor: 'start', fontSize: 9, fontWeight: 'normal', offset: 3 } as const;
+  return { text, anchor: 'start', fontSize: MIN_FONT_PX, fontWeight: 'normal', offset: 3 } as const;
 }
 
 export function noteBelow(text: string[]) {
-  return { text, orient: 'bottom', fontSize: 8, fontWeight: 'normal', color: '$muted', offset: 4 } as const;
+  return {
+    text,
+    orient: 'bottom',
+    fontSize: MIN_FONT_PX,
+    fontWeight: 'normal',
+    color: '$muted',
+    offset: 4,
+  } as const;
 }
 
 /** Returns an encoding with a legend. With `('curve', styles, 'colour')`, each row gets the colour of the style that its `curve` names. */

@@ -1,42 +1,11 @@
 // What a user may choose for the five plots, `overview` and the levels. The command line, notebooks and a paper's file share these names.
 
 import { UserError } from '../../common/errors.js';
+import { CHOICE_OPTIONS, type ValuesOf } from './options.js';
 
-export const CHOICE_VALUES = {
-  statistic: ['mean', 'p50', 'p99'],
-  kind: ['read', 'write', 'request'],
-  scale: ['linear', 'log'],
-} as const;
+export type Choices = ValuesOf<typeof CHOICE_OPTIONS>;
 
-export interface Choices {
-  /** The statistic of latency. A plot of levels then shows latency instead of throughput. */
-  statistic?: (typeof CHOICE_VALUES.statistic)[number];
-  /** Draws only reads, or only writes. */
-  kind?: (typeof CHOICE_VALUES.kind)[number];
-  /** Whether bars are percentages of “No fault”, instead of rates or times. */
-  shares?: boolean;
-  /** The axis of the bars, and that of latency in `baseline`. Default: logarithmic only if latencies differ widely. */
-  scale?: (typeof CHOICE_VALUES.scale)[number];
-  /** The faults to draw, from the top: names or labels, each with a level if need be. @example ['memory-limit', 'cpu-contention:2'] */
-  faults?: readonly string[];
-  /** New texts for faults, systems, headings and axes. @example { 'No fault': 'Healthy', 'cpu-contention': 'Busy CPU' } */
-  labels?: Readonly<Record<string, string>>;
-  /** Moves the heading into the caption. */
-  withoutTitle?: boolean;
-  /** Moves the notes below the plot into the caption. */
-  withoutNotes?: boolean;
-}
-
-export const CHOICE_NAMES = [
-  'statistic',
-  'kind',
-  'shares',
-  'scale',
-  'faults',
-  'labels',
-  'withoutTitle',
-  'withoutNotes',
-] as const satisfies (keyof Choices)[];
+export const CHOICE_NAMES = Object.keys(CHOICE_OPTIONS) as (keyof Choices)[];
 
 export const givenChoices = (options: Choices): (keyof Choices)[] =>
   CHOICE_NAMES.filter((name) => options[name]);
@@ -45,7 +14,7 @@ export function choicesIn(options: Choices): Choices {
   return Object.fromEntries(givenChoices(options).map((name) => [name, options[name]]));
 }
 
-/** The names of one thing. Errors list the first. */
+/** The names of one thing. Errors list the first, unless it is empty. */
 export type Names = readonly [string, ...string[]];
 
 /** What can be chosen for a figure of a dataset. */
@@ -71,4 +40,5 @@ export function labelFor({ labels = {} }: Choices, names: readonly string[]): st
   return names.flatMap((name) => entries.filter(([old]) => isAmong(old, [name])))[0]?.[1];
 }
 
-export const relabel = (choices: Choices, text: string): string => labelFor(choices, [text]) ?? text;
+/** The user's label for any of the names, or else the first name. */
+export const relabel = (choices: Choices, ...names: Names): string => labelFor(choices, names) ?? names[0];

@@ -11,14 +11,14 @@ import { type Block, type Layout, labelLines, layOut } from './matrix-layout.js'
 import { fillLines, textPx, wrapPx } from './wrap.js';
 
 /** The space between two rows of one family, and between two families. */
-const ROW_GAP_PX = 4;
+const ROW_GAP_PX = 3;
 const FAMILY_GAP_PX = 7;
 /** The space around the text of lost writes, inside its box. */
 const BOX_PADDING_PX = 2;
 /** The room that a label of the time axis needs. */
 const MIN_PX_PER_TICK = 26;
 /** In a narrower cell, only the last label has its unit. */
-const MIN_PX_FOR_UNITS = 55;
+const MIN_PX_FOR_UNITS = 110;
 
 const lineHeight = (fontPx: number) => Math.ceil(1.1 * fontPx);
 
@@ -38,10 +38,10 @@ export function matrixSpec(matrix: Matrix, widthPx: number): Spec {
     cellsOf(drawn).some((one) => longestWatchS(one) < endS) && 'Grey: until the runs ended',
     otherClients.length === 0 && client && `Client: ${client}`,
     notDrawn && `Not drawn: ${notDrawn}`,
-  ].flatMap((note) => (note ? wrapPx(note, sizes.note, layout.widthPx) : []));
+  ].flatMap((note) => (note ? wrapPx(note, sizes.small, layout.widthPx) : []));
   const heading = { ...plotHeading(matrixHeading(drawn)), fontSize: sizes.mean + 0.5, anchor: 'start' };
   return {
-    title: { ...noteBelow(fillLines(notes, sizes.note, layout.widthPx, '  ·  ')), fontSize: sizes.note },
+    title: { ...noteBelow(fillLines(notes, sizes.small, layout.widthPx, '  ·  ')), fontSize: sizes.small },
     spacing: 12,
     vconcat: blocks.map((block, i) => ({
       ...(i === 0 && { title: heading }),
@@ -62,20 +62,20 @@ function rowMarks(row: MatrixRow, top: number, faults: readonly string[], layout
   const floorY = textY + 3 + sizes.area;
   const lostLines = ({ words }: Cell) =>
     words.lost
-      ? fillLines(words.lost.split(/ (?=in )/), sizes.lost, cellPx + sizes.gap / 2 - 2 * BOX_PADDING_PX)
+      ? fillLines(words.lost.split(/ (?=in )/), sizes.small, cellPx + sizes.gap / 2 - 2 * BOX_PADDING_PX)
       : [];
   const remarkLines = ({ words }: Cell) =>
     words.remarks.flatMap((remark) => wrapPx(remark, sizes.small, cellPx + sizes.gap / 2));
   const remarksEndY = (one: Cell) => floorY + remarkLines(one).length * lineHeight(sizes.small);
   const boxEndY = (one: Cell) =>
     remarksEndY(one) +
-    (one.words.lost ? 1 + lostLines(one).length * lineHeight(sizes.lost) + BOX_PADDING_PX : 0);
+    (one.words.lost ? 1 + lostLines(one).length * lineHeight(sizes.small) + BOX_PADDING_PX : 0);
   const ofCells = row.cells.flatMap((one, i): object[] => {
     const place = { system: row.system, fault: faults[i] };
     if (!isCell(one)) return [{ ...place, missing: one.missing, y: textY }];
     const { mean, range } = one.words;
     const [remarks, lost] = [remarkLines(one), lostLines(one)];
-    const boxPx = Math.max(0, ...lost.map((line) => textPx(line, sizes.lost))) + 3 * BOX_PADDING_PX;
+    const boxPx = Math.max(0, ...lost.map((line) => textPx(line, sizes.small))) + 3 * BOX_PADDING_PX;
     return [
       { ...place, mean, range, meanPx: round(textPx(`${mean} `, sizes.mean), 3), y: textY },
       {
@@ -134,8 +134,8 @@ function blockSpec({ rows, columns }: Block, layout: Layout, endS: number): obje
     scale: { domain: [0, endS], nice: false },
     axis: {
       grid: false,
-      tickCount: Math.max(2, Math.floor(cellPx / MIN_PX_PER_TICK)),
-      labelFontSize: sizes.note,
+      tickCount: Math.max(3, Math.floor(cellPx / MIN_PX_PER_TICK)),
+      labelFontSize: sizes.small,
       labelColor: '$muted',
       labelFlush: true,
       labelOverlap: true,
@@ -204,7 +204,9 @@ function blockSpec({ rows, columns }: Block, layout: Layout, endS: number): obje
             orient: 'vertical',
             interpolate: 'step-after',
             color: '$fail',
+            fillOpacity: 0.35,
             opacity: 1,
+            line: { color: '$fail', strokeWidth: 1 },
             clip: true,
           },
           encoding: { x: x('s'), y, y2, detail: { field: 'y2' } },
@@ -216,7 +218,7 @@ function blockSpec({ rows, columns }: Block, layout: Layout, endS: number): obje
         text('range', sizes.small, { color: '$muted', dx: { expr: 'datum.meanPx' } }),
         text('remarks', sizes.small, {}),
         text('missing', sizes.small, { color: '$muted' }),
-        text('lost', sizes.lost, { fontWeight: 600, color: '$paper', dx: BOX_PADDING_PX, dy: sizes.lost }),
+        text('lost', sizes.small, { fontWeight: 600, color: '$paper', dx: BOX_PADDING_PX, dy: sizes.small }),
       ],
     },
   };

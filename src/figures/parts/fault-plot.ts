@@ -1,187 +1,174 @@
-import { meanDisruptionWords } from '../../answers/disruption-words.js';
-import { someLostWords } from '../../answers/impact-words.js';
-import { NOT_MEASURED } from '../../answers/measures.js';
-import { capitalize, commaList, faultWords, onRole, round, shareWords } from '../../answers/words.js';
-import { counted } from '../../common/counted.js';
-import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
+// Lays out the plots of faults: bars, and curves for the faults that were measured at several loads.
+
+import { commaList } from '../../answers/words.js';
+import { capitalize, uncapitalize } from '../../common/capitalize.js';
+import { groupBy } from '../../common/group.js';
+import { loadCurveKey } from '../../results/derived/baseline.js';
+import { levelKey } from '../../results/derived/configurations.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
+import { loadOf } from '../../results/performance/load-curve.js';
 import type { Mean } from '../../results/performance/means.js';
-import { formerFaultWords } from '../../vocabulary/fault-labels.js';
-import { barPanels, type Cell, type Panel } from './bar-panels.js';
-import { CHOICE_NAMES, isAmong, labelFor, type Names, type Offer, relabel } from './choices.js';
-import type { FaultPlot } from './fault-choice.js';
-import { barsOf, namesShare, type Row, rowsOf, settingsIn, shownLabel } from './fault-rows.js';
+import { faultVariantWords } from '../../vocabulary/fault-labels.js';
+import { type BarRow, barTable, labelWidth } from './bar-table.js';
+import { relabel } from './choices.js';
+import { curvePanel } from './curve-panel.js';
 import {
-  FONT_PX,
-  inLines,
-  kindTitle,
-  PADDING_PX,
-  PANEL_2022,
-  PANEL_GAP_PX,
-  type Part,
-  systemTitles,
-} from './five-plots.js';
-import { signsOf } from './marks.js';
-import { allNames, NO_FAULT_NAMES, systemNames } from './names.js';
-import { scaleEstimate } from './scale-estimate.js';
-import { axisTitle, failedWords, isUnbounded, THROUGHPUT } from './statistic.js';
-import { labelLinesWithin, textPx } from './wrap.js';
+  type ChosenFaults,
+  everyFault,
+  type Faults,
+  filterFaults,
+  type Remark,
+  withBaselines,
+} from './fault-choice.js';
+import { finalLabel, rowLabels } from './fault-labels.js';
+import { barAxis, barRow, cellsIn, faultRows, headingRow } from './fault-rows.js';
+import { kindsIn } from './kinds.js';
+import type { Strip } from './layout.js';
+import { type LoadSeries, loadPanels, variantOf } from './load-panels.js';
+import { allNames, systemLabel } from './names.js';
+import { axisNames, metricWords, type Statistic, THROUGHPUT } from './statistic.js';
 
-/** Labels are wrapped so that they take at most this share of the width. */
-const MAX_LABEL_SHARE = 0.32;
-/** The panels of systems that would get less room go on in another line. */
-const MIN_PANEL_PX = 85;
-/** In a narrower picture, as a column is for letters of 10 pt, panels stand below each other. */
-const MIN_TWO_PANELS_PX = 250;
+export interface FaultPlot extends ChosenFaults {
+  statistic: Statistic;
+}
 
-/** Returns the lines of each row's label. */
-function labelsOf(plot: FaultPlot, widthPx: number): string[][] {
-  return rowsOf(plot).map(({ label }) =>
-    labelLinesWithin(shownLabel(label, plot), FONT_PX, MAX_LABEL_SHARE * widthPx),
+/** Reads stand above writes, and each system has a column. */
+export function faultStrips(plot: FaultPlot, width: number): Strip[] {
+  const { statistic, choices } = plot;
+  const curves = faultCurves(plot);
+  const onCurve = new Set(curves.flatMap(({ points }) => points));
+  const bars = { ...plot, means: plot.means.filter((mean) => !onCurve.has(mean)) };
+  const labelOf = rowLabels(bars);
+  const systems = bySystem<Mean | Remark>(bars.means.length > 0 ? bars.means : everyFault(bars)).map(
+    ([first]) => first,
   );
-}
-
-export function labelWidthPx(plot: FaultPlot, widthPx: number): number {
-  const lines = labelsOf(plot, widthPx).flat();
-  return Math.ceil(Math.max(...lines.map((line) => textPx(line, FONT_PX))));
-}
-
-/** Whether more systems stand side by side than a column has room for. */
-export function isWidePlot({ means, published }: FaultPlot): boolean {
-  return bySystem(means).length + Number(published.length > 0) > 2;
-}
-
-/** Two such plots have no room beside each other. */
-export function hasKindsSideBySide(plot: FaultPlot): boolean {
-  return kindsOf(plot).length > 1 && plot.published.length === 0 && bySystem(plot.means).length === 1;
-}
-
-/**
- * Draws a bar for the baseline and for each fault. Reads and writes stand side by side. If systems or 2022 do, each kind has a line of panels.
- * @param labelPx the room for labels, which plots below each other share
- */
-export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): Part {
-  const { statistic, means, published, leftOut, choices } = plot;
-  const rows = rowsOf(plot);
-  const kinds = kindsOf(plot);
-  const byKind = kinds.map((kind) => panelsOf(plot, rows, kind, kinds.length > 1));
-  if (published.length > 0)
-    byKind[0]?.unshift({
-      title: relabel(choices, PANEL_2022),
-      axisTitle: axisOf(plot, 'read'),
-      colour: '$ended',
-      scale: choices.shares ? 'read' : PANEL_2022,
-      cells: rows.map((row) => cell2022(row, plot)),
-    });
-  const roomPx = widthPx - PADDING_PX - (labelPx ?? labelWidthPx(plot, widthPx));
-  const sideBySide =
-    bySystem(means).length > 1 || published.length > 0
-      ? byKind.flatMap((panels) => inLines(panels, roomPx / MIN_PANEL_PX))
-      : [byKind.flat()];
-  const lines = widthPx < MIN_TWO_PANELS_PX ? byKind.flat().map((panel) => [panel]) : sideBySide;
-  const layout = {
-    labels: labelsOf(plot, widthPx),
-    groupStarts: rows.flatMap(({ startsGroup }, i) => (startsGroup ? i : [])),
-    labelPx,
-    panelPx: roomPx / Math.max(...lines.map(({ length }) => length)) - PANEL_GAP_PX + 4,
-    scale: choices.scale ?? (statistic === THROUGHPUT ? 'linear' : undefined),
-  };
-  return {
-    heading: headingOf(plot),
-    choices,
-    lines: lines.map((panels) => barPanels(panels, layout, lines.flat())),
-    marks: barsOf(plot).filter((one) => one.means[statistic]),
-    outageTrials: plot.outages.map(({ runs }) => runs.length),
-    has2022: published.length > 0,
-    leftOut: leftOut.flatMap(({ faults }) => faults),
-  };
-}
-
-const kindsOf = ({ means }: FaultPlot) => KINDS.filter((kind) => means.some((one) => one.kind === kind));
-
-function headingOf(plot: FaultPlot): string {
-  const { statistic, role, levelsOf, choices } = plot;
-  const kinds = kindsOf(plot);
-  const measure =
-    statistic === THROUGHPUT ? 'throughput' : `latency${kinds.length === 1 ? ` of ${kinds[0]}s` : ''}`;
-  const subject = levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults';
-  const ownSubject = levelsOf && labelFor(choices, [subject, levelsOf, formerFaultWords(levelsOf)]);
-  const rest = `${onRole(role)}: ${measure}`;
-  return labelFor(choices, [`${subject} ${rest}`]) ?? `${ownSubject ?? subject} ${rest}`;
-}
-
-function axisOf({ statistic, choices }: FaultPlot, kind: Kind): string {
-  const title = axisTitle(statistic, kind);
-  return relabel(choices, choices.shares ? `${title.replace(' (ms)', '')} (%)` : title);
-}
-
-export function faultOffer(chosen: FaultPlot): Offer {
-  const plot = { ...chosen, choices: { ...chosen.choices, labels: {} } };
-  const { means, published, statistic, available, choices } = plot;
-  const rows = rowsOf(plot).map(
-    (row): Names => [shownLabel(row.label, plot), row.label, ...settingsIn(row).flatMap(allNames)],
+  const hasColumn = (fault: Mean | Remark) =>
+    systems.some((system) => systemKey(system) === systemKey(fault));
+  // a system without any bar would waste a column
+  const otherSystems = [...bars.outages, ...bars.failures]
+    .filter((fault) => !hasColumn(fault))
+    .map((fault) => ({
+      label: commaList(labelOf(fault), systemLabel(fault, everyFault(bars), choices)),
+      cells: [],
+      remark: fault.text,
+    }));
+  const isRelative =
+    (choices.shares || systems.length > 1) && bars.means.some(({ ratios }) => ratios[statistic]);
+  const kinds = kindsIn(bars.means);
+  const sections = kindsIn(kinds.length > 0 ? bars.means : plot.means.slice(0, 1)).map(
+    (kind, i, { length }) => {
+      const section = (heading: string | false, faults: Partial<Faults>) => {
+        const rows = faultRows({ ...bars, ...filterFaults({ ...bars, ...faults }, hasColumn) }, labelOf);
+        return heading && rows.length > 0 ? [headingRow(heading), ...rows] : rows;
+      };
+      const hasHeading = kind !== 'request' || length > 1;
+      const rows = section(hasHeading && `${capitalize(kind)}s`, {
+        means: bars.means.filter((mean) => mean.kind === kind),
+        outages: [],
+      });
+      if (i === length - 1) rows.push(...section(hasHeading && 'All requests', { means: [], failures: [] }));
+      const cuts = systems.map((system) => ({ system: systemKey(system), kind, statistic, isRelative }));
+      return { kind, rows: rows.map((row) => barRow(row, cuts)) };
+    },
   );
-  const texts = [
-    ...(published.length > 0 ? [PANEL_2022] : []),
-    headingOf(plot),
-    ...kindsOf(plot).map((kind) => axisOf(plot, kind)),
+  if (otherSystems.length > 0) sections.at(-1)?.rows.push({ label: 'Other systems' }, ...otherSystems);
+  const allRows = sections.flatMap(({ rows }) => rows);
+  const tables = isRelative ? sections.slice(0, 1).map(({ kind }) => ({ kind, rows: allRows })) : sections;
+  const barStrips = tables.flatMap(({ kind, rows }) => {
+    const axis = barAxis(cellsIn(rows), { kind, statistic, isRelative }, choices);
+    const columns = systems.map((system) => ({
+      title: systems.length > 1 ? systemLabel(system, systems, choices) : '',
+      axis,
+    }));
+    return barTable(columns, rows, width, labelWidth(allRows, width));
+  });
+  const hasRates = curves.every(({ points }) => points.every(({ means }) => means.throughput_per_s));
+  const x = statistic !== THROUGHPUT && hasRates ? THROUGHPUT : 'load';
+  return [
+    ...loadPanels(curves, x, statistic, choices).map((panel) => curvePanel(panel, width)),
+    ...barStrips,
   ];
-  // “No fault” is always the first row, so a list of faults may begin with it
-  const namesBaseline = isAmong(choices.faults?.[0] ?? '', NO_FAULT_NAMES);
-  return {
-    options: CHOICE_NAMES.filter((name) => name !== 'statistic' || statistic !== THROUGHPUT),
-    faults: namesBaseline ? [NO_FAULT_NAMES, ...available] : available,
-    labels: [...rows, ...means.map(systemNames(means)), ...texts.map((text): Names => [text])],
-  };
 }
 
-/** A panel for each system. Its title has the number of workers if the systems differ in it. */
-function panelsOf(plot: FaultPlot, rows: readonly Row[], kind: Kind, namesKind: boolean): Panel[] {
-  const { means, published, choices } = plot;
-  const titleOf = systemTitles(means, published.length > 0, choices);
-  const hasOneLoad = (all: readonly Mean[]) => new Set(all.map(({ workers }) => workers)).size === 1;
-  return bySystem(means.filter((one) => one.kind === kind)).map((system) => {
-    const [first] = system;
-    const load =
-      hasOneLoad(system) && !hasOneLoad(means) && first.workers && counted(first.workers, 'worker');
-    const name = commaList(titleOf(first), load);
+/** A curve for each fault that has several loads, and for its baseline. */
+export function faultCurves(plot: FaultPlot): LoadSeries[] {
+  if (plot.choices.shares) return [];
+  const curveKey = (mean: Mean) =>
+    [
+      systemKey(mean),
+      mean.session,
+      loadCurveKey(mean),
+      faultVariantWords(mean),
+      levelKey(mean),
+      mean.kind,
+    ].join();
+  const measured = plot.means.filter((mean) => mean.means[plot.statistic] && loadOf(mean) > 0);
+  const isCurve = (points: readonly Mean[]) =>
+    points.length > 1 && new Set(points.map(loadOf)).size === points.length;
+  const onCurves = withBaselines([...groupBy(measured, curveKey).values()].filter(isCurve).flat());
+  const curves = [...groupBy(onCurves, curveKey).values()];
+  const hasSystems = bySystem(onCurves).length > 1;
+  const hasVariants = new Set(onCurves.map(variantOf)).size > 1;
+  return curves.flatMap((points) => {
+    const [first] = points;
+    if (!first) return [];
+    const fault = finalLabel(first, allNames(first)[0], plot);
     return {
-      title: namesKind ? kindTitle(name, `${kind}s`) : name,
-      axisTitle: axisOf(plot, kind),
-      colour: '$measured',
-      scale: kind,
-      cells: rows.map((row) => cellOf(row, systemKey(first), kind, plot)),
+      label: commaList(
+        hasSystems && systemLabel(first, onCurves, plot.choices),
+        fault,
+        hasVariants && variantOf(first),
+      ),
+      points,
     };
   });
 }
 
-function cell2022(row: Row, { choices }: FaultPlot): Cell {
-  const { published, isBaseline, level2022 } = row;
-  // 2022 ran further levels, of which it published no latency
-  const absence = choices.faults ? 'not published' : NOT_MEASURED;
-  if (!published) return { text: isBaseline ? '' : absence };
-  const value = round(choices.shares ? 100 * published.ratio : published.value);
-  const text = commaList(shareWords(published.ratio), namesShare(row) && level2022);
-  return { text, value, low: null, high: null };
-}
-
-function cellOf(
-  { means, outages, isBaseline }: Row,
-  system: string,
-  kind: Kind,
-  { statistic, choices }: FaultPlot,
-): Cell {
-  const outage = outages?.find((one) => systemKey(one) === system);
-  if (outage)
+/** Both roles in one table, on relative axes. Each statistic and operation type has a column, and each system a section. */
+export function roleTable(
+  faults: ChosenFaults,
+  statistics: readonly Statistic[],
+  width: number,
+): { strips: Strip[]; labelPx: number } {
+  const { choices } = faults;
+  const labelOf = rowLabels(faults);
+  const isRelative = faults.means.some(({ baseline }) => baseline);
+  const cuts = statistics.flatMap((statistic) =>
+    kindsIn(faults.means).map((kind) => ({ statistic, kind, isRelative })),
+  );
+  const systems = bySystem(everyFault(faults)).map(([first]) => first);
+  const rows = systems.flatMap((first, systemIndex) => {
+    const system = systemKey(first);
+    const own = { ...faults, ...filterFaults(faults, (fault) => systemKey(fault) === system) };
+    const prefix = systems.length > 1 && systemLabel(first, systems, choices);
+    return faultRows(own, labelOf, true).flatMap((row, i): BarRow | BarRow[] => {
+      const label =
+        prefix && (row.isBaseline || row.items.length === 0)
+          ? `${prefix}: ${uncapitalize(row.label)}`
+          : row.label;
+      const colour = row.items[0]?.target_role === 'leader' ? '$leader' : '$measured';
+      const [item] = row.items;
+      if (item && 'text' in item) return { label, cells: [], remark: item.text };
+      const bars = barRow(
+        { ...row, label },
+        cuts.map((cut) => ({ ...cut, system })),
+        colour,
+      );
+      // an empty heading ends the section above a further baseline
+      return row.isBaseline && systemIndex + i > 0 ? [{ label: ' ' }, bars] : bars;
+    });
+  });
+  const columns = cuts.map((cut) => {
+    const cells = rows.flatMap(({ cells = [] }) =>
+      cells.filter((_, i) => cuts[i]?.statistic === cut.statistic),
+    );
+    const axis = barAxis(cells, cut, choices);
+    const title = capitalize(metricWords(cut.statistic, cut.kind));
+    const names = [...axisNames(cut.statistic, cut.kind, true), ...axisNames(cut.statistic, cut.kind)];
     return {
-      text: commaList(someLostWords(outage.runs, false), meanDisruptionWords(outage, { isShort: true })),
+      title: relabel(choices, title, ...names),
+      axis: isRelative ? { ...axis, title: axis.isLog ? 'log scale' : '' } : axis,
     };
-  const bar = means.find((one) => systemKey(one) === system && one.kind === kind);
-  if (bar && isUnbounded(bar, statistic)) return { text: `${failedWords(statistic)} failed` };
-  const mean = bar?.means[statistic];
-  if (!mean) return { text: NOT_MEASURED };
-  const share = isBaseline ? { value: 1, low: null, high: null } : bar.ratios[statistic];
-  const text = `${share ? shareWords(share.value) : 'no baseline'}${signsOf([bar])}`;
-  if (!choices.shares) return { text, ...scaleEstimate(mean) };
-  return share ? { text, ...scaleEstimate(share, 100) } : { text };
+  });
+  return { strips: barTable(columns, rows, width), labelPx: labelWidth(rows, width) };
 }

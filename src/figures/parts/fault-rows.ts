@@ -1,210 +1,158 @@
-// The order and the labels of the rows in a plot of faults.
+// Turns faults into the rows and cells of a table of bars.
 
-import { faultLabels } from '../../answers/labels.js';
-import { commaList, faultVariantWords, faultWords, severityWords } from '../../answers/words.js';
+import { NOT_MEASURED } from '../../answers/measures.js';
+import { commaList, onRole } from '../../answers/words.js';
+import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
+import { naturalOrder } from '../../common/natural-order.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import type { LeaderOutage } from '../../results/derived/impacts.js';
-import {
-  matchesFaultAndRole,
-  matchesPublished,
-  type PublishedValue,
-} from '../../results/derived/published.js';
-import { bySystem, systemKey } from '../../results/derived/systems.js';
-import { levelDirection, mildness } from '../../results/performance/levels.js';
+import type { Kind } from '../../results/derived/find-service-levels.js';
+import { systemKey } from '../../results/derived/systems.js';
+import { levelDirection } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
-import { formerFaultWords } from '../../vocabulary/fault-labels.js';
-import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { isAmong, labelFor } from './choices.js';
-import { type FaultPlot, isLike2022 } from './fault-choice.js';
-import { faultNames, faultsNamed, levelNames } from './names.js';
+import { faultVariantWords } from '../../vocabulary/fault-labels.js';
+import { faultDescription, severityRank } from '../../vocabulary/faults.js';
+import type { BarCell, BarRow } from './bar-table.js';
+import { type Choices, isAmong, relabel } from './choices.js';
+import { type ChosenFaults, type Remark, ROLES, roleOf } from './fault-choice.js';
+import { faultsNamed, levelNames } from './names.js';
+import { exactly, scaleEstimate } from './scale-estimate.js';
+import { absenceText, amountText, axisNames, ratioText, type Statistic, THROUGHPUT } from './statistic.js';
+import { type Axis, scaleFor } from './ticks.js';
 
-export interface Row {
+/** What a column shows. */
+export interface Cut {
+  system: string;
+  kind: Kind;
+  statistic: Statistic;
+  isRelative: boolean;
+}
+
+/** At most one configuration for each system and operation type. A row without any is a heading. */
+export interface FaultRow {
   label: string;
-  /** Whether the user chose the label. */
-  isRelabelled?: boolean;
-  /** The level of 2022, if that was another. */
-  level2022?: string;
+  items: readonly (Mean | Remark)[];
   isBaseline?: boolean;
-  /** Whether the rows above it have another baseline. */
-  startsGroup?: boolean;
-  /** At most one for each system and kind of request. */
-  means: Mean[];
-  outages?: LeaderOutage[];
-  published?: PublishedValue | undefined;
 }
 
-/** Returns the rows from top to bottom, in the user's order and under the user's labels. */
-export function rowsOf(plot: FaultPlot): Row[] {
-  const rows = inChosenOrder(usualRows(plot), plot);
-  return rows.map((row) => {
-    const own = plot.choices.labels && ownLabel(row, rows, plot);
-    return { ...row, label: fullLabel(row, own), isRelabelled: own !== undefined };
+export const headingRow = (label: string): FaultRow => ({ label, items: [] });
+
+/** Each baseline stands above its faults. Those without one come last. */
+export function faultRows(
+  faults: ChosenFaults,
+  labelOf: (item: Mean | Remark) => string,
+  withRoles = false,
+): FaultRow[] {
+  const { means, outages, failures } = faults;
+  // without a baseline, a fault joins the row that it has in another system
+  const baselineOf = (mean: Mean) =>
+    mean.baseline ??
+    means.find(
+      (other) => other.baseline && systemKey(other) !== systemKey(mean) && labelOf(other) === labelOf(mean),
+    )?.baseline;
+  const byBaseline = groupBy(means, (mean) => {
+    const baseline = baselineOf(mean);
+    return baseline ? labelOf(baseline) : '';
   });
-}
-
-export const settingsIn = ({ means, outages = [] }: Row): Configuration[] => [...means, ...outages];
-
-/** A label with a share and its amount has no room for the level of 2022, which then stands on that year's bar. */
-export const namesShare = ({ means }: Row): boolean => means.some((one) => one.severity_share != null);
-
-function fullLabel(row: Row, label = row.label): string {
-  return row.level2022 === undefined || namesShare(row) ? label : `${label} (2022: ${row.level2022})`;
-}
-
-/** Where the rows are levels of one fault, the heading names it. */
-export function shownLabel(label: string, { levelsOf, choices }: FaultPlot): string {
-  if (!levelsOf) return label;
-  const name = faultWords(levelsOf);
-  return label
-    .replace(`${name}, `, '')
-    .replace(`${labelFor(choices, [name, levelsOf, formerFaultWords(levelsOf)]) ?? name}, `, '');
-}
-
-/** A label for a fault replaces the whole label of its row. If the fault has several rows, each keeps what tells it apart. */
-function ownLabel(row: Row, rows: readonly Row[], plot: FaultPlot): string | undefined {
-  const [one] = settingsIn(row);
-  const names = [fullLabel(row), row.label, shownLabel(row.label, plot), ...(one ? levelNames(one) : [])];
-  const ofRow = labelFor(plot.choices, names);
-  if (ofRow !== undefined || !one) return ofRow;
-  const drawn = rows.flatMap(settingsIn);
-  const ofFault = labelFor(
-    plot.choices,
-    faultNames(one).filter((name) => faultsNamed(drawn, name).includes(one)),
+  const groups = [...byBaseline].sort(
+    ([a, ofA], [b, ofB]) => Number(!a) - Number(!b) || ofB.length - ofA.length,
   );
-  if (ofFault === undefined) return undefined;
-  const name = faultVariantWords(one);
-  const hasTwin = rows.some(
-    (other) =>
-      other.label !== row.label && settingsIn(other).some((each) => faultVariantWords(each) === name),
-  );
-  return hasTwin || plot.levelsOf ? row.label.replace(name, () => ofFault) : ofFault;
-}
-
-/** A baseline is repeated if the order parts its faults. */
-function inChosenOrder(rows: Row[], { choices: { faults } }: FaultPlot): Row[] {
-  if (!faults) return rows;
-  const drawn = rows.flatMap(settingsIn);
-  const place = (row: Row) => {
-    const own = settingsIn(row);
-    const ofLevel = faults.findIndex((name) => isAmong(name, own.flatMap(levelNames)));
-    return ofLevel >= 0
-      ? ofLevel
-      : faults.findIndex((name) => faultsNamed(drawn, name).some((one) => own.includes(one)));
-  };
-  const headOf = (row: Row) =>
-    rows.slice(0, rows.indexOf(row) + 1).findLast((one) => one.isBaseline || one.startsGroup);
-  const sorted = rows.filter(({ isBaseline }) => !isBaseline).sort((a, b) => place(a) - place(b));
-  const bars = sorted.filter(({ outages }) => !outages);
-  let previous: Row | undefined;
-  return sorted.flatMap((row, i) => {
-    const head = row.outages ? (previous ?? headOf(bars[0] ?? row)) : headOf(row);
-    const isNew = head !== previous;
-    previous = head;
-    const group = isNew && head?.isBaseline ? [head, row] : [row];
-    return group.map((one, j) => ({ ...one, startsGroup: isNew && i > 0 && j === 0 }));
+  if (groups.length === 0) groups.push(['', []]);
+  return groups.flatMap(([label, group], i) => {
+    const baselines = [...new Set(group.flatMap(({ baseline }) => baseline ?? []))];
+    const items = inOrder([...group, ...(i === 0 ? [...failures, ...outages] : [])], faults);
+    const rows = ROLES.flatMap((role) => {
+      const ofRole = mergeRows(
+        items.filter((item) => roleOf(item) === role),
+        labelOf,
+      );
+      return withRoles && ofRole.length > 0 ? [headingRow(capitalize(onRole(role))), ...ofRole] : ofRole;
+    });
+    return label
+      ? [...mergeRows(baselines, labelOf).map((row) => ({ ...row, isBaseline: true })), ...rows]
+      : rows;
   });
 }
 
-/** Each baseline stands above its faults; then come the faults without one, and the outages. */
-function usualRows(plot: FaultPlot): Row[] {
-  const labelOf = rowLabels(plot);
-  const inOrder = rowOrder(plot);
-  // without a baseline, a fault joins the row that it has in the other systems
-  const baselineFor = (one: Mean) => {
-    const namesakes = plot.means.filter((other) => other.baseline && labelOf(other) === labelOf(one));
-    const hasRoom = namesakes.every((other) => systemKey(other) !== systemKey(one));
-    return one.baseline ?? (hasRoom ? namesakes[0]?.baseline : null);
-  };
-  const headOf = (one: Mean) => {
-    const baseline = baselineFor(one);
-    return baseline ? labelOf(baseline) : null;
-  };
-  const groups = [...groupBy(plot.means, headOf)]
-    .map(([label, means]) => ({
-      label,
-      baselines: [...new Set(means.flatMap(({ baseline }) => baseline ?? []))],
-      rows: [...groupBy(means, labelOf)].map(([label, same]) => faultRow(label, same, plot)).sort(inOrder),
-    }))
-    .sort((a, b) => Number(!a.label) - Number(!b.label) || inOrder(a.rows[0]!, b.rows[0]!));
-  const matched = groups.flatMap(({ rows }) => rows.map(({ published }) => published));
-  const only2022 = plot.published
-    .filter((one) => one.fault !== NO_FAULT && !matched.includes(one))
-    .map(row2022);
-  const bars = groups.flatMap(({ label, baselines, rows }, i): Row[] => {
-    const published = i === 0 ? plot.published.find(({ fault }) => fault === NO_FAULT) : undefined;
-    const head = label === null ? [] : [{ label, isBaseline: true, means: baselines, published }];
-    const faults = i === 0 ? [...rows, ...only2022].sort(inOrder) : rows;
-    return [...head, ...faults].map((row, place) => ({ ...row, startsGroup: i > 0 && place === 0 }));
-  });
-  const outages = [...groupBy(plot.outages, labelOf)].map(([label, outages]) => ({
-    label,
-    means: [],
-    outages,
-  }));
-  return [...bars, ...outages];
-}
-
-/** The means of all bars, with those of the baselines. */
-export function barsOf({ means }: FaultPlot): Mean[] {
-  return [...new Set([...means, ...means.flatMap(({ baseline }) => baseline ?? [])])];
-}
-
-/** Levels go from mild to hard. Faults have the order of 2022, and then the worst comes first. */
-function rowOrder({ levelsOf, means, published }: FaultPlot): (a: Row, b: Row) => number {
-  if (levelsOf) {
-    const direction = levelDirection(means);
-    const severity = (row: Row) => (row.means[0] ?? row.published)?.severity ?? 0;
-    return (a, b) => direction * (severity(a) - severity(b));
+/** Configurations with one label share a row, unless they need the same cell. */
+function mergeRows(items: readonly (Mean | Remark)[], labelOf: (item: Mean | Remark) => string): FaultRow[] {
+  const rows: { label: string; items: (Mean | Remark)[] }[] = [];
+  for (const item of items) {
+    const collides = (other: Mean | Remark) =>
+      systemKey(other) === systemKey(item) && ('text' in item || 'text' in other || item.kind === other.kind);
+    const row = rows.find(({ label, items }) => label === labelOf(item) && !items.some(collides));
+    if (row) row.items.push(item);
+    else rows.push({ label: labelOf(item), items: [item] });
   }
-  const place = (row: Row) => (row.published ? published.indexOf(row.published) : published.length);
-  const worst = (row: Row) =>
-    Math.min(...row.means.map((one) => one.ratios.throughput_per_s?.value ?? mildness(one)));
-  return (a, b) => place(a) - place(b) || worst(a) - worst(b);
+  return rows;
 }
 
-/** A label tells a setting from the others of its system, so that the systems share their rows. */
-function rowLabels(plot: FaultPlot): (one: Configuration) => string {
-  const labels = new Map<Configuration, string>();
-  const [bars, outages] = [barsOf(plot), plot.outages];
-  // the outages beside slices always have a load of their own, which is no news on each bar
-  const groups = bars.some(({ workload }) => workload === SLICED_WORKLOAD)
-    ? [bars, outages]
-    : [[...bars, ...outages]];
-  for (const system of groups.flatMap((all) => bySystem<Mean | LeaderOutage>(all)))
-    for (const [label, tied] of groupBy(system, faultLabels(system))) {
-      // only their names in the table tell the settings of two sessions apart
-      const partsOf = (one: Mean | LeaderOutage) => ('setting' in one ? one.setting.split(', ') : []);
-      const isShared = (part: string) => tied.every((one) => partsOf(one).includes(part));
-      for (const one of tied)
-        labels.set(one, commaList(label, ...partsOf(one).filter((part) => !isShared(part))));
-    }
-  return (one) => (labels.get(one) ?? '').replace(severityWords(one), sharedSeverityWords(one, plot));
+/** The user's order, or else by name with crashes last. Levels go from mild to severe. */
+function inOrder(
+  items: readonly (Mean | Remark)[],
+  { means, choices: { faults = [] } }: ChosenFaults,
+): (Mean | Remark)[] {
+  const place = (item: Mean | Remark) => {
+    const ofLevel = faults.findIndex((name) => isAmong(name, levelNames(item)));
+    return ofLevel >= 0 ? ofLevel : faults.findIndex((name) => faultsNamed(items, name).includes(item));
+  };
+  const removesNode = ({ fault }: Configuration) => Number(Boolean(faultDescription(fault)?.unavailable));
+  const rank = ({ fault, severity, severity_share }: Configuration) =>
+    faultDescription(fault)
+      ? severityRank(fault, severity_share ?? severity)
+      : (severity ?? 0) * levelDirection(means.filter((mean) => mean.fault === fault));
+  return items.toSorted(
+    (a, b) =>
+      place(a) - place(b) ||
+      removesNode(a) - removesNode(b) ||
+      naturalOrder(faultVariantWords(a), faultVariantWords(b)) ||
+      rank(a) - rank(b),
+  );
 }
 
-/** The same share is another amount in each system. Their row names all amounts, in the order of the panels. */
-function sharedSeverityWords(one: Configuration, { means }: FaultPlot): string {
-  const isSame = ({ fault, severity_share }: Mean) =>
-    fault === one.fault && severity_share === one.severity_share;
-  const amounts = bySystem(means.filter(isSame)).map(([{ severity }]) => severity);
-  if (one.severity_share == null || amounts.length < 2) return severityWords(one);
-  return severityWords(one).replace(/= \S+/, `= ${amounts.join(' / ')}`);
+export function barRow(row: FaultRow, cuts: readonly Cut[], colour?: string): BarRow {
+  if (row.items.length === 0) return { label: row.label };
+  return { label: row.label, cells: cuts.map((cut) => ({ colour, ...cellOf(row, cut) })) };
 }
 
-function faultRow(label: string, means: Mean[], { published, levelsOf, means: all }: FaultPlot): Row {
-  const find = (matches: typeof matchesPublished) =>
-    published.find((value) => means.some((one) => isLike2022(one) && matches(one, value)));
-  const [exact, near] = [find(matchesPublished), find(matchesFaultAndRole)];
-  const hasOwnRow = near && all.some((one) => isLike2022(one) && matchesPublished(one, near));
-  if (exact || levelsOf || !near || hasOwnRow) return { label, means, published: exact };
-  return { label, level2022: severity2022(near), means, published: near };
+function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRelative }: Cut): BarCell {
+  const item = items.find(
+    (candidate) => systemKey(candidate) === system && ('text' in candidate || candidate.kind === kind),
+  );
+  if (!item || 'text' in item) return { text: item?.text ?? NOT_MEASURED };
+  const [mean, ratio] = [item.means[statistic], item.ratios[statistic]];
+  if (!mean) return { text: absenceText(item, statistic) };
+  const amount = amountText(statistic, mean.value);
+  const unit = statistic === THROUGHPUT ? 100 : 1;
+  if (isBaseline) return { text: amount, colour: '$ended', bar: exactly(isRelative ? unit : mean.value) };
+  if (!ratio) return { text: `${amount}, no baseline`, bar: isRelative ? undefined : mean };
+  // on an axis in units too, the error bar is that of the ratio, which the changing speed of the machine does not widen
+  const reference = isRelative ? unit : ratio.value && mean.value / ratio.value;
+  return { text: ratioText(statistic, ratio.value), bar: scaleEstimate(ratio, reference), reference };
 }
 
-function row2022(published: PublishedValue): Row {
-  const label = commaList(faultVariantWords({ ...published, node_address: 'goes' }), severity2022(published));
-  return { label, means: [], published };
+/** Beyond this multiple of the baseline, its bar would vanish on a linear axis. */
+const MAX_LINEAR_RATIO = 20;
+
+/** One axis for all these cells. */
+export function barAxis(
+  cells: readonly BarCell[],
+  { statistic, kind, isRelative }: Omit<Cut, 'system'>,
+  choices: Choices,
+): Axis {
+  const isSpread = cells.some(
+    ({ bar, reference }) => bar && reference && bar.value > MAX_LINEAR_RATIO * reference,
+  );
+  const scale = scaleFor(
+    cells.flatMap(({ bar }) => bar ?? []),
+    choices.scale ? choices.scale === 'log' : isSpread,
+    choices.xRange,
+  );
+  const title = commaList(
+    relabel(choices, ...axisNames(statistic, kind, isRelative)),
+    scale.isLog && 'log scale',
+  );
+  return { ...scale, title, suffix: isRelative ? (statistic === THROUGHPUT ? '%' : '×') : '' };
 }
 
-const severity2022 = (one: PublishedValue) =>
-  severityWords({ ...one, severity_unit: faultDescription(one.fault)?.unit ?? null });
+export const cellsIn = (rows: readonly BarRow[]): BarCell[] => rows.flatMap(({ cells = [] }) => cells);

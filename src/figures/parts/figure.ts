@@ -9,6 +9,7 @@ import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import type { Spec } from '../render/spec.js';
 import { noteBelow } from './axis.js';
 import type { Choices, Offer } from './choices.js';
+import type { RUN_OPTIONS, ValuesOf } from './options.js';
 
 export { MissingData, orEmpty, type Queryable, type Spec };
 
@@ -16,12 +17,7 @@ export { MissingData, orEmpty, type Queryable, type Spec };
 export const COLUMN_PX = 320;
 
 /** What a caller may choose for a figure, besides the dataset. */
-export interface FigureOptions extends Choices {
-  /** The run to show, for figures of single runs. Default: the figure chooses. */
-  run?: string;
-  /** Whether to leave out the values published in 2022. Default: false. */
-  without2022?: boolean;
-}
+export type FigureOptions = Choices & ValuesOf<typeof RUN_OPTIONS>;
 
 /** A picture that answers a question. */
 export interface Figure<A = unknown> {
@@ -87,8 +83,9 @@ export function figure<A>(definition: Figure<A>): Figure {
       return answer;
     },
     spec: (answer: A, widthPx) =>
-      withDatabaseNote(
+      withNote(
         definition.spec(answer, widthPx),
+        'Database',
         definition.namesDatabase ? undefined : databaseToName(answer),
       ),
   };
@@ -126,11 +123,12 @@ function databasesIn(answer: unknown, known: readonly OfDatabase[]): OfDatabase[
   return [...databases.values()];
 }
 
-function withDatabaseNote(spec: Spec, database: string | undefined): Spec {
-  if (!database) return spec;
+/** Adds the line `subject: value` below a picture. */
+export function withNote(spec: Spec, subject: string, value: string | undefined): Spec {
+  if (!value) return spec;
   const { title = noteBelow([]) } = spec;
   const { text, ...style } = typeof title === 'string' || Array.isArray(title) ? { text: title } : title;
-  return { ...spec, title: { ...style, text: [text, `Database: ${database}`].flat() } } as Spec;
+  return { ...spec, title: { ...style, text: [text, `${subject}: ${value}`].flat() } } as Spec;
 }
 
 /** Returns each reason (`missing`) for which figures were left out, with those figures. Ignores a final hint in parentheses. */

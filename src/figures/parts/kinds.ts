@@ -1,6 +1,7 @@
 import { sumOf } from '../../results/core/interval.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { Kind } from '../../results/derived/find-service-levels.js';
+import { KINDS } from '../../results/derived/find-service-levels.js';
 
 /** With fewer writes for each read, a load is nearly all reads. */
 const MIN_WRITES_PER_READ = 0.02;
@@ -18,3 +19,6 @@ export function isNearlyAllReads(one: Runs): boolean {
 export function withoutRareWrites<T extends Runs & { kind: Kind }>(all: readonly T[]): T[] {
   return all.filter((one) => one.kind !== 'write' || !isNearlyAllReads(one));
 }
+
+export const kindsIn = (all: readonly { kind: Kind }[]): Kind[] =>
+  KINDS.filter((kind) => all.some((item) => item.kind === kind));

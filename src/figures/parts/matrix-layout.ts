@@ -1,10 +1,11 @@
 import { cellsOf, isCell, type Matrix, type MatrixRow } from '../../answers/matrix/matrix.js';
 import { systemText } from '../../answers/matrix/words.js';
+import { MIN_FONT_PX } from '../render/theme.js';
 import { textPx, wordsOf, wrapLabel, wrapPx } from './wrap.js';
 
 /** Sizes of fonts and of other parts, in px. The wide ones can still be read if a page's width is shrunk to that of a phone. */
-const NARROW = { mean: 9, name: 8.5, small: 7, lost: 7.5, note: 8, area: 13, gap: 6, maxLabel: 78 };
-const WIDE = { mean: 12.5, name: 10.5, small: 8.5, lost: 8.5, note: 9, area: 13, gap: 8, maxLabel: 122 };
+const NARROW = { mean: 10, name: MIN_FONT_PX, small: MIN_FONT_PX, area: 13, gap: 6, maxLabel: 90 };
+const WIDE = { mean: 12.5, name: 10.5, small: MIN_FONT_PX, area: 12, gap: 8, maxLabel: 128 };
 const MIN_WIDE_PX = 560;
 /** The padding of the theme, on both sides together. */
 const PADDING_PX = 8;

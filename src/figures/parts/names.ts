@@ -3,6 +3,7 @@
 import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
 import { commaList, faultVariantWords, faultWords, levelWords } from '../../answers/words.js';
 import type { Configuration } from '../../results/derived/configurations.js';
+import { bySystem } from '../../results/derived/systems.js';
 import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { type Choices, isAmong, labelFor, type Names } from './choices.js';
@@ -51,5 +52,8 @@ export function systemLabel(one: Configuration, all: readonly Configuration[], c
 
 /** Names the systems, under the user's labels, and the load. */
 export function settingSentence(all: readonly Configuration[], choices: Choices): string {
-  return systemAndLoadWords(all, (one) => choices.labels && labelFor(choices, systemNames(all)(one)));
+  return systemAndLoadWords(
+    bySystem(all).flat(),
+    (one) => choices.labels && labelFor(choices, systemNames(all)(one)),
+  );
 }

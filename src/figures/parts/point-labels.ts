@@ -1,4 +1,5 @@
-import { FONT_PX } from './five-plots.js';
+import { FONT_PX } from './layout.js';
+import { textPx } from './wrap.js';
 
 /** A position in px, from the top left corner of a plot. */
 type Position = readonly [x: number, y: number];
@@ -12,12 +13,11 @@ export interface Scene {
   lines: readonly { from: Position; to: Position; cost: number }[];
 }
 
-const DIGIT_HEIGHT_PX = 0.88 * FONT_PX;
-const CHAR_WIDTH_PX = 0.65 * FONT_PX;
+const DIGIT_HEIGHT_PX = FONT_PX;
 /** Half the side of the square around a point that stays free. */
-const POINT_RADIUS_PX = 2.5;
+const POINT_RADIUS_PX = 3;
 /** The distances between a point and the edge of its label, and the directions, that are tried. */
-const GAPS_PX = [3, 5.5, 8, 11];
+const GAPS_PX = [3, 5.5, 8, 11, 15, 20];
 const DIRECTIONS = 16;
 
 interface Box {
@@ -47,7 +47,10 @@ function crosses({ centre: [x, y], half }: Box, { from, to }: Scene['lines'][num
  */
 export function placeLabels(texts: readonly string[], scenes: readonly Scene[]): (Position | null)[] {
   const offsets: (Position | null)[] = texts.map(() => null);
-  const halfOf = (i: number): Position => [(texts[i]!.length * CHAR_WIDTH_PX) / 2 + 0.5, DIGIT_HEIGHT_PX / 2];
+  const halfOf = (i: number): Position => [
+    (1.06 * textPx(texts[i]!, FONT_PX)) / 2 + 0.5,
+    DIGIT_HEIGHT_PX / 2,
+  ];
   const boxOf = ({ points }: Scene, i: number, [dx, dy]: Position): Box => ({
     centre: [points[i]![0] + dx, points[i]![1] + dy],
     half: halfOf(i),
@@ -55,15 +58,21 @@ export function placeLabels(texts: readonly string[], scenes: readonly Scene[]):
   const costIn = (scene: Scene, i: number, offset: Position) => {
     const box = boxOf(scene, i, offset);
     const [x, y] = box.centre;
-    if (x < box.half[0] || x > scene.width || y < 0 || y > scene.height - box.half[1]) return Infinity;
+    if (
+      x < box.half[0] ||
+      x > scene.width - Math.max(0, box.half[0] - 7) ||
+      y < 0 ||
+      y > scene.height - box.half[1]
+    )
+      return Infinity;
     if (scene.points.some((centre) => overlap(box, { centre, half: [POINT_RADIUS_PX, POINT_RADIUS_PX] })))
       return Infinity;
     if (offsets.some((other, j) => other && overlap(box, boxOf(scene, j, other)))) return Infinity;
     const own = Math.hypot(...offset);
     const toOthers = Math.min(
-      ...scene.points.map((point, j) => (j === i ? Infinity : distance(point, box.centre))),
+      ...scene.points.map((point, j) => (j === i || !texts[j] ? Infinity : distance(point, box.centre))),
     );
-    // a label that is nearer to another point would be taken for that point's
+    // a label that is nearer to another labelled point would be taken for that point's
     const doubt = toOthers < own ? 200 : 2 * Math.max(0, own + 3 - toOthers);
     return scene.lines.reduce((sum, line) => sum + (crosses(box, line) ? line.cost : 0), own + doubt);
   };

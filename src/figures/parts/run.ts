@@ -1,6 +1,7 @@
 import { round } from '../../answers/words.js';
 import type { Mark, RunDetails } from '../../results/runs/run.js';
 import { LEADER_DETECTION_MS } from '../../vocabulary/events.js';
+import { MIN_FONT_PX } from '../render/theme.js';
 import type { Layer, Plot } from './figure.js';
 import { layersWithRows } from './layers.js';
 
@@ -25,7 +26,7 @@ export function faultWindowLayer({ window }: RunDetails, x: object): Layer {
   } as Layer;
 }
 
-const CHAR_WIDTH_PX = 4.9;
+const CHAR_WIDTH_PX = 5.4;
 /** The width of a plot in a figure that fills one column of a page. */
 const PLOT_WIDTH_PX = 235;
 
@@ -75,7 +76,7 @@ export function eventBars(run: RunDetails): Plot[] {
         },
         {
           data: { values: bars.filter(textFits) },
-          mark: { type: 'text', fontSize: 8.5 },
+          mark: { type: 'text', fontSize: MIN_FONT_PX },
           encoding: { x: { ...x, field: 'middle' }, y, text: { field: 'text' } },
         },
       ]),

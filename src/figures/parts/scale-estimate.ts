@@ -5,3 +5,6 @@ export function scaleEstimate({ value, low, high }: Omit<Estimate, 'trials'>, fa
   const scale = (one: number | null) => round(one === null ? null : one * factor);
   return { value: round(value * factor), low: scale(low), high: scale(high) };
 }
+
+/** A value without an error bar. */
+export const exactly = (value: number) => ({ value, low: null, high: null });

@@ -1,12 +1,14 @@
 // Which statistic of the table `performance` a plot shows, and what it is called.
 
-import { LATENCY_LABELS } from '../../answers/words.js';
+import { NOT_MEASURED } from '../../answers/measures.js';
+import { LATENCY_LABELS, round } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
+import { number } from '../../common/quantities.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/setting.js';
 import { countUnbounded, type Mean } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { CHOICE_VALUES, type Choices, UnmetChoice } from './choices.js';
+import { type Choices, type Names, UnmetChoice } from './choices.js';
 
 export const THROUGHPUT = 'throughput_per_s';
 
@@ -32,15 +34,35 @@ export const isUnbounded = (one: Mean, statistic: Statistic): boolean => countUn
 
 /** How many requests failed if a percentile is unbounded. */
 export const failedWords = (statistic: Statistic): string =>
-  statistic === 'p50_ms' ? 'over half' : 'over 1 %';
+  statistic === 'p50_ms' ? 'over half' : 'over 1%';
 
-export function statisticWords(statistic: Statistic): string {
-  if (statistic === THROUGHPUT) return 'throughput';
-  return statistic === 'p99_ms' ? '99th-percentile latency' : LATENCY_LABELS[statistic];
+export const statisticWords = (statistic: Statistic): string =>
+  ({
+    throughput_per_s: 'throughput',
+    mean_ms: 'mean latency',
+    p50_ms: 'median latency',
+    p99_ms: 'p99 latency',
+  })[statistic];
+
+/** The title of an axis, and then the names that earlier releases gave it, which `labels` still takes. */
+export function axisNames(statistic: Statistic, kind: string, isRelative = false): Names {
+  const name = capitalize(statisticWords(statistic)).replace('P99', 'p99');
+  if (statistic === THROUGHPUT)
+    return isRelative ? ['Relative throughput', `${kind}s/s (%)`] : [`${name} (${kind}s/s)`, `${kind}s/s`];
+  const former = LATENCY_LABELS[statistic];
+  return isRelative
+    ? [`Relative ${statisticWords(statistic)}`, `${former} (%)`]
+    : [`${name} (ms)`, `${former} (ms)`];
 }
 
-export function axisTitle(statistic: Statistic, kind: string): string {
-  return capitalize(statistic === THROUGHPUT ? `${kind}s/s` : `${LATENCY_LABELS[statistic]} (ms)`);
+export const amountText = (statistic: Statistic, value: number): string =>
+  `${number(value)}${statistic === THROUGHPUT ? '/s' : ' ms'}`;
+
+/** Throughput is a percentage, and latency a factor. */
+export function ratioText(statistic: Statistic, ratio: number): string {
+  if (statistic === THROUGHPUT && ratio < 10)
+    return `${ratio < 0.1 ? round(100 * ratio, 2) : Math.round(100 * ratio)}%`;
+  return `${ratio >= 0.1 && ratio < 10 ? ratio.toFixed(2) : number(ratio)}×`;
 }
 
 /** @throws UnmetChoice if none of `all` has the chosen kind of request, or the chosen statistic */
@@ -53,9 +75,20 @@ export function requireMeasured(all: readonly Mean[], { kind, statistic }: Choic
       `the data of this figure has no kind ${kind}. There are: ${kinds.join(', ')}${hint}`,
     );
   }
-  const known = CHOICE_VALUES.statistic.filter((name) => ofKind.some((one) => one.means[`${name}_ms`]));
+  const known = (['mean', 'p50', 'p99'] as const).filter((name) =>
+    ofKind.some((one) => one.means[`${name}_ms`]),
+  );
   if (statistic && !known.includes(statistic))
     throw new UnmetChoice(
       `the data of this figure has no statistic ${statistic}. There are: ${known.join(', ') || 'none of latency'}`,
     );
 }
+
+/** Returns `read throughput` or `mean write latency`. */
+export function metricWords(statistic: Statistic, kind: string): string {
+  return statisticWords(statistic).replace(/\w+$/, kind === 'request' ? '$&' : `${kind} $&`);
+}
+
+/** Why a mean has no value. */
+export const absenceText = (mean: Mean, statistic: Statistic): string =>
+  isUnbounded(mean, statistic) ? `${failedWords(statistic)} failed` : NOT_MEASURED;

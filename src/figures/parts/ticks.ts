@@ -1,65 +1,128 @@
-// Chooses at least three ticks whose labels have room. Vega would drop labels until only two are left.
+// Chooses the range of an axis, and ticks whose labels have room. Vega would drop labels until only two are left.
 
 import { round } from '../../answers/words.js';
+import type { Estimate } from '../../results/core/interval.js';
 import { powersOfTen } from './axis.js';
-import { FONT_PX } from './five-plots.js';
+import { FONT_PX } from './layout.js';
 import { textPx } from './wrap.js';
 
 export interface Scale {
-  /** A linear one begins at 0. A logarithmic one spans at least `MIN_LOG_RATIO`. */
   domain: readonly [number, number];
   isLog: boolean;
 }
 
-/** Such a span has three of 1, 2, 5, 10 and so on. */
-export const MIN_LOG_RATIO = 10.1;
-const [MIN_TICKS, MAX_TICKS] = [3, 6];
-/** The room between two labels: what looks good, and what will do. */
-const GAPS_PX = [14, 5, 3];
-/** Without a precision, Vega rounds labels to the step that it would have chosen: 12,000 becomes 10,000. */
-const LABELS = { format: ',.6~r', labelOverlap: false } as const;
-
-/** Where a value lies on its axis, from 0 to 1. */
-export function placeOn({ domain: [min, max], isLog }: Scale, value: number): number {
-  return isLog ? Math.log(value / min) / Math.log(max / min) : value / max;
+export interface Axis extends Scale {
+  title?: string;
+  /** Follows each label, such as `%`. */
+  suffix?: string;
+  /** Fixed ticks, each with its label. */
+  ticks?: readonly (readonly [number, string])[];
 }
 
-export const verticalAxis = (scale: Scale) => ({ ...LABELS, values: tickSets(scale)[0] });
+export type Interval = Omit<Estimate, 'trials'>;
+
+/** For error bars, an axis extends to at most this many times the largest value. */
+const MAX_STRETCH = 1.3;
+/** Such a span has three of 1, 2, 5, 10 and so on. */
+const MIN_LOG_RATIO = 10.1;
+const [MIN_TICKS, MAX_TICKS] = [3, 6];
+/** A label this near to an end of its axis is aligned with that end. */
+const FLUSH_PX = 6;
+const LABEL_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 6 });
+
+export function scaleFor(estimates: readonly Interval[], wantsLog = false, range?: Scale['domain']): Scale {
+  const values = estimates.map(({ value }) => value).filter((value) => value > 0);
+  if (range) return { domain: range, isLog: wantsLog && range[0] > 0 };
+  if (values.length === 0) return { domain: [0, 1], isLog: false };
+  const highest = Math.max(...estimates.map(({ value, high }) => high ?? value));
+  const end = (wantsLog ? 1.3 : 1.04) * Math.min(MAX_STRETCH * Math.max(...values), highest);
+  const start = wantsLog ? Math.min(Math.min(...values) / 1.5, end / MIN_LOG_RATIO) : 0;
+  return { domain: [round(start), round(end)], isLog: wantsLog };
+}
+
+export const clamp = ({ domain: [min, max] }: Scale, value: number): number =>
+  Math.min(max, Math.max(min, value));
+
+/** Where a value lies on its axis, from 0 to 1. */
+export function placeOn(scale: Scale, value: number): number {
+  const [min, max] = scale.domain;
+  const shown = clamp(scale, value);
+  return scale.isLog ? Math.log(shown / min) / Math.log(max / min) : (shown - min) / (max - min);
+}
+
+export function valueAt({ domain: [min, max], isLog }: Scale, place: number): number {
+  return round(isLog ? min * (max / min) ** place : min + place * (max - min));
+}
 
 export const fewestTicks = (scale: Scale) => tickSets(scale).at(-1);
 
-/** Where even three labels have no room, they count thousands, which `unit` tells, or else stand upright. */
-export function horizontalAxis(scale: Scale, widthPx: number): { axis: object; unit?: string } {
-  const sets = tickSets(scale);
-  const fitting = (divisor: number) => {
-    const halfPx = (tick: number) =>
-      textPx((tick / divisor).toLocaleString('en-US', { maximumSignificantDigits: 6 }), FONT_PX) / 2;
-    const gapPx = (a: number, b: number) =>
-      widthPx * (placeOn(scale, b) - placeOn(scale, a)) - halfPx(a) - halfPx(b);
-    const leastGapPx = (ticks: number[]) =>
-      Math.min(...ticks.slice(1).map((tick, i) => gapPx(ticks[i]!, tick)));
-    return GAPS_PX.flatMap((px) => sets.filter((ticks) => leastGapPx(ticks) >= px))[0];
+function labelled({ suffix = '' }: Axis, values: readonly number[]): [number, string][] {
+  return values.map((value) => [value, `${LABEL_FORMAT.format(value)}${value ? suffix : ''}`]);
+}
+
+export function verticalTicks(axis: Axis): NonNullable<Axis['ticks']> {
+  return axis.ticks ?? labelled(axis, tickSets(axis)[0] ?? axis.domain);
+}
+
+export function horizontalTicks(axis: Axis, widthPx: number): NonNullable<Axis['ticks']> {
+  const fits = (ticks: readonly [number, string][], gapPx: number) => {
+    let end = -gapPx - 5;
+    return ticks.every(([value, label]) => {
+      const [x, width] = [widthPx * placeOn(axis, value), textPx(label, FONT_PX)];
+      const start = x <= FLUSH_PX ? x : x >= widthPx - FLUSH_PX ? x - width : x - width / 2;
+      const hasRoom = start >= end + gapPx;
+      end = start + width;
+      return hasRoom && end <= widthPx + 7;
+    });
   };
-  const values = fitting(1);
-  if (values) return { axis: { ...LABELS, values } };
-  const thousands = scale.domain[1] >= 2000 && fitting(1000);
-  if (!thousands) return { axis: { ...LABELS, values: sets.at(-1), labelAngle: -90 } };
-  const labelExpr = "format(datum.value / 1000, ',~r')";
-  return { axis: { ...LABELS, values: thousands, labelExpr }, unit: 'thousands' };
+  const sets = tickSets(axis);
+  const triples = axis.isLog ? sets.map((values) => values.toSpliced(2, values.length - 3)) : [];
+  const pairs = [...sets, axis.domain].flatMap(([first = 0, ...rest]) =>
+    rest.toReversed().map((last) => [first, last]),
+  );
+  const fitting = (candidates: readonly number[][], gapPx: number) =>
+    candidates.map((values) => labelled(axis, values)).find((ticks) => fits(ticks, gapPx));
+  return axis.ticks ?? fitting(sets, 12) ?? fitting([...sets, ...triples, ...pairs], 3) ?? [];
+}
+
+/** The encoding of a position in Vega-Lite. */
+export function encodeAxis({ domain, isLog }: Scale, ticks: NonNullable<Axis['ticks']>, style: object) {
+  const [values, labels] = [ticks.map(([value]) => value), ticks.map(([, label]) => label)];
+  const labelExpr = `${JSON.stringify(labels)}[indexof(${JSON.stringify(values)}, datum.value)]`;
+  return {
+    type: 'quantitative',
+    scale: {
+      type: isLog ? 'log' : 'linear',
+      domain: [...domain],
+      nice: false,
+      ...(!isLog && { zero: false }),
+    },
+    axis: {
+      values,
+      labelExpr,
+      labelOverlap: false,
+      labelFlush: FLUSH_PX,
+      domain: true,
+      ticks: true,
+      grid: false,
+      ...style,
+    },
+  };
 }
 
 /** The roundest ticks come first. The last set has three that lie far apart. */
 function tickSets({ domain, isLog }: Scale): number[][] {
-  const sets = isLog ? logSets(domain) : linearSets(domain[1]);
+  const sets = isLog ? logSets(domain) : linearSets(domain);
   return sets.filter(({ length }) => length >= MIN_TICKS && length <= MAX_TICKS);
 }
 
-function linearSets(max: number): number[][] {
-  const range = [max / MAX_TICKS, max / 2] as const;
-  const widest = roundNumbers(range, [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9]).slice(-1);
-  return [...roundNumbers(range, [1, 2, 5]), ...widest].map((step) =>
-    Array.from({ length: Math.floor(max / step) + 1 }, (_, i) => round(i * step)),
-  );
+function linearSets([min, max]: Scale['domain']): number[][] {
+  const range = [(max - min) / MAX_TICKS, (max - min) / 2] as const;
+  const widest = roundNumbers(range, [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9]).slice(-2);
+  return [...roundNumbers(range, [1, 2, 5]), ...widest].map((step) => {
+    const first = Math.ceil(min / step);
+    return Array.from({ length: Math.floor(max / step) - first + 1 }, (_, i) => round((first + i) * step));
+  });
 }
 
 function logSets(domain: Scale['domain']): number[][] {

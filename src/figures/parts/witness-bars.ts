@@ -1,4 +1,5 @@
 import type { WitnessOperation } from '../../results/runs/witness.js';
+import { MIN_FONT_PX } from '../render/theme.js';
 import { plotHeading, styleEncoding } from './axis.js';
 import type { Layer, Spec } from './figure.js';
 import { layersWithRows } from './layers.js';
@@ -89,7 +90,7 @@ export function barLayers(bars: readonly Bar[], x: ReturnType<typeof timeAxis>, 
   const y = { field: 'row', type: 'nominal' as const, sort: null, title: null };
   const textLayer = (place: keyof typeof TEXT_PLACES): Layer => ({
     data: { values: rows.filter((one) => one.place === place) },
-    mark: { type: 'text', fontSize: 9, ...TEXT_PLACES[place] },
+    mark: { type: 'text', fontSize: MIN_FONT_PX, ...TEXT_PLACES[place] },
     encoding: { x: { ...x, field: 'textAt' }, y, text: { field: 'text', type: 'nominal' } },
   });
   return [

@@ -3,10 +3,11 @@ import type { Config } from 'vega-lite';
 import { UserError } from '../../common/errors.js';
 import { assumeUtc } from '../../common/instants.js';
 import { viewToPdf, viewToPng } from './canvas.js';
+import { fixedLayoutOf } from './fixed-layout.js';
 import { type Fonts, glyphWarning } from './fonts.js';
 import { mapPlots, type Spec } from './spec.js';
 import { smallestFontPx, svgSize } from './svg.js';
-import { type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
+import { MIN_FONT_PX, type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
 import { compileView, viewWidth } from './view.js';
 import { PX_PER_UNIT, SLIDE, type Width, widthInPx } from './width.js';
 
@@ -53,7 +54,9 @@ export async function renderAtWidth(specAt: (px: number) => Spec, options: Rende
   const { width = 'column', fontSize } = options;
   const px = widthInPx(width);
   if (width === 'slide')
-    return fitSlide((wider, scale) => drawSpec(specAt(px), { width: wider, scale }, options));
+    return fitSlide((wider, scale) =>
+      drawSpec(specAt(fixedLayoutOf(specAt(px)) ? wider : px), { width: wider, scale }, options),
+    );
   const drawAt = (scale: number) => {
     const size = { width: px / scale, scale };
     return drawSpec(specAt(size.width), size, options).catch((error: unknown) => {
@@ -80,10 +83,30 @@ async function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise
   const config = themeConfig(theme, palette, fonts);
   // figures use the field `title` of their spec for footnotes. If `options.title` needs that field, the footnotes become the subtitle
   const { text: subtitle } = Object(spec.title);
-  const title = { text: titleLines(options.title), subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
+  const title = {
+    text: titleLines(options.title),
+    subtitle,
+    subtitleFontSize: MIN_FONT_PX,
+    subtitleColor: '$muted',
+  };
   const titled = options.title ? { ...spec, title } : spec;
   const themed = resolveColours(timesInUtc(titled as Spec), theme, palette);
-  return withDpi(await fitLegends(themed, size, config, fonts), options);
+  const draw = fixedLayoutOf(spec) ? scaleToWidth : fitLegends;
+  return withDpi(await draw(themed, size, config, fonts), options);
+}
+
+/** A fixed layout is only scaled if it was made for another width, or if a wide font or an edited text sticks out. */
+async function scaleToWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): Promise<Rendered> {
+  const { view, fullConfig, warnings } = await compileView(spec, config, fonts);
+  const width = Math.max(viewWidth(view), fixedLayoutOf(spec)?.width ?? 0);
+  await padRight(view, width - viewWidth(view));
+  const pictures = await picturesOf(view, size.scale * (size.width / width), warnings, fonts);
+  return { ...pictures, spec: { $schema: SCHEMA, ...spec, config: fullConfig } as Spec };
+}
+
+async function padRight(view: View, px: number): Promise<void> {
+  const { right = 0, ...padding } = view.padding() as { right?: number };
+  if (px > 0) await view.padding({ ...padding, right: right + px }).runAsync();
 }
 
 const titleLines = (title?: string) => (title?.includes('\n') ? title.split('\n') : title);
@@ -105,6 +128,7 @@ export async function renderRaw(spec: Spec, options: RenderOptions = {}): Promis
 
 /** Draws a user's spec for a paper. The widths that it states only hold if `options` has neither a width nor a font size. */
 export function renderResized(spec: Spec, options: RenderOptions): Promise<Rendered> {
+  if (fixedLayoutOf(spec)) return renderSpec(spec, { width: fixedLayoutOf(spec)?.width, ...options });
   let statesWidth = false;
   const flexible = mapPlots(spec, function withoutWidth(plot): object {
     const { width, layer, ...rest } = plot as { width?: unknown; layer?: object[] };
@@ -191,11 +215,7 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): 
     const excess = totalWidth - size.width;
     // labels of an axis may appear or vanish with the width, so perhaps no width fits exactly. After 5 tries, a narrower picture will do
     if (excess <= 0 && (excess > -plotsAcross || tries > 5)) {
-      // padding fills the rest of the width
-      if (excess < 0) {
-        const { right = 0, ...padding } = view.padding() as { right?: number };
-        await view.padding({ ...padding, right: right - excess }).runAsync();
-      }
+      await padRight(view, -excess);
       return {
         ...(await picturesOf(view, size.scale, warnings, fonts)),
         spec: { $schema: SCHEMA, ...withWidth(spec, width), config: fullConfig } as Spec,

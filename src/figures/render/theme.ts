@@ -5,6 +5,9 @@ import type { Spec } from './spec.js';
 /** Replaces colours of a theme. For example, `{ ink: '#000000' }` replaces `$ink` in `PALETTE`. */
 export type Palette = Readonly<Record<string, string>>;
 
+/** Just over 7 pt. */
+export const MIN_FONT_PX = 9.4;
+
 export const THEMES = ['light', 'dark', 'grey'] as const;
 export type Theme = (typeof THEMES)[number];
 
@@ -21,6 +24,7 @@ const PALETTE = {
   $window: { light: '#fbeccb', dark: '#4d4120' },
   $none: { light: '#f0cdb8', dark: '#6b3a1d' },
   $measured: { light: '#7fb3d9', dark: '#3b69a8' },
+  $leader: { light: '#f0a35e', dark: '#9a5a1c' },
   $strong: { light: '#0b5c94', dark: '#569bfb' },
   $published: { light: '#b3470f', dark: '#e87b3c' },
   $ok: { light: '#a9d2ee', dark: '#3b69a8' },
@@ -43,7 +47,9 @@ export const COLOUR_NAMES: readonly string[] = Object.keys(PALETTE).map((name) =
 /** Replaces each name of a colour in a spec, such as `$ink`, with its value in `overrides`, or else in the theme. */
 export function resolveColours(spec: Spec, theme: Theme, overrides: Palette = {}): Spec {
   const palette = themeColours(theme, overrides);
-  return JSON.parse(JSON.stringify(spec), (_, value) => {
+  return JSON.parse(JSON.stringify(spec), (key, value) => {
+    // these hold the user's names
+    if (key === 'text' || key === 'label') return value;
     if (typeof value !== 'string' || !/^\$[a-z]+$/.test(value)) return value;
     const colour = palette[value];
     if (!colour)
@@ -85,7 +91,12 @@ function greyOf(colour: string): string {
 export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts = INTER): Config {
   const colour = themeColours(theme, overrides) as Record<keyof typeof PALETTE, string>;
   const shades = [colour.$heatlow, colour.$heathigh];
-  const labels = { labelFontSize: 9, labelColor: colour.$ink, labelLimit: 0, titleColor: colour.$muted };
+  const labels = {
+    labelFontSize: MIN_FONT_PX,
+    labelColor: colour.$ink,
+    labelLimit: 0,
+    titleColor: colour.$muted,
+  };
   const textStyle = { ...labels, titleFontWeight: 'normal', titleLimit: 0 } as const;
   return {
     font: fontStack(fonts),
@@ -121,12 +132,12 @@ export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts 
       domain: false,
       ticks: false,
     },
-    axisX: { grid: true, domain: false, ticks: false },
+    axisX: { labelPadding: 5, grid: true, domain: false, ticks: false },
     // no grid, because its lines would cross the cells of a heat map
     axisBand: { grid: false },
     legend: {
       ...textStyle,
-      titleFontSize: 9,
+      titleFontSize: MIN_FONT_PX,
       orient: 'bottom',
       direction: 'horizontal',
       columnPadding: 12,
@@ -137,7 +148,7 @@ export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts 
       ...({ layout: { bottom: { direction: 'vertical', margin: 6, anchor: 'middle' } } } as object),
     },
     header: { ...labels, labelFontWeight: 600, titleFontSize: 9.5 },
-    text: { fontSize: 9, color: colour.$ink },
+    text: { fontSize: MIN_FONT_PX, color: colour.$ink },
     title: {
       fontSize: 12,
       fontWeight: 600,

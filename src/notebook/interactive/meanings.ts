@@ -27,9 +27,11 @@ const WITH_TOOLTIPS = /^(overview|baseline|load-curve|(leader|follower)-(through
 
 export function figureTooltips(name: string): Tooltips | undefined {
   if (!WITH_TOOLTIPS.test(name)) return undefined;
-  const estimate = { fields: ['value'], interval: { low: 'low', high: 'high' } };
-  return {
-    meaningOf: (drawn) => (['value', 'value_end', 'from'].includes(drawn) ? estimate : undefined),
-    details: name === 'load-curve' ? {} : { Load: 'load' },
+  const meaningOf = (drawn: string): Meaning | undefined => {
+    if (drawn === 'to') return { fields: ['value'], interval: { low: 'low', high: 'high' } };
+    if (drawn === 'x' || drawn === 'y')
+      return { fields: [drawn], interval: { low: `${drawn}_low`, high: `${drawn}_high` } };
+    return { fields: [] };
   };
+  return { meaningOf, details: { title: 'label', Load: 'load' }, requiredField: 'label' };
 }

@@ -3,7 +3,7 @@ import { type Group, groupsIn, type Mark, type ValueRef } from './vega-spec.js';
 
 /** What the fields at which a mark is drawn stand for. */
 export interface Meaning {
-  /** The field of a value, or those of the two ends of a range. */
+  /** The field of a value, or those of the two ends of a range. Empty for a field that only serves the layout. */
   fields: readonly string[];
   interval?: { low: string; high: string };
   /** Follows the title of the axis. */
@@ -15,6 +15,8 @@ export interface Tooltips {
   meaningOf(field: string, channel: string): Meaning | undefined;
   /** The titles and fields of values that no axis shows. */
   details: Readonly<Record<string, string>>;
+  /** Marks without this field, such as caps of error bars, get no tooltip. */
+  requiredField?: string;
 }
 
 interface Scale {
@@ -49,7 +51,7 @@ function scalesOf(spec: Group): Map<string | undefined, Scale> {
   const scales = new Map<string | undefined, Scale>();
   for (const { name, type } of groups.flatMap((group) => group.scales ?? [])) {
     const own = guides.filter(({ scale, fill, stroke }) => [scale, fill, stroke].includes(name));
-    const title = own.map((guide) => [guide.title].flat().join(' ')).find(Boolean);
+    const title = own.map((guide) => [guide.title ?? guide.description].flat().join(' ')).find(Boolean);
     const isPercent = own.some(({ format, encode }) =>
       /%$|100 \*.*%/.test(encode?.labels?.update?.text?.signal ?? String(format)),
     );
@@ -79,6 +81,7 @@ function tooltipOf(
     const [field] = fields;
     if (!scale || field === undefined) continue;
     const meaning = tooltips.meaningOf(field, channel) ?? { fields };
+    if (meaning.fields.length === 0) continue;
     const text = textOf(meaning.fields, scale) + intervalOf(meaning, scale);
     const title = scale.title ?? meaning.fields[0]?.replace(/_end$/, '');
     if (!scale.title && hasNames(scale)) heading.add(text);
@@ -93,7 +96,8 @@ function tooltipOf(
   });
   // a shaded range has the row of some point, whose details are not its own
   const hasPlace = channelOf(mark, 'y')?.value === undefined;
-  return `merge(${[...(hasPlace ? details : []), `{${entries.join(', ')}}`].join(', ')})`;
+  const tooltip = `merge(${[...(hasPlace ? details : []), `{${entries.join(', ')}}`].join(', ')})`;
+  return tooltips.requiredField ? `isValid(${datum(tooltips.requiredField)}) ? ${tooltip} : null` : tooltip;
 }
 
 /** Rounds a tooltip of Vega-Lite, and drops the fields in parentheses, which only serve the layout. */

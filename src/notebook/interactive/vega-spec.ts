@@ -12,6 +12,7 @@ export interface Guide {
   scale?: string;
   fill?: string;
   stroke?: string;
+  description?: string;
   title?: unknown;
   format?: string;
   encode?: { labels?: { update?: { text?: ValueRef } } };

@@ -14,6 +14,9 @@ const ZOOM = { name: 'zoom', select: { type: 'interval', encodings: ['x'] }, bin
 /** Matches `second`, `time ms` and `Since the fault (s)`, but neither `reads per s` nor `Reads/s`. */
 const TIME_NAME = /(?<!per |\/)\b(t|s|secs?|seconds?|minutes?|hours?|time|timestamp|elapsed)\b/i;
 
+export const namesTime = (field: string, title: unknown): boolean =>
+  TIME_NAME.test(`${field} ${title}`.replaceAll('_', ' '));
+
 /** Lets the mouse zoom and move an x axis of time. Other plots leave the wheel to the page. */
 export function withZoom(spec: Spec): Spec {
   return mapPlots(spec, function bind(plot: Plot): Plot {
@@ -29,7 +32,7 @@ function isOverTime({ mark, encoding }: Plot): boolean {
   // a box plot takes no parameters, and a logarithmic axis has fixed ticks
   if (!field || mark?.type === 'boxplot' || scale?.type === 'log') return false;
   if (type !== 'quantitative') return type === 'temporal';
-  return mark?.orient !== 'horizontal' && TIME_NAME.test(`${field} ${title}`.replaceAll('_', ' '));
+  return mark?.orient !== 'horizontal' && namesTime(field, title);
 }
 
 /** Vega-Lite always clips the marks of a plot that can zoom, which would cut the points and labels at its edges. */

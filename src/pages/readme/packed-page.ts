@@ -7,12 +7,12 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
-import { figures } from '../../figures/index.js';
+import { FIVE_PLOTS, figures } from '../../figures/index.js';
 import { orEmpty } from '../../results/core/query.js';
 import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
 import { drawForPage } from '../report/page-figure.js';
-import { FIVE_PLOTS, isAboutSpeed } from '../subject.js';
+import { isAboutSpeed } from '../subject.js';
 import { namedFiles } from './attachments.js';
 import { withCitation } from './citation.js';
 import {

@@ -25,7 +25,7 @@ import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { say } from '../../common/say.js';
 import type { Dataset } from '../../dataset/open.js';
-import { figuresOf } from '../../figures/index.js';
+import { FIVE_PLOTS, figuresOf } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import { orEmpty } from '../../results/core/query.js';
 import { isOwnLoad, isStated } from '../../results/core/setting.js';
@@ -37,7 +37,6 @@ import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
 import { releaseLabels } from '../../vocabulary/databases.js';
-import { FIVE_PLOTS } from '../subject.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { ShownNumber, type Tabular, toTabular } from './tabular.js';
 

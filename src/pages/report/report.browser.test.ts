@@ -51,11 +51,12 @@ test('text from the data stays text', async () => {
 test('hovering over a mark shows its values', async () => {
   await page
     .locator('#figures article:nth-child(2) .mark-rect.role-mark path')
-    .first()
-    .hover({ force: true });
+    .last()
+    .hover({ force: true, position: { x: 1, y: 1 } });
   await page.locator('#vg-tooltip-element.visible').waitFor();
   const text = await page.locator('#vg-tooltip-element').innerText();
   for (const field of [/label\s+\w/, /value\s+\d/]) assert.match(text, field);
+  assert.doesNotMatch(text, /colour|row2/);
 });
 
 test('the table of all runs opens a run', async () => {

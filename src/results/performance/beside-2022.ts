@@ -9,6 +9,7 @@ import { ratioToItself } from '../derived/estimates.js';
 import {
   isBaseline,
   LOAD_CURVE_FIGURE,
+  matchesFaultAndRole,
   matchesPublished,
   type PublishedValue,
   published,
@@ -30,28 +31,36 @@ export interface Comparison extends PublishedValue {
 /** What the table `performance` calls each published measure. */
 export const STATISTIC_NAMES = { reads_per_s: 'throughput_per_s', read_mean_ms: 'mean_ms' } as const;
 
-/** Puts the means and shares of `performance` beside the published values. Only dqlite under a load like that of 2022 is compared. */
-export async function comparePublished(data: Queryable): Promise<Comparison[]> {
+/** The reads of dqlite under a load like that of 2022: its load curve, and the faults of 2022 at any level. */
+export async function repetitionOf2022(data: Queryable): Promise<Record<'all' | 'curve' | 'faults', Mean[]>> {
   const all = (await performanceMeans(data)).filter((one) => one.kind === 'read' && isLike2022(one));
   if (all.length === 0)
     throw new MissingData(
       'no run like those of 2022: add the scenario 2022/baseline or reproduce/load to the campaign',
     );
   const values = published();
-  const ofFaults = all.filter((one) => one.baseline && values.some((value) => matchesPublished(one, value)));
+  const ofFaults = all.filter(
+    (one) => one.baseline && values.some((value) => matchesFaultAndRole(one, value)),
+  );
   // a fault may have been measured in several settings: those that share their baseline with most others come first
   const faults = largestFirst(groupBy(ofFaults, ({ baseline }) => baseline)).flat();
   const healthy = all.filter(({ fault }) => fault === NO_FAULT);
   const [curve = []] = largestFirst(
     groupBy(healthy, (one) => `${loadCurveKey(one)}\n${one.variant}\n${one.machine}`),
   );
+  return { all, curve, faults };
+}
+
+/** Puts our means and ratios beside the published values. */
+export async function comparePublished(data: Queryable): Promise<Comparison[]> {
+  const { all, curve, faults } = await repetitionOf2022(data);
   const pointAt = (workers: number) => curve.find((one) => one.workers === workers);
   const meanFor = (value: PublishedValue): Mean | undefined => {
     if (value.figure === LOAD_CURVE_FIGURE) return pointAt(value.workers);
     if (value.fault === NO_FAULT) return faults[0]?.baseline ?? pointAt(value.workers);
     return [...faults, ...all].find((one) => matchesPublished(one, value));
   };
-  return values.map((value) => {
+  return published().map((value) => {
     const mean = meanFor(value);
     const statistic = STATISTIC_NAMES[value.measure];
     const baseline = value.fault === NO_FAULT ? pointAt(1) : mean?.baseline;

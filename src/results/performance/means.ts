@@ -52,7 +52,7 @@ function meanOfRows(setting: Setting, rows: PerformanceRow[], origin: string | n
   });
   const gaps = METRICS.flatMap((metric) => {
     const missing = rows.length - (means[metric]?.trials ?? rows.length);
-    return missing > 0 ? `${metric} is missing in ${missing} of ${rows.length} trials` : [];
+    return missing > 0 ? `no ${metric} in ${missing} of ${rows.length} trials` : [];
   });
   return {
     ...setting,

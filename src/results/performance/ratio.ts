@@ -20,7 +20,7 @@ export interface RatioEstimate extends Estimate {
 /** Divides within the blocks that both sides have, so that the changing speed of the machine cancels out. Without them, it uses all values. */
 export function ratioOfMeans(own: readonly BlockValue[], baseline: readonly BlockValue[]): RatioEstimate {
   const blocks = pairedBlocks(own, baseline);
-  if (blocks.length === 0) return unpairedRatio(valuesOf(own), valuesOf(baseline));
+  if (blocks.length === 0) return quotient(uncertainMean(valuesOf(own)), uncertainMean(valuesOf(baseline)));
   const trials = own.filter(({ block }) => blocks.includes(block)).length;
   return { ...pairedRatio(blockMeans(own, blocks), blockMeans(baseline, blocks)), trials };
 }
@@ -49,13 +49,10 @@ export function pairedRatio(own: readonly number[], baseline: readonly number[])
 
 type Uncertain = Pick<RatioEstimate, 'value' | 'standardError' | 'degreesOfFreedom' | 'trials'>;
 
-function unpairedRatio(own: readonly number[], baseline: readonly number[]): RatioEstimate {
-  const uncertainMean = (values: readonly number[]): Uncertain => {
-    const { mean, variance } = moments(values);
-    const trials = values.length;
-    return { value: mean, standardError: Math.sqrt(variance / trials), degreesOfFreedom: trials - 1, trials };
-  };
-  return quotient(uncertainMean(own), uncertainMean(baseline));
+function uncertainMean(values: readonly number[]): Uncertain {
+  const { mean, variance } = moments(values);
+  const trials = values.length;
+  return { value: mean, standardError: Math.sqrt(variance / trials), degreesOfFreedom: trials - 1, trials };
 }
 
 /** Divides two independent estimates. The degrees of freedom are Welch's. */
@@ -101,6 +98,23 @@ export function pValue(
   if (standardError === 0) return value === expected ? 1 : 0;
   const t = Math.log(value / expected) / (standardError / value);
   return 2 * jstat.studentt.cdf(-Math.abs(t), degreesOfFreedom);
+}
+
+/** A t-test of whether the logarithms of two samples differ. Unlike `pValue`, it cannot be won by one extreme trial. */
+export function logPValue(own: readonly BlockValue[], baseline: readonly BlockValue[]): number | null {
+  const geometricMean = (values: readonly number[]): Uncertain => {
+    const ofLogs = uncertainMean(values.map(Math.log));
+    const value = Math.exp(ofLogs.value);
+    return { ...ofLogs, value, standardError: value * ofLogs.standardError };
+  };
+  const blocks = pairedBlocks(own, baseline);
+  if (blocks.length === 0)
+    return pValue(quotient(geometricMean(valuesOf(own)), geometricMean(valuesOf(baseline))), 1);
+  const divisors = blockMeans(baseline, blocks);
+  return pValue(
+    geometricMean(blockMeans(own, blocks).map((mean, i) => mean / (divisors[i] ?? Number.NaN))),
+    1,
+  );
 }
 
 function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {

@@ -22,7 +22,7 @@ export async function run(folder: string): Promise<void> {
   reportMetric('total time', s / 60, 'min', MAX_MINUTES);
   const names = ['quick', 'quick-process']; // without Docker, the dataset is called `quick-process`
   const dataset = names.map((name) => join(folder, 'data', name)).find((one) => existsSync(one))!;
-  const [{ points }] = await withDataset(dataset, loadCurves);
+  const [points = []] = await withDataset(dataset, loadCurves);
   const reads = points
     .filter(({ kind }) => kind === 'read')
     .flatMap(({ means }) => means.throughput_per_s?.value ?? []);

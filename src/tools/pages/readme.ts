@@ -1,9 +1,17 @@
 import { readFile } from 'node:fs/promises';
+import { inspect } from 'node:util';
 import { failoverTables } from '../../answers/failover/table.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { markdownTable } from '../../answers/tables/markdown.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
+import {
+  CHOICE_OPTIONS,
+  type FIGURE_OPTIONS,
+  flagOf,
+  RUN_OPTIONS,
+  STYLE_OPTIONS,
+} from '../../figures/parts/options.js';
 import { TOOLS } from '../../ingest/logs/tools/index.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
 import { fillMarkers } from '../../pages/readme/markdown.js';
@@ -20,6 +28,10 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
   const comparison = await readComparison();
   const pages = [
     await fillTables('docs/scenarios.md', { kinds: faultKindsTable() }),
+    await fillTables('docs/figures.md', {
+      choices: optionsTable(CHOICE_OPTIONS),
+      styles: optionsTable({ ...STYLE_OPTIONS, ...RUN_OPTIONS }),
+    }),
     await fillTables('docs/stacks.md', { sample: await sampleOfFailover() }),
     await fillTables('docs/measurements.md', { tools: toolsTable() }),
     await fillTables('docs/dqlite.md', { waits: await waitsTable() }),
@@ -50,6 +62,16 @@ function faultKindsTable(): string {
       'in the tables': typedName(FAULTS[kind].label) === kind ? '' : `\`${kind}\``,
       'severity in': FAULTS[kind].unit && displayName(FAULTS[kind].unit),
       'what happens': FAULTS[kind].about,
+    })),
+  );
+}
+
+function optionsTable(options: typeof FIGURE_OPTIONS): string {
+  return markdownTable(
+    Object.entries(options).map(([name, { example = '', values, help, parse }]) => ({
+      'command line': `\`${`${flagOf(name)} ${example.includes(' ') ? `"${example}"` : example}`.trim()}\``,
+      'notebook, paper’s file': `\`${name}: ${inspect(parse(example))}\``,
+      effect: values ? `${help} (${values.join(', ')})` : help,
     })),
   );
 }

@@ -1,43 +1,77 @@
-type Channel = 'x' | 'x2' | 'y' | 'y2' | 'text' | 'order';
+// Reads the marks of the main figures from their specs, as a reader of the picture would.
 
-interface Encoding {
-  field?: string;
-  title?: string | string[];
-  scale?: { type?: string; domainMin: number; domainMax: number };
+import { LINE_PX } from '../../figures/parts/layout.js';
+
+interface Datum extends Record<'value' | 'low' | 'high' | 'row' | 'dy' | 'to' | 'x' | 'y' | 'load', number> {
+  label?: string;
+  text: string;
 }
 
-export interface PanelSpec {
-  title?: { text: string };
-  layer: {
-    data: { values: Record<string, unknown>[] };
+interface Encoding {
+  scale: { type: string; domain: [number, number] };
+  axis: { title: string[] | null; description?: string };
+}
+
+interface PanelSpec {
+  description?: string;
+  layer?: {
+    data: { values: Datum[] };
     mark: { type: string };
-    encoding: Partial<Record<Channel, Encoding>>;
+    encoding: Record<'x' | 'y', Partial<Encoding>>;
   }[];
 }
 
-export function panelsIn<Panel = PanelSpec>(spec: object): Panel[] {
-  const { vconcat, hconcat } = spec as Record<string, object[] | undefined>;
-  return (vconcat ?? hconcat)?.flatMap((inner) => panelsIn<Panel>(inner)) ?? [spec as Panel];
+const panelsIn = (spec: object) =>
+  (spec as { vconcat: { hconcat: PanelSpec[] }[] }).vconcat.flatMap(({ hconcat }) => hconcat);
+
+const marksIn = ({ layer = [] }: PanelSpec, ...types: string[]) =>
+  layer.flatMap(({ mark, data }) => (types.includes(mark.type) ? data.values : []));
+
+function axisOf({ layer }: PanelSpec, channel: 'x' | 'y') {
+  const { axis, scale } = layer?.[0]?.encoding[channel] ?? {};
+  return { title: axis?.title?.join(' ') ?? axis?.description, type: scale?.type, domain: scale?.domain };
 }
 
-/** Returns the values that Vega gives these channels, for each mark of a type that has them all. Numbers have four digits. */
-export function marksIn(panel: PanelSpec | undefined, type: string, ...channels: Channel[]): unknown[][] {
-  const rounded = (value: unknown) => (typeof value === 'number' ? Number(value.toPrecision(4)) : value);
-  return (panel?.layer ?? []).flatMap(({ data, mark, encoding }) => {
-    const fields = channels.flatMap((channel) => encoding[channel]?.field ?? []);
-    if (mark.type !== type || fields.length < channels.length) return [];
-    return data.values.map((row) => fields.map((field) => rounded(row[field])));
+const plain = (text: string) => text.replace(/\s/g, ' ');
+
+/** The columns of bars, each with its rows from top to bottom. A row with only a text has no value. */
+export function barsIn(spec: object) {
+  const columns = panelsIn(spec).filter(({ description }) => description !== undefined);
+  return columns.map((panel) => {
+    const rows: { label: string; text: string; dy: number; value?: number; low?: number; high?: number }[] =
+      [];
+    for (const { label, text, dy } of marksIn(panel, 'text')) {
+      if (label === undefined) continue;
+      const earlier = rows.at(-1)?.dy === dy - LINE_PX ? `${rows.pop()?.text} ` : '';
+      const bar = marksIn(panel, 'rect', 'circle').find(
+        (mark) => mark.label === label && Math.abs(mark.row - dy) <= LINE_PX,
+      );
+      rows.push({
+        label: plain(label),
+        text: earlier + plain(text),
+        dy,
+        ...(bar && { value: bar.to, low: bar.low, high: bar.high }),
+      });
+    }
+    return { title: panel.description, axis: axisOf(panel, 'x'), rows, rules: marksIn(panel, 'rule') };
   });
 }
 
-export function axisOf(panel: PanelSpec | undefined, channel: 'x' | 'y') {
-  const { title, scale } = panel?.layer[0]?.encoding[channel] ?? {};
-  if (!scale) throw new Error(`the panel has no ${channel} axis`);
-  const { type = 'linear', domainMin: from, domainMax: to } = scale;
-  return { title: [title].flat().join(', '), type, from, to };
+/** `label: text` for each cell of each column. */
+export const cellTextsIn = (spec: object): string[][] =>
+  barsIn(spec).map(({ rows }) => rows.map(({ label, text }) => `${label}: ${text}`));
+
+export function curvesIn(spec: object) {
+  const panels = panelsIn(spec).filter((panel) => marksIn(panel, 'point').length > 0);
+  return panels.map((panel) => ({
+    x: axisOf(panel, 'x'),
+    y: axisOf(panel, 'y'),
+    points: marksIn(panel, 'point').filter(({ label }) => label !== undefined),
+    rules: marksIn(panel, 'rule'),
+    texts: marksIn(panel, 'text').map(({ text }) => text),
+  }));
 }
 
-/** Returns the notes below one of the five plots, as one line. */
-export function notesIn(spec: object): string {
-  return (spec as { title: { text: string[] } }).title.text.join(' ').replace(/\s/g, ' ');
-}
+/** Returns the notes below a figure, as one line. */
+export const notesIn = (spec: object): string =>
+  plain((spec as { title: { text: string[] } }).title.text.join(' '));

@@ -1,25 +1,13 @@
 import assert from 'node:assert/strict';
+import { commaList } from '../../answers/words.js';
+import { openDataset } from '../../compat/open.js';
+import type { Dataset } from '../../dataset/open.js';
 import { figuresOf } from '../../figures/index.js';
 import { captionsOf, type FigureOptions, type Queryable } from '../../figures/parts/figure.js';
+import { KINDS } from '../../results/derived/find-service-levels.js';
 import { severityWords } from '../../vocabulary/faults.js';
-import { panelsIn } from './drawn-marks.js';
-
-export interface DrawnPanel {
-  title: string | undefined;
-  axisTitle: string | undefined;
-  /** Its rows from top to bottom, each label on one line and without commas. A row with only a text has no value. */
-  rows: { label: string; text: string; value?: number; low?: number; high?: number }[];
-}
-
-interface PanelSpec {
-  title?: { text: string | string[] };
-  layer: {
-    data: { values: (DrawnPanel['rows'][number] & { per_s: number; ms: number; load: number })[] };
-    encoding: { x?: { title?: string | string[] }; y: { scale?: { domain: string[] } } };
-  }[];
-}
-
-const plain = (label: string) => label.replaceAll(',', '').replace(/\s/g, ' ');
+import { barsIn, curvesIn } from './drawn-marks.js';
+import { ingestLogs } from './logs.js';
 
 export async function specOf(data: Queryable, name: string, options: FigureOptions = {}) {
   const figure = (await figuresOf(data)).find((one) => one.name === name)!;
@@ -34,24 +22,6 @@ export async function captionOf(
 ): Promise<string> {
   const figure = (await figuresOf(data)).find((one) => one.name === name)!;
   return captionsOf(figure, await figure.query(data, options))[length].replace(/\s/g, ' ');
-}
-
-/** Reads the bars from a spec, as a reader of the picture would. */
-export function barsIn(spec: object): DrawnPanel[] {
-  return panelsIn<PanelSpec>(spec).flatMap(({ title, layer }) => {
-    const labels = layer[0]!.encoding.y.scale?.domain;
-    if (!labels) return [];
-    const values = layer.flatMap(({ data }) => data.values);
-    const rows = labels.map((label) => {
-      const row = values.find((one) => one.label === label)!;
-      return { ...row, label: plain(label), text: row.text.replace(/\s/g, ' ') };
-    });
-    return {
-      title: title && [title.text].flat().join(' '),
-      axisTitle: [layer[0]!.encoding.x?.title].flat()[0],
-      rows,
-    };
-  });
 }
 
 const MEANS_SQL = `
@@ -80,7 +50,7 @@ export async function assertMarksAreMeans(
   for (const name of names) {
     const spec = await specOf(data, name);
     if (name === 'baseline') {
-      for (const { load, per_s, ms } of panelsIn<PanelSpec>(spec).at(-1)!.layer.at(-2)!.data.values) {
+      for (const { load, x: per_s, y: ms } of curvesIn(spec)[0]!.points) {
         const truth = all.find((one) => one.fault === 'none' && one.kind === 'read' && one.workers === load)!;
         assertNear(per_s, truth.per_s, `${load} workers`);
         assertNear(ms, truth.mean_ms, `${load} workers`);
@@ -88,27 +58,22 @@ export async function assertMarksAreMeans(
       }
       continue;
     }
-    for (const { title, axisTitle = '', rows } of barsIn(spec).filter((one) => one.title !== '2022')) {
-      const column = /\/s/.test(axisTitle) ? 'per_s' : /99/.test(axisTitle) ? 'p99_ms' : 'mean_ms';
+    for (const [i, { axis, rows }] of barsIn(spec).entries()) {
+      const column = axis.title?.includes('/s') ? 'per_s' : axis.title?.includes('99') ? 'p99_ms' : 'mean_ms';
       const roles = ['none', name.startsWith('follower') ? 'follower' : 'leader'];
-      const kind = title?.endsWith('writes') ? 'write' : 'read';
       const candidates = all.filter(
-        (one) => one.kind === kind && one.workers === workers && roles.includes(one.target_role),
+        (mean) => mean.kind === KINDS[i] && mean.workers === workers && roles.includes(mean.target_role),
       );
       const truthOf = (label: string) =>
-        candidates.find((one) => {
-          const isLevel = name.endsWith('-levels') && one.fault.startsWith(name.split('-')[0]!);
-          return label === plain(`${isLevel ? '' : one.fault_label} ${severityWords(one)}`).trim();
-        })![column];
-      for (const { label, value, text } of rows.filter((row) => row.value !== undefined)) {
-        assertNear(value!, truthOf(label), `${name}, ${label}`);
-        const share = truthOf(label) / truthOf('No fault');
-        const told = text.startsWith('×')
-          ? Number.parseFloat(text.slice(2))
-          : Number.parseInt(text, 10) / 100;
+        candidates.find((mean) =>
+          commaList(mean.fault_label, severityWords(mean)).endsWith(label.replace(' (whole host)', '')),
+        )?.[column] ?? Number.NaN;
+      for (const { label, value, text } of rows) {
+        if (value === undefined) continue;
+        assertNear(value, truthOf(label), `${name}, ${label}`);
         assert.ok(
-          Math.abs(told - share) <= (share < 10 ? 0.00501 : 0.05 * share),
-          `${name}, ${label}: ${text}, not ${share}`,
+          isRounded(text, truthOf(label) / (label === 'No fault' ? 1 : truthOf('No fault'))),
+          `${name}, ${label}: ${text}`,
         );
         marks++;
       }
@@ -119,3 +84,19 @@ export async function assertMarksAreMeans(
 
 export const FAULT_PLOTS = ['leader-throughput', 'leader-latency', 'follower-throughput', 'follower-latency'];
 export const WHOLE_SET = ['baseline', ...FAULT_PLOTS, 'cpu-levels', 'memory-levels'];
+
+/** Whether a text such as `29%`, `3.53×` or `15,500/s` is the value, as far as its digits go. */
+export function isRounded(text: string, value: number): boolean {
+  const [, whole = '', decimals = '', percent] = /^(\d+)\.?(\d*)(%)?/.exec(text.replaceAll(',', '')) ?? [];
+  const step = 10 ** (decimals ? -decimals.length : Math.max(0, whole.length - 3));
+  return Math.abs(Number(`${whole}.${decimals}`) - value * (percent ? 100 : 1)) <= 0.5001 * step;
+}
+
+/** Opens a table of totals, whose lines may be indented. */
+export async function openTotals(context: Parameters<typeof ingestLogs>[0], table: string): Promise<Dataset> {
+  const data = await openDataset(
+    await ingestLogs(context, { 'totals.csv': `${table.trim().replace(/\n +/g, '\n')}\n` }),
+  );
+  context.onTestFinished(() => data.close());
+  return data;
+}

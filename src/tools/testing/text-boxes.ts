@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Scene as Mark, SceneGroup, SceneText } from 'vega';
 import type { Figure, Spec } from '../../figures/parts/figure.js';
-import { renderSpec } from '../../figures/render/render.js';
+import { renderAtWidth, renderSpec } from '../../figures/render/render.js';
 import { svgSize } from '../../figures/render/svg.js';
 import { compileView } from '../../figures/render/view.js';
 import { SLIDE, type Width, widthInPx } from '../../figures/render/width.js';
@@ -26,7 +26,7 @@ export interface TextLayout {
 /** Checks that a figure has the right size, and that no text is cut off or covers another text or a point. */
 export async function assertFits(figure: Figure, data: unknown, width: Width): Promise<void> {
   const title = width === 'slide' ? figure.title : undefined;
-  const { svg, spec, note } = await renderSpec(figure.spec(data, widthInPx(width)), { width, title });
+  const { svg, spec, note } = await renderAtWidth((px) => figure.spec(data, px), { width, title });
   assert.equal(note, undefined);
   const expected = width === 'slide' ? SLIDE.width : widthInPx(width);
   const [actual, height] = svgSize(svg);

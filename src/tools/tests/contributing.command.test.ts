@@ -163,7 +163,7 @@ test('with these, everything compiles, and each is found', async () => {
     for (const end of ends) end();
     const reference = await openDataset(${JSON.stringify(packagePath('data/reference'))});
     const own = [];
-    for await (const { drawn } of drawFigures(async () => reference, figures.filter(({ name }) => name === 'reads-by-fault'), {})) own.push(drawn.missing ?? Object.keys(drawn.files));
+    for await (const { drawn } of drawFigures(async () => reference, figures.filter(({ name }) => name === 'reads-by-fault'), () => ({}))) own.push(drawn.missing ?? Object.keys(drawn.files));
     reference.close();
     console.log(JSON.stringify({
       runs: runs.map(({ run_id }) => run_id).sort(), rows: rows[0], hosts, facts: hostFacts().hostname,

@@ -32,7 +32,8 @@ for (const name of DATASETS_WITH_FIGURES) {
   test(`in ${folder} an axis has at least three labelled ticks, and numbers read 10,000, not 10000 or 10k`, async () => {
     for (const spec of specs) {
       const { svg, texts } = await textLayoutOf(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
-      assert.deepEqual([spec, ...tickLabelsIn(svg).filter(({ length }) => length < 3)], [spec]);
+      // an axis without any label shares those of the panel beside it
+      assert.deepEqual([spec, ...tickLabelsIn(svg).filter(({ length }) => length > 0 && length < 3)], [spec]);
       const otherwise = texts.filter(({ text }) => /^(?!2022$)−?\d{4,}( |$)|^−?[\d.]+[kMG]$/.test(text));
       assert.deepEqual([spec, ...otherwise], [spec]);
     }

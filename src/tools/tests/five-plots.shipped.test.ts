@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { afterAll, test, vi } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import type { Entry } from '../../figures/output/pages.js';
+import { smallestFontPx } from '../../figures/render/svg.js';
 import { openDataset as openInCell } from '../../index.js';
 import { closeCommitted, openCommitted, studyMean } from '../testing/committed-datasets.js';
-import { assertMarksAreMeans, barsIn, specOf, WHOLE_SET } from '../testing/five-plots.js';
+import { barsIn } from '../testing/drawn-marks.js';
+import { assertMarksAreMeans, specOf, WHOLE_SET } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
 
@@ -14,16 +16,7 @@ afterAll(closeCommitted);
 const data = await openCommitted('shipped/2022');
 
 test('every mark of the shipped plots is the mean of its runs', async () => {
-  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 3 + 3 + 4 + 4 + 4 + 4);
-});
-
-test('every bar of 2022 has one of today beside it', async () => {
-  for (const name of WHOLE_SET.slice(1)) {
-    const [then, today] = barsIn(await specOf(data, name));
-    const labelsOf = (panel: typeof then) => panel!.rows.flatMap(({ label, value }) => (value ? label : []));
-    assert.deepEqual(labelsOf(today), labelsOf(then));
-    assert.doesNotMatch(labelsOf(today).join(), /2022/, 'the severity is another');
-  }
+  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 7 + 7 + 4 + 4 + 4 + 4);
 });
 
 test('the throughput and latency of a run are those of its reads, once all workers read', async () => {
@@ -74,7 +67,7 @@ test('the study has the same settings in each trial, its bars are the means of i
     `SELECT DISTINCT count(*)::INTEGER AS runs FROM runs WHERE workload = 'slices' AND status = 'complete' GROUP BY trial`,
   );
   assert.deepEqual(trials, [{ runs: 16 + 8 }]);
-  const [, reads, writes] = barsIn(await specOf(study, 'follower-throughput'));
+  const [reads, writes] = barsIn(await specOf(study, 'follower-throughput'));
   for (const [panel, kind] of [
     [reads, 'read'],
     [writes, 'write'],
@@ -91,18 +84,18 @@ test('without --data, the five plots lead, and each figure names its dataset', a
   const { stdout } = await runCli([
     'figures',
     '--only',
-    'evidence,published,baseline,overview',
+    'databases,published,baseline,overview',
     '--out',
     out,
   ]);
   assert.match(
     stdout,
-    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/2022 .*\nevidence +data\/reference /,
+    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/study .*\ndatabases +data\/reference /,
   );
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
   assert.deepEqual(
     entries.map(({ source }) => packagePath(source!.name)),
-    ['shipped/study', 'shipped/study', 'shipped/2022', 'reference'].map((name) => packagePath('data', name)),
+    ['shipped/study', 'shipped/study', 'shipped/study', 'reference'].map((name) => packagePath('data', name)),
   );
 });
 
@@ -120,7 +113,7 @@ test('the note tells that the outage is of fewer runs than the bars, and what a 
   await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
   assert.match(
     readFileSync(join(out, 'leader-throughput.svg'), 'utf8'),
-    /Mean of 18 runs \(3 for an outage\).*% of usual use/s,
+    /18 trials.*fractions of normal use.*mean.* 3 trials/s,
   );
 });
 
@@ -138,9 +131,22 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.doesNotMatch(stdout, /add .*scenario/);
   assert.match(
     stdout,
-    /^baseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n\d+ more figures: overview, .*errors/,
+    /^overview .*\nbaseline .*\n((leader|follower)-.*\n){4}published .*\n.*overview\.pdf is ready.*\n\d+ more figures: .*errors/,
   );
-  assert.ok(statSync(join(out, 'errors.pdf')).size > 0);
+  const study = await openCommitted('shipped/study');
+  const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
+  for (const { name, source } of entries.filter(({ files }) => files.length > 0)) {
+    const svg = readFileSync(join(out, `${name}.svg`), 'utf8');
+    const isOfStudy = await specOf(study, name).then(
+      () => true,
+      () => false,
+    );
+    assert.deepEqual(
+      [name, source?.name.endsWith('study'), svg.includes('Dataset: reference')],
+      [name, isOfStudy, !isOfStudy],
+    );
+    assert.ok(0.75 * smallestFontPx(svg) >= 7, `${name} has text below 7 pt`);
+  }
 });
 
 test('--only takes the levels of any fault, and suggests their names', async (t) => {

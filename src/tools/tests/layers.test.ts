@@ -53,6 +53,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/results/',
     'src/answers/',
     'src/compat/estimates/figure-csv.ts',
+    'src/compat/figure-labels.ts',
     'type src/dataset/',
   ],
   'src/notebook/': [

@@ -12,7 +12,8 @@ import type { Dataset } from '../../dataset/open.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { severityWords } from '../../vocabulary/faults.js';
 import { openCampaign } from '../testing/campaign-shapes.js';
-import { assertMarksAreMeans, barsIn, FAULT_PLOTS, specOf, WHOLE_SET } from '../testing/five-plots.js';
+import { cellTextsIn } from '../testing/drawn-marks.js';
+import { assertMarksAreMeans, FAULT_PLOTS, isRounded, specOf, WHOLE_SET } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
 
@@ -80,25 +81,19 @@ function checkRows(rows: Cells[], all: Group[]): number {
 }
 
 function checkCaptions(text: string, all: Group[]): number {
-  const shares = [
-    ...plain(text).matchAll(
-      /([A-Z][^:{}"\n]*?) (?:on|of) (?:the|a) (leader|follower): the ([\w ]+?) of (\w+)s is ([\d.,]+(?: %)?)/g,
-    ),
+  const words = plain(text).replaceAll('\\ensuremath{\\times}', '×');
+  const claims = [
+    ...words.matchAll(/\. ([^:{}]+?)(?: on (?:the|a) \w+)?: (\w+ )?(read|write) (\w+) is ([\d.,]+%?)/g),
   ];
-  for (const [sentence, fault, role, name, kind, value] of shares) {
-    const group = all.find(
-      (one) =>
-        one.kind === kind && one.target_role === role && fault!.replace(/,$/, '').endsWith(labelOf(one)),
+  for (const [sentence, fault = '', statistic = '', kind, name, value = ''] of claims) {
+    const label = fault.split('. ').at(-1)!;
+    const groups = all.filter((group) => group.kind === kind && labelOf(group).endsWith(label));
+    assert.ok(
+      groups.some((group) => isRounded(value, shareOf(group, columnNamed(statistic + name)!, all))),
+      sentence,
     );
-    assert.ok(group, sentence);
-    assertSays(value!, shareOf(group, columnNamed(name)!, all), sentence);
   }
-  const peaks = [...plain(text).matchAll(/(?:peaks at|up to) ([\d.,]+) (\w+)s a second/g)];
-  for (const [sentence, value, kind] of peaks) {
-    const healthy = all.filter((one) => one.fault === 'none' && one.kind === kind);
-    assertSays(value!, Math.max(...healthy.map((one) => one.throughput_per_s)), sentence);
-  }
-  return shares.length + peaks.length;
+  return claims.length;
 }
 
 /** A figure's CSV file names a setting by its first run. */
@@ -187,9 +182,13 @@ async function assertOneTable(
     assert.ok(count > 0, `no number was found in ${output}`);
   assert.equal(checked.page, checked.readme);
 
-  const valuesIn = async (name: string) =>
-    barsIn(await specOf(data, name)).flatMap(({ rows }) => rows.flatMap(({ value }) => value ?? []));
-  assert.deepEqual(await valuesIn('overview'), (await Promise.all(FAULT_PLOTS.map(valuesIn))).flat());
+  const cellsOf = async (name: string) =>
+    cellTextsIn(await specOf(data, name))
+      .flat()
+      .filter((text) => /[%×]$/.test(text));
+  const ofSinglePlots = (await Promise.all(FAULT_PLOTS.map(cellsOf))).flat();
+  for (const cell of await cellsOf('overview')) assert.ok(ofSinglePlots.includes(cell), cell);
+
   const sent = await data.query<Group>(
     GROUP_BY.replace('performance', `'${join(cwd, 'sent/performance.csv')}'`),
   );

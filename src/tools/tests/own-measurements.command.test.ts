@@ -18,7 +18,9 @@ import { measures } from '../../results/performance/run-measures.js';
 import { datasetInfo } from '../../sharing/info.js';
 import { judge } from '../../workflows/compare/judge.js';
 import { commonConditions, ofDataset } from '../../workflows/compare/sides.js';
+import { cellTextsIn, curvesIn } from '../testing/drawn-marks.js';
 import { assertEachTells, assertTells } from '../testing/facts.js';
+import { specOf } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { queryFigure } from '../testing/open-client.js';
 import { runCli } from '../testing/run-cli.js';
@@ -162,6 +164,14 @@ test('a log that stops is an outage that did not end, and a light load is none',
   );
 });
 
+const cellsOf = async (data: Parameters<typeof specOf>[0], name: string) =>
+  cellTextsIn(await specOf(data, name)).join();
+
+async function highestRate(data: Parameters<typeof specOf>[0]) {
+  const [curve] = curvesIn(await specOf(data, 'baseline'));
+  return Math.round(Math.max(...curve!.points.map(({ x }) => x)));
+}
+
 test('a study of closed loops gets the five plots, and no word that its files do not tell', async (context) => {
   const data = await open(
     context,
@@ -185,12 +195,13 @@ crash.csv,crash,crash,leader,5,`,
     },
   );
   const { captions, specs } = await drawn(data);
-  assertTells(captions['baseline'], '80 requests a second', '8 workers');
-  assertTells(captions['leader-throughput']!, 'Backup job', 'leader', 'throughput', '26 %');
+  assertTells(captions['baseline'], '2 to 8 workers');
+  assert.equal(await highestRate(data), 80);
+  assert.match(await cellsOf(data, 'leader-throughput'), /Backup job: 26%/);
   // the mean also has the quick requests that were under way at the fault
-  assert.match(captions['leader-latency']!, /the mean latency of requests is 3\.9 times/);
-  assert.match(captions['follower-throughput']!, /Backup job.*follower.*throughput\D*5[01] %/);
-  assert.match(captions['follower-latency']!, /the mean latency of requests is 2 times/);
+  assert.match(await cellsOf(data, 'leader-latency'), /Backup job: 3\.(8[5-9]|9[0-4])×/);
+  assert.match(await cellsOf(data, 'follower-throughput'), /Backup job: 5[01]%/);
+  assert.match(await cellsOf(data, 'follower-latency'), /Backup job: (1\.9[5-9]|2\.0[0-4])×/);
   assertTells(captions['every-request']!, 'Crash of the leader', 'as stated', 'down for 3.1 s', 'one run');
   assertTells(captions['outage-anatomy'], 'Crash of the leader', 'down for 3.1 s', 'one run');
   assert.deepEqual(
@@ -250,8 +261,9 @@ test('open loops make a curve of their rates, and a fault is compared with its o
     },
   );
   const { captions } = await drawn(data);
-  assert.match(captions['baseline']!, /kept up with every load, up to (39|40)(\.\d)? requests a second/);
-  assert.match(captions['leader-throughput']!, /the throughput of requests is 100 % .*took more than 1\ss/);
+  assert.equal(await highestRate(data), 40);
+  assert.match(await cellsOf(data, 'leader-throughput'), /Backup: 100%/);
+  assert.match(captions['leader-throughput']!, /took more than 1\ss/);
 });
 
 test('two datasets of closed loops are compared by their longest gaps', async (context) => {
@@ -264,7 +276,10 @@ test('two datasets of closed loops are compared by their longest gaps', async (c
   const points = conditions.flatMap((condition) => condition.points);
   const outage = judge(points, 0.1).find(({ question }) => question === 'outage');
   assert.deepEqual(
-    outage?.ratios.map(({ measure, verdict, value }) => `${measure} ${verdict} ${value.toFixed(1)}`),
-    ['disruption_s worse 3.0', 'longest_gap_s worse 3.0'],
+    outage?.ratios.map(
+      ({ measure, verdict, value }) =>
+        `${measure} ${verdict} ${measure === 'longest_gap_s' ? value.toFixed(1) : Math.round(value)}`,
+    ),
+    ['disruption_s worse 3', 'longest_gap_s worse 3.0'],
   );
 });

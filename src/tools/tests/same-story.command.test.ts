@@ -140,7 +140,7 @@ for (const seed of [1, 2])
       assert.deepEqual(toldIn(caption), truthOf(worstOf(shown)), name);
       const downtimes = toldIn(JSON.stringify(spec)).filter((words) => words.startsWith('down for'));
       assert.deepEqual(new Set(downtimes), new Set(shown.map(disruptionWords)), name);
-      assert.match(caption, new RegExp(`\\(${worstOf(shown).database}`, 'i'));
+      assert.match(caption, new RegExp(`(\\(|, )${worstOf(shown).database}\\w*[:) ]`, 'i'));
     }
 
     const page = await datasetPage(data);

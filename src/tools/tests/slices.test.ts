@@ -3,12 +3,13 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { withFault, withoutFault } from '../../../collect/study/settings.js';
-import { openDataset, withDataset } from '../../compat/open.js';
+import { openDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import { performanceMeans } from '../../results/performance/means.js';
 import { summarise } from '../../workflows/reproduce/summary.js';
 import { afterFile } from '../testing/after-file.js';
-import { barsIn, specOf } from '../testing/five-plots.js';
+import { barsIn, cellTextsIn } from '../testing/drawn-marks.js';
+import { specOf } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { type MadeUpSetting, writeStudyTrial } from '../testing/made-up-study.js';
 import { runCli } from '../testing/run-cli.js';
@@ -86,39 +87,27 @@ test('slices keep their true times, and the pauses between them are no outage', 
   assert.doesNotMatch(await summarise(data), /down|not back/);
 });
 
-test('beside 2022, the leader has its reads, and a follower its writes too', async () => {
-  const titlesOf = async (name: string) =>
-    barsIn(await specOf(data, name)).map(({ title }) => [title].flat().join(' '));
-  assert.equal((await titlesOf('leader-throughput')).length, 2);
-  assert.match((await titlesOf('follower-throughput')).join(';'), /^2022;.*reads;.*writes$/);
+test('the summary has the ratios of reads and of writes', async () => {
   assert.match(await summarise(data), /^Leader: memory limit, 50 % = 24 MB .* 22 % .* 22 %/m);
 });
 
-test('of two memory limits, the one nearer to that of 2022 stands beside it, which names its own', async (context) => {
-  const folder = temporaryFolder(context);
-  const milder = withFault({ kind: 'memory-limit', role: 'leader', share: 0.75 });
-  const settings = [...studyOf(32), { setting: milder, severity: 48, latencyMs: () => 10 }];
-  await writeStudyTrial(folder, settings, { trial: 1 });
-  await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
-  const [then, today] = await withDataset(join(folder, 'data'), async (one) =>
-    barsIn(await specOf(one, 'leader-throughput')).map(({ rows }) =>
-      rows.find(({ label }) => /Memory/.test(label)),
-    ),
+test('a relative limit is labelled with its fraction and its amount', async () => {
+  assert.equal(
+    cellTextsIn(await specOf(data, 'leader-throughput'))[0]?.[1],
+    'Memory limit, 1/2 (24 MB): 22%',
   );
-  assert.deepEqual([today?.label, today?.text], ['Memory limit 75 % = 48 MB', '90 %']);
-  assert.equal(then?.text, '88 %, 50 MB');
-  assert.match(await withDataset(join(folder, 'data'), summarise), /= 48 MB +88 % at 50 MB/);
+  assert.match(await summarise(data), /= 24 MB +68 % at 30 MB/);
 });
 
-test('systems share the row of a limit, which names the amount of each', async () => {
+test('systems share the row of a limit, whatever its amounts', async () => {
   const both = await open([
     { memoryMB: 24, database: 'etcd', database_label: null },
     { memoryMB: 110, database: 'postgres', database_label: null },
   ]);
-  const { rows } = barsIn(await specOf(both, 'leader-throughput'))[0]!;
+  const { rows } = barsIn(await specOf(both, 'leader-throughput', { kind: 'read' }))[0]!;
   assert.deepEqual(
     rows.map(({ label }) => label.replace(/\s/g, ' ').replace(',', '')),
-    ['No fault', 'Memory limit 50 % = 24 / 110 MB'],
+    ['No fault', 'Memory limit 1/2'],
   );
   assert.match(await summarise(both), /^etcd[\s\S]*24 MB[\s\S]*^PostgreSQL[\s\S]*110 MB/m);
 });

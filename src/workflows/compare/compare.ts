@@ -8,10 +8,11 @@ import { withDataset } from '../../compat/open.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
-import { faultsOf } from '../../figures/parts/fault-choice.js';
+import { faultsOf, filterFaults } from '../../figures/parts/fault-choice.js';
 import { orEmpty } from '../../results/core/query.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { leaderOutages } from '../../results/derived/impacts.js';
+import { loadCurves } from '../../results/performance/load-curve.js';
 import type { Mean } from '../../results/performance/means.js';
 import { measures } from '../../results/performance/run-measures.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
@@ -144,17 +145,23 @@ async function loadDataset(name: string, folder: string): Promise<LoadedSide> {
 function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
-    means: (await faultsOf(data)).means,
+    faults: await faultsOf(data),
+    curves: await loadCurves(data),
     losses: await orEmpty(leaderOutages(data)),
   }));
 }
 
 async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonCondition[], out: string) {
-  const sides = loadedSides.map(({ name, means, losses }, i) => {
+  const sides = loadedSides.map(({ name, faults, curves, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
     const isCompared = ({ trials }: Configuration) => trials.some(({ run_id }) => runs.has(run_id));
-    return { name, means: means.filter(isCompared), losses: losses.filter(isCompared) };
+    return {
+      name,
+      faults: filterFaults(faults, isCompared),
+      curves: curves.filter((points) => points.some(isCompared)),
+      losses: losses.filter(isCompared),
+    };
   });
   const chosen = comparisonFigures(sides);
   if (chosen.length === 0) return [];

@@ -1,45 +1,59 @@
-import { ROLE_FIGURES } from '../../figures/faults.js';
+import { commaList } from '../../answers/words.js';
+import { plotOf, ROLE_FIGURES } from '../../figures/faults.js';
 import { figures } from '../../figures/index.js';
-import { chooseFaults } from '../../figures/parts/fault-choice.js';
+import type { Faults, Remark } from '../../figures/parts/fault-choice.js';
 import type { Figure } from '../../figures/parts/figure.js';
-import type { Configuration } from '../../results/derived/configurations.js';
+import type { LoadPlot } from '../../figures/parts/load-plot.js';
 import type { LeaderOutage } from '../../results/derived/impacts.js';
 import type { Mean } from '../../results/performance/means.js';
-import { hasOutage } from '../../results/performance/notes.js';
+import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 
 export interface FigureData {
   name: string;
-  means: readonly Mean[];
+  faults: Faults;
+  /** Without a fault. */
+  curves: readonly Mean[][];
   losses: readonly LeaderOutage[];
 }
 
-/** Returns the figures that show the two sides of a comparison together. */
+/** Returns the figures that show the two sides of a comparison together, each as a source with the side's name. */
 export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
-  const releases = sides.map(asRelease);
-  const losses = releases.flatMap((one) => one.losses);
-  const faults = { means: releases.flatMap((one) => one.means), outages: losses.filter(hasOutage) };
-  // `figures` lists the figure `outage-anatomy` under the alias `recovery` as well. Use the alias, because users expect recovery.svg
-  const answers: Record<string, unknown> = { recovery: losses.length > 0 && losses };
-  for (const { name, role, measures } of ROLE_FIGURES)
-    answers[name] = chooseFaults(faults, { role, measures, published: [], choices: {} });
+  const named = sides.map(withSideName);
+  const faults = {
+    means: named.flatMap(({ means }) => means),
+    outages: named.flatMap(({ outages }) => outages),
+    failures: [],
+  };
+  const [curves, losses] = [named.flatMap((side) => side.curves), named.flatMap((side) => side.losses)];
+  const latency =
+    LATENCY_STATISTICS.find((name) => curves.flat().every(({ means }) => means[name])) ?? 'mean_ms';
+  const answers: Record<string, unknown> = {
+    baseline: curves.length > 0 && ({ curves, latency, choices: {}, leftOut: [] } satisfies LoadPlot),
+    // users expect `outage-anatomy` under its former name
+    recovery: losses.length > 0 && losses,
+  };
+  for (const definition of ROLE_FIGURES) answers[definition.name] = plotOf(faults, definition);
   return figures.flatMap((figure) => {
     const answer = answers[figure.name];
     return answer ? { ...figure, query: async () => answer } : [];
   });
 }
 
-/** Labels the data of a side as a release with the side's name, because the figures can only tell releases apart. */
-function asRelease({ name, means, losses }: FigureData) {
-  // if the side is a dataset with several releases, the label must also name the release
-  const hasOneRelease = new Set([...means, ...losses].map(releaseOf)).size === 1;
-  const relabel = <T extends Configuration>(one: T) => {
-    const label = hasOneRelease ? name : `${name} ${releaseOf(one)}`;
-    return { ...one, database: null, database_label: null, debian_release: label };
-  };
-  const baselines = new Map(means.map(({ baseline }) => [baseline, baseline && relabel(baseline)]));
+function withSideName({ name, faults, curves, losses }: FigureData) {
+  const rename = <T extends Mean | Remark>(item: T): T => ({ ...item, origin: commaList(name, item.origin) });
+  const baselines = new Map(faults.means.map(({ baseline }) => [baseline, baseline && rename(baseline)]));
+  const hasOneRelease = new Set(losses.map(releaseOf)).size === 1;
   return {
-    means: means.map((one) => ({ ...relabel(one), baseline: baselines.get(one.baseline) ?? null })),
-    losses: losses.map(relabel),
+    means: faults.means.map((mean) => ({ ...rename(mean), baseline: baselines.get(mean.baseline) ?? null })),
+    outages: faults.outages.map(rename),
+    curves: curves.map((points) => points.map(rename)),
+    // the figure of outages tells only releases apart
+    losses: losses.map((loss) => ({
+      ...loss,
+      database: null,
+      database_label: null,
+      debian_release: hasOneRelease ? name : `${name} ${releaseOf(loss)}`,
+    })),
   };
 }

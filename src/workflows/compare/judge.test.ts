@@ -126,3 +126,8 @@ test('whether B is slower, and whether a fault hurts it more, are separate quest
   assert.deepEqual(verdicts(2, 2), ['speed: worse', 'cost: the same']);
   assert.deepEqual(verdicts(1, 0.5), ['speed: the same', 'cost: worse']);
 });
+
+test('one extreme trial does not make B worse', () => {
+  const points = campaign(1).map((point, i) => (i === 1 ? { ...point, median_ms: 1e5 } : point));
+  assert.equal(verdict(points), 'undecided');
+});

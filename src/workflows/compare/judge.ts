@@ -1,8 +1,10 @@
+import { isUnclear } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
 import { holm } from '../../results/core/holm.js';
 import { meanOf } from '../../results/core/interval.js';
 import {
   type BlockValue,
+  logPValue,
   pValue,
   quotient,
   type RatioEstimate,
@@ -115,20 +117,21 @@ function compareSides(
   const censored = (['A', 'B'] as const).filter((side) =>
     bounds.some((point) => point.side === side && !point.isBaseline),
   );
-  const tested = (ratio: RatioEstimate) => ({
+  const tested = (ratio: RatioEstimate, p: number | null) => ({
     ...withLogInterval(ratio),
     measure,
     censored,
-    p: censored.length < 2 ? pValue(ratio, 1) : null,
+    p: censored.length < 2 ? p : null,
   });
   const mean = (values: readonly BlockValue[]) => meanOf(values.map(({ value }) => value));
-  if (question !== 'cost') return { ...tested(ratioOfMeans(b, a)), a: mean(a), b: mean(b) };
+  if (question !== 'cost') return { ...tested(ratioOfMeans(b, a), logPValue(b, a)), a: mean(a), b: mean(b) };
 
   const [baselineA, baselineB] = [valuesOf('A', true), valuesOf('B', true)];
   if (baselineA.length === 0 || baselineB.length === 0 || bounds.some(({ isBaseline }) => isBaseline))
     return undefined;
   const [relativeA, relativeB] = [ratioOfMeans(a, baselineA), ratioOfMeans(b, baselineB)];
-  return { ...tested(quotient(relativeB, relativeA)), a: relativeA.value, b: relativeB.value };
+  const change = quotient(relativeB, relativeA);
+  return { ...tested(change, pValue(change, 1)), a: relativeA.value, b: relativeB.value };
 }
 
 function verdictOfRatio(
@@ -141,7 +144,7 @@ function verdictOfRatio(
   if (censored.some((side) => side !== largerSide)) return 'undecided';
   const isWithinMargin = low !== null && high !== null && low > 1 / (1 + margin) && high < 1 + margin;
   if (isWithinMargin) return censored.length === 0 ? 'the same' : 'undecided';
-  if (!isSignificant) return 'undecided';
+  if (!isSignificant || isUnclear({ low, high })) return 'undecided';
   return value > 1 === (MEASURES[measure].worseIf === 'more') ? 'worse' : 'better';
 }
 

@@ -18,10 +18,13 @@ export async function drawSpec(container: HTMLElement, spec: TopLevelSpec): Prom
   return view.runAsync();
 }
 
-/** Returns the values for a tooltip, without the columns that Vega-Lite adds for the ends of bars. */
+const LAYOUT_COLUMN = /_(start|end)$|^(from|to|row2?|colour|shape|order|isMinor)$/;
+
 function tooltipOf(row: unknown): unknown {
   if (typeof row !== 'object' || row === null) return row;
-  const cells = Object.entries(row).filter(([name, value]) => value !== null && !/_(start|end)$/.test(name));
+  // the shade behind a bar, and error bars, have only their geometry
+  if ('colour' in row && !('label' in row)) return null;
+  const cells = Object.entries(row).filter(([name, value]) => value !== null && !LAYOUT_COLUMN.test(name));
   const round = (value: unknown) =>
     typeof value === 'number' && !Number.isInteger(value) ? Number(value.toPrecision(4)) : value;
   return Object.fromEntries(cells.map(([name, value]) => [name, round(value)]));

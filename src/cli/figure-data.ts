@@ -1,0 +1,32 @@
+import type { Dataset } from '../dataset/open.js';
+import { contentChecksum } from '../dataset/source.js';
+import { type ChosenData, chooseData, type DataOptions } from './data-or-log.js';
+
+export type DataPool = ReturnType<typeof dataPool>;
+
+/** Ingests, opens and hashes each input of `figures` once, when it is first needed. */
+export function dataPool() {
+  const sources = new Map<string, Promise<ChosenData>>();
+  const datasets = new Map<string, Promise<Dataset>>();
+  const checksums = new Map<string, Promise<string>>();
+  return {
+    choose: (options: DataOptions) => once(sources, JSON.stringify(options), () => chooseData(options)),
+    checksum: (folder: string) => once(checksums, folder, () => contentChecksum(folder)),
+    open: (folder: string, database?: string) =>
+      once(datasets, `${folder}\n${database}`, async () => {
+        const { openDataset } = await import('../compat/open.js');
+        // one thread is enough for the short queries, and leaves the other cores for drawing
+        return openDataset(folder, { threads: '1' }, database);
+      }),
+    async [Symbol.asyncDispose]() {
+      await Promise.allSettled([...datasets.values()].map(async (dataset) => (await dataset).close()));
+      await Promise.allSettled([...sources.values()].map(async (source) => (await source)[Symbol.dispose]()));
+    },
+  };
+}
+
+function once<T>(known: Map<string, T>, key: string, make: () => T): T {
+  const value = known.get(key) ?? make();
+  known.set(key, value);
+  return value;
+}

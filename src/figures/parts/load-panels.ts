@@ -1,0 +1,123 @@
+// Turns means at several loads into panels of curves.
+
+import { commaList, round } from '../../answers/words.js';
+import { capitalize } from '../../common/capitalize.js';
+import { counted } from '../../common/counted.js';
+import { groupBy } from '../../common/group.js';
+import { number } from '../../common/quantities.js';
+import { KINDS } from '../../results/derived/find-service-levels.js';
+import { loadOf } from '../../results/performance/load-curve.js';
+import type { Mean } from '../../results/performance/means.js';
+import { type Choices, relabel } from './choices.js';
+import { type CurvePanel, type CurvePoint, MAX_CURVES } from './curve-panel.js';
+import { kindsIn } from './kinds.js';
+import { chunks } from './layout.js';
+import { exactly } from './scale-estimate.js';
+import { axisNames, type Statistic, THROUGHPUT } from './statistic.js';
+import { scaleFor } from './ticks.js';
+
+/** A system, a variant or a fault at each of its loads. */
+export interface LoadSeries {
+  label: string;
+  points: readonly Mean[];
+}
+
+/** On a longer curve, only the first, second, fourth, eighth … and the last point get a label and error bars, which would bury it. */
+export const MAX_MARKED_POINTS = 8;
+const MAX_LINEAR_RATIO = 20;
+
+export const loadText = (mean: Mean): string =>
+  mean.arrivals === 'open' ? `${number(loadOf(mean))}/s` : counted(loadOf(mean), 'worker');
+
+export const variantOf = ({ variant }: Mean): string =>
+  variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
+
+/** A panel for each operation type. More curves than there are markers continue in another panel with the same axes. */
+export function loadPanels(
+  all: readonly LoadSeries[],
+  x: 'load' | typeof THROUGHPUT,
+  y: Statistic,
+  choices: Choices,
+): CurvePanel[] {
+  const labels = [...new Set(all.map(({ label }) => label))];
+  const means = all
+    .flatMap(({ points }) => points)
+    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+  // workers and rates do not share an axis
+  const panelKey = ({ kind, arrivals }: Mean) => `${kind} ${x === 'load' && arrivals === 'open'}`;
+  return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
+    const curves = all
+      .map(({ label, points }) => ({
+        label,
+        points: curvePoints(
+          points.filter((mean) => panelKey(mean) === key),
+          x,
+          y,
+        ),
+      }))
+      .filter(({ points }) => points.length > 0);
+    const points = curves.flatMap((curve) => curve.points);
+    if (!first || points.length === 0) return [];
+    const heights = points.map((point) => point.y.value);
+    const isSpread =
+      y !== THROUGHPUT &&
+      Math.min(...heights) > 0 &&
+      Math.max(...heights) > MAX_LINEAR_RATIO * Math.min(...heights);
+    const yScale = scaleFor(
+      points.map((point) => point.y),
+      choices.scale ? choices.scale === 'log' : isSpread,
+      choices.yRange,
+    );
+    const loadTitle = first.arrivals === 'open' ? 'Offered load (requests/s)' : 'Workers';
+    const axes = {
+      x: {
+        ...scaleFor(
+          points.map((point) => point.x),
+          false,
+          choices.xRange,
+        ),
+        title: x === 'load' ? loadTitle : relabel(choices, ...axisNames(x, first.kind)),
+      },
+      y: {
+        ...yScale,
+        title: commaList(relabel(choices, ...axisNames(y, first.kind)), yScale.isLog && 'log scale'),
+      },
+    };
+    const keepsStyles =
+      labels.length <= MAX_CURVES && new Set(curves.map(({ label }) => label)).size === curves.length;
+    return chunks(curves, MAX_CURVES).map((group) => ({
+      ...axes,
+      heading: kindsIn(means).length > 1 ? `${capitalize(first.kind)}s` : '',
+      curves: group.map(({ label, points }, i) => ({
+        label,
+        style: keepsStyles ? labels.indexOf(label) : i,
+        points: group.length > 3 ? points.map((point) => ({ ...point, text: '' })) : points,
+      })),
+    }));
+  });
+}
+
+function curvePoints(
+  means: readonly Mean[],
+  xName: 'load' | typeof THROUGHPUT,
+  yName: Statistic,
+): CurvePoint[] {
+  return means
+    .toSorted((a, b) => loadOf(a) - loadOf(b))
+    .flatMap((mean, i) => {
+      const [x, y] = [xName === 'load' ? exactly(loadOf(mean)) : mean.means[xName], mean.means[yName]];
+      const isLast = i === means.length - 1;
+      const isMarked = means.length <= MAX_MARKED_POINTS || isLast || Number.isInteger(Math.log2(i + 1));
+      const hasText = isMarked && xName !== 'load' && loadOf(mean) > 0;
+      const text = isLast ? loadText(mean) : number(loadOf(mean));
+      return x && y
+        ? {
+            x,
+            y,
+            load: round(loadOf(mean)),
+            text: hasText ? text : '',
+            hidesErrorBars: !isMarked && xName !== 'load',
+          }
+        : [];
+    });
+}
