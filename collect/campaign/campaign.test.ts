@@ -43,6 +43,7 @@ async function make(t: TestContext, scripts: (Script | Error)[], asked: Asked = 
     stage() {},
     done() {},
     skip() {},
+    status() {},
     note: notes.push.bind(notes),
     end() {},
   };
@@ -302,7 +303,16 @@ test('a fault that this machine cannot make is refused before the first run', as
   const folder = temporaryFolder(t);
   const runtime = new ScriptedRuntime([{}]);
   runtime.whyUnavailable = async (what) => (what === 'cpu-limit' ? 'no control groups' : undefined);
-  const progress = { begin() {}, start() {}, stage() {}, done() {}, skip() {}, note() {}, end() {} };
+  const progress = {
+    begin() {},
+    start() {},
+    stage() {},
+    done() {},
+    skip() {},
+    status() {},
+    note() {},
+    end() {},
+  };
   const { signal } = new AbortController();
   const work = runCampaign(campaignOf(1, fault), folder, { runtime, retries: 0, progress, signal });
   await assert.rejects(work, /:\n\s+"cpu-limit" needs cpu-limit: no control groups/);

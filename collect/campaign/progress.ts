@@ -35,6 +35,7 @@ export function expectedDurationS(runs: readonly PlannedRun[]): number {
  */
 export function createProgressReporter(stream: Stream) {
   let runs: readonly PlannedRun[] = [];
+  let lastSubject = '';
   let finished = 0;
   let startedAt = 0;
   /** The runs that have begun together, and are not done yet. */
@@ -54,7 +55,7 @@ export function createProgressReporter(stream: Stream) {
   };
   const counter = () => `[${finished + 1}/${runs.length}]`;
   const end = () => {
-    if (ticker) stream.write('\r\x1b[K'); // clear the line of the run, because other text follows
+    if (ticker || (lastSubject && stream.isTTY)) stream.write('\r\x1b[K'); // clear the line of the run, because other text follows
     clearInterval(ticker);
     ticker = undefined;
   };
@@ -110,6 +111,13 @@ export function createProgressReporter(stream: Stream) {
     },
     skip() {
       finished += 1;
+    },
+    /** A terminal has one line that is rewritten. A log gets a line for each new `subject`. */
+    status(subject: string, detail: string) {
+      const line = `${subject}: ${detail}`;
+      if (stream.isTTY) stream.write(`\r\x1b[K${line.slice(0, (stream.columns ?? 80) - 1)}`);
+      else if (subject !== lastSubject) note(line);
+      lastSubject = subject;
     },
     note,
     end,

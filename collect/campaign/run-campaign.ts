@@ -24,6 +24,7 @@ import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
 import { runStudy } from './run-study.js';
 import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
+import { faultsOfStudy } from './study-columns.js';
 
 export interface CampaignRunOptions {
   runtime: Runtime;
@@ -69,7 +70,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         ofStack ?? (await runtime.prepare(release, new Set([workload]))),
       );
   }
-  const reasons = await runtimeObstacles(campaign.runs, runtime);
+  const reasons = await runtimeObstacles([...campaign.runs, ...faultsOfStudy(campaign)], runtime);
   if (reasons.length > 0) throw new UserError(`this machine cannot run the campaign:\n${reasons.join('\n')}`);
 
   await options.beforeFirstRun?.();

@@ -10,7 +10,7 @@ import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
 import { withFault, withoutFault } from '../study/settings.js';
-import { runStudy } from './run-study.js';
+import { clustersThatFit, runStudy } from './run-study.js';
 
 const STACK = {
   database: 'memory',
@@ -69,9 +69,20 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
   };
 }
 
+const progressInto = (notes: string[]) => ({
+  note: (text: string) => notes.push(text),
+  status: (subject: string, detail: string) => notes.push(`${subject}: ${detail}`),
+});
+
 function studyIn(
   folder: string,
-  { isForgetful = false, allowsJobs = true, disturbedClusters = 0, losesLeader = false } = {},
+  {
+    isForgetful = false,
+    allowsJobs = true,
+    disturbedClusters = 0,
+    losesLeader = false,
+    hasWrites = false,
+  } = {},
 ) {
   const stack = { ...STACK, hasLeader: losesLeader };
   const settings = [
@@ -79,9 +90,16 @@ function studyIn(
     withFault({ kind: 'crash', role: losesLeader ? 'follower' : 'node' }),
   ].map((one) => ({
     ...one,
-    turns: { read: 1, write: 0 },
+    turns: { read: Number(!hasWrites), write: Number(hasWrites) },
   }));
-  const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [], settings, usual: { memory: {} } };
+  const study = {
+    trials: 1,
+    seconds: { read: 0, write: 0 },
+    unbroken: ['write'] as const,
+    without: [],
+    settings,
+    usual: { memory: {} },
+  };
   const runs = [
     { run_id: 'whole', release: 'memory', stack, workload: 'registers', durationS: 1, faults: [] },
   ];
@@ -89,11 +107,13 @@ function studyIn(
   const jobs: unknown[] = [];
   const crashedJobs: unknown[] = [];
   const notes: string[] = [];
+  const events: string[] = [];
   const runtime = {
     allowsJobs: () => allowsJobs,
     removeLeftovers: async () => [],
     async up(spec: ClusterSpec) {
       const number = jobs.push(spec.job);
+      events.push('up');
       let totalNs = 0;
       const hostCpu = async () => {
         totalNs += 1e15;
@@ -102,20 +122,21 @@ function studyIn(
       const cluster = memoryCluster(spec, join(folder, `load${number}`), isForgetful);
       const signal: typeof cluster.signal = (...args) => {
         crashedJobs.push(spec.job);
+        events.push(`kill ${args[0].name}`);
         return cluster.signal(...args);
       };
       const watchLeader = (onLeader: (leader: Node) => void) => {
         onLeader(nodeNamed(crashedJobs.includes(spec.job) ? 'b' : 'a'));
         return () => {};
       };
-      return { ...cluster, signal, hostCpu, watchLeader };
+      return { ...cluster, signal, hostCpu, watchLeader, down: async () => events.push('down') };
     },
   };
   mkdirSync(join(folder, 'captures'));
   const options = {
     runtime,
     retries: 0,
-    progress: { note: (text: string) => notes.push(text) },
+    progress: progressInto(notes),
     signal: new AbortController().signal,
     provenanceOf: () => ({}),
   };
@@ -123,6 +144,7 @@ function studyIn(
     jobs,
     crashedJobs,
     notes,
+    events,
     run: (trials: number) => runStudy(campaign as never, { ...study, trials }, folder, options as never),
   };
 }
@@ -144,8 +166,9 @@ test('a lasting fault has a cluster of its own, and a read that finds no value f
 });
 
 test('a run fails if another node leads at its end', async (context) => {
-  const { run, notes } = studyIn(temporaryFolder(context), { losesLeader: true });
+  const { run, notes, events } = studyIn(temporaryFolder(context), { losesLeader: true });
   await run(1);
+  assert.match(events.join(), /^up,up,kill [bc],down/, 'the crash hit one follower');
   assert.match(notes.join('\n'), /FAILED crash-follower.*a led at the start, and b at the end/);
 });
 
@@ -176,10 +199,24 @@ test('a runtime that allows only one cluster at a time is named', async (context
   mkdirSync(join(folder, 'captures'));
   const notes: string[] = [];
   const campaign = { runs: [{ run_id: 'whole', release: 'trixie', workload: 'registers', faults: [] }] };
-  const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [] };
+  const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [], usual: { trixie: {} } };
   const signal = AbortSignal.abort();
   const runtime = { name: 'process', up: async () => signal.throwIfAborted() };
-  const options = { runtime, signal, progress: { note: (text: string) => notes.push(text) } };
+  const options = { runtime, signal, progress: progressInto(notes) };
   await assert.rejects(runStudy(campaign as never, study, folder, options as never));
   assert.match(notes[0]!, /only 1 of its 5 clusters at a time, because of the runtime process/);
+});
+
+test('each run of writes has a new cluster to itself', async (context) => {
+  const { run, events } = studyIn(temporaryFolder(context), { hasWrites: true });
+  await run(1);
+  assert.deepEqual(
+    events.filter((event) => event !== 'kill a'),
+    ['up', 'down', 'up', 'down'],
+  );
+});
+
+test('4 GB have room for the nine clusters of dqlite, and too little memory still runs one', () => {
+  assert.ok(clustersThatFit(220, 4e9) >= 9);
+  assert.equal(clustersThatFit(2000, 1e9), 1);
 });

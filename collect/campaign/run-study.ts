@@ -11,23 +11,30 @@ import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { writeCaptures } from '../study/capture.js';
 import { countClusters, type Study, settingsOf } from '../study/settings.js';
-import { makeTrial, Places } from '../study/trial.js';
+import {
+  ClusterSlots,
+  findUsualUse,
+  makeTrial,
+  plannedUnbrokenRuns,
+  slicedSettings,
+} from '../study/trial.js';
 import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
 import { expectedDurationS, formatDuration, type Progress } from './progress.js';
-import { BYTES_PER_JOB, machineJobs } from './side-by-side.js';
 import { studyColumns } from './study-columns.js';
 
-/** The typical time of a trial beside its slices. The time left goes by it until a trial has been made. */
-const OVERHEAD_S = 40;
+/** The typical time to start, warm up and save the interleaved clusters, and one for an unbroken run. The time left goes by it until a trial has been made. */
+const OVERHEAD_S = { interleaved: 60, unbroken: 9 };
 /** A trial is made again if other programs took more of the CPU, for they change what a fault costs. A machine that is always so busy would only lose time. */
 const MAX_OTHER_CPU = 0.2;
 const MAX_REPEATS = 2;
+/** For a study of 0.5.0, which did not record what a cluster uses. */
+const UNKNOWN_CLUSTER_MB = 1500;
 
 interface StudyRunOptions {
   readonly runtime: Runtime;
   readonly retries: number;
-  readonly progress: Pick<Progress, 'note'>;
+  readonly progress: Pick<Progress, 'note' | 'status'>;
   readonly signal: AbortSignal;
   provenanceOf(run: PlannedRun): RuntimeProvenance;
 }
@@ -36,17 +43,17 @@ interface Context extends StudyRunOptions {
   readonly campaign: Campaign;
   readonly study: Study;
   readonly folder: string;
-  readonly places: Places;
+  readonly slots: ClusterSlots;
   /** How many more trials may be repeated because they were disturbed. */
   repeatsLeft: number;
+  /** How many clusters of each release are up at a time. */
+  readonly jobs: Map<string, number>;
 }
 
 interface PlannedTrial {
   /** Any whole run of its system. */
   readonly system: PlannedRun;
   readonly trial: number;
-  /** How many clusters run at a time. */
-  readonly jobs: number;
   /** The folder of its captures, which appears when they are all there. */
   readonly path: string;
 }
@@ -64,19 +71,18 @@ export async function runStudy(
     campaign,
     study,
     folder,
-    places: new Places(options.runtime),
+    slots: new ClusterSlots(options.runtime),
     repeatsLeft: MAX_REPEATS,
+    jobs: new Map<string, number>(),
   };
   const systems = [...new Map(campaign.runs.map((run) => [run.release, run])).values()];
   const missing = systems
     .flatMap((system) => missingTrials(system, context))
     .sort((a, b) => a.trial - b.trial);
   const wholeRuns = campaign.runs.filter(({ run_id }) => !existsSync(join(captures, run_id)));
-  const wholeRunsS =
-    expectedDurationS(wholeRuns) / Math.min(machineJobs(), campaign.runs.length / systems.length);
+  const wholeRunsS = expectedDurationS(wholeRuns);
   const lastS = new Map<PlannedRun, number>();
-  const expectedS = ({ system }: PlannedTrial) =>
-    lastS.get(system) ?? study.seconds.read + study.seconds.write + OVERHEAD_S;
+  const expectedS = ({ system }: PlannedTrial) => lastS.get(system) ?? expectedTrialS(system, study);
   try {
     for (const [i, planned] of missing.entries()) {
       const startedAt = Date.now();
@@ -85,32 +91,48 @@ export async function runStudy(
       const timeLeft = () => formatDuration(laterS + Math.max(0, expectedS(planned) - elapsedS()));
       const label = `${systemOf(planned.system).label}, trial ${planned.trial} of ${study.trials}`;
       await makeWithRetries(planned, context, (stage) =>
-        options.progress.note(`${label}: ${stage} (${timeLeft()} left)`),
+        options.progress.status(label, `${stage} (${timeLeft()} left)`),
       );
       lastS.set(planned.system, elapsedS());
     }
   } finally {
-    await context.places.end();
+    await context.slots.end();
   }
 }
 
-function missingTrials(system: PlannedRun, { study, folder, runtime, progress }: Context): PlannedTrial[] {
-  const { release } = system;
-  const canRunTwice = runtime.allowsJobs?.(release);
-  const jobs = canRunTwice ? Math.max(1, Math.floor(freemem() / BYTES_PER_JOB)) : 1;
-  const missing = Array.from({ length: study.trials }, (_, i) => ({
+function expectedTrialS(system: PlannedRun, study: Study): number {
+  const runs = plannedUnbrokenRuns(settingsOf(systemOf(system), study), study);
+  return runs.reduce(
+    (sum, { kind }) => sum + study.seconds[kind] + OVERHEAD_S.unbroken,
+    study.seconds.read + OVERHEAD_S.interleaved,
+  );
+}
+
+function missingTrials(system: PlannedRun, { study, folder }: Context): PlannedTrial[] {
+  return Array.from({ length: study.trials }, (_, i) => ({
     system,
     trial: i + 1,
-    jobs,
-    path: join(campaignPaths(folder).captures, `turns-${release}-t${i + 1}`),
+    path: join(campaignPaths(folder).captures, `turns-${system.release}-t${i + 1}`),
   })).filter(({ path }) => !existsSync(path));
-  const clusters = countClusters(settingsOf(systemOf(system), study, jobs));
+}
+
+/** Leaves a quarter of room for growth, and some for the engine's own processes and for this program. */
+export function clustersThatFit(clusterMB: number, freeBytes = freemem()): number {
+  return Math.max(1, Math.floor((freeBytes / 2 ** 20 - 300) / (1.25 * clusterMB + 40)));
+}
+
+function chooseJobs(system: PlannedRun, { study, runtime, progress }: Context): number {
+  const canRunTwice = runtime.allowsJobs?.(system.release);
+  const jobs = canRunTwice
+    ? clustersThatFit(study.usual?.[system.release]?.clusterMB ?? UNKNOWN_CLUSTER_MB)
+    : 1;
+  const clusters = countClusters(slicedSettings(settingsOf(systemOf(system), study, jobs), study));
   const whyOnlyOne = system.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
-  if (missing.length > 0 && jobs < clusters)
+  if (jobs < clusters)
     progress.note(
-      `Note: ${systemOf(system).label} can run only ${jobs} of its ${clusters} clusters at a time, because of ${canRunTwice ? 'the free memory' : whyOnlyOne}. The others follow, so the shares of their faults have wider intervals`,
+      `Note: ${systemOf(system).label} can run only ${jobs} of its ${clusters} clusters at a time, because of ${canRunTwice ? 'the free memory' : whyOnlyOne}. The others follow, so their ratios have wider confidence intervals`,
     );
-  return missing;
+  return jobs;
 }
 
 async function makeWithRetries(
@@ -118,7 +140,7 @@ async function makeWithRetries(
   context: Context,
   onStage: (stage: string) => void,
 ): Promise<void> {
-  const { folder, runtime, retries, progress, places, signal } = context;
+  const { folder, runtime, retries, progress, slots, signal } = context;
   const logs = join(campaignPaths(folder).logs, planned.system.release);
   for (let tryNumber = 1; ; tryNumber++) {
     await requireFreeSpace(folder);
@@ -133,36 +155,54 @@ async function makeWithRetries(
           { cause: error },
         );
       progress.note(`trying trial ${planned.trial} again: ${message}`);
-      await places.end();
+      await slots.end();
       await runtime.removeLeftovers();
     }
   }
 }
 
 async function makeAndStore(
-  { system, trial, jobs, path }: PlannedTrial,
+  { system, trial, path }: PlannedTrial,
   context: Context,
   logFolder: string,
   onStage: (stage: string) => void,
 ): Promise<void> {
-  const { campaign, study, folder, places, signal, progress, provenanceOf } = context;
+  const { campaign, study, folder, slots, signal, progress, provenanceOf } = context;
   const scratch = `${path}.tmp`;
   const ofClusters = join(scratch, 'clusters');
   const seed = campaign.seed + trial;
   await mkdir(scratch);
   try {
-    const options = { study, places, jobs, seed, random: createRandom(seed), signal, onStage, logFolder };
-    let outcomes = await makeTrial(system, { ...options, folder: ofClusters });
+    const { release } = system;
+    const options = {
+      study,
+      slots,
+      seed,
+      random: createRandom(seed),
+      signal,
+      onStage,
+      logFolder,
+      release,
+      system: systemOf(system),
+      folder: ofClusters,
+    };
+    // all trials have the same limits, so that they are trials of one configuration
+    study.usual = { ...study.usual, [release]: study.usual?.[release] ?? (await findUsualUse(options)) };
+    const jobs = context.jobs.get(release) ?? chooseJobs(system, context);
+    context.jobs.set(release, jobs);
+    let outcomes = await makeTrial(jobs, options);
     if (
       context.repeatsLeft > 0 &&
-      outcomes.some(({ otherCpuFraction }) => (otherCpuFraction ?? 0) > MAX_OTHER_CPU)
+      outcomes.some(
+        ({ setting, otherCpuFraction }) => !setting.fault && (otherCpuFraction ?? 0) > MAX_OTHER_CPU,
+      )
     ) {
       context.repeatsLeft--;
       progress.note(
         `trying trial ${trial} again: other programs used over ${100 * MAX_OTHER_CPU} % of the host's CPU`,
       );
       await rm(ofClusters, { recursive: true });
-      outcomes = await makeTrial(system, { ...options, folder: ofClusters });
+      outcomes = await makeTrial(jobs, options);
     }
     const rows = await writeCaptures(outcomes, scratch, (one) =>
       studyColumns(one, { ...system, trial }, campaign, provenanceOf(system)),

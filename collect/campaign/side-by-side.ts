@@ -16,7 +16,7 @@ type Job<T> = (
 
 /** Under the light load of `failover`, five copies of Valkey's example keep two cores 60 % busy. */
 const JOBS_PER_CPU = 2.5;
-export const BYTES_PER_JOB = 2e9;
+const BYTES_PER_JOB = 2e9;
 const MAX_JOBS = 8;
 /** The share of other programs, which on a busy host include the runs beside it, from which the machine was too busy. */
 const CROWDED_SHARE = 0.4;

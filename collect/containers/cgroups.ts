@@ -30,19 +30,20 @@ export class Cgroups {
     );
   }
 
-  pin(group: CgroupFolders, cpu: number | null, cpuCount: number): Promise<void> {
+  pin(group: CgroupFolders, cpu: number | string | null, cpuCount: number): Promise<void> {
     return this.limit(cpu !== null, [[`${group('cpuset')}/cpuset.cpus`, cpu ?? 0, `0-${cpuCount - 1}`]]);
   }
 
-  limitCpu(group: CgroupFolders, cpus: number | null): Promise<void> {
+  limitCpu(group: CgroupFolders, cpus: number | null, periodMs = PERIOD_US / 1000): Promise<void> {
+    const periodUs = 1000 * periodMs;
     const folder = group('cpu');
-    const quota = Math.round((cpus ?? 0) * PERIOD_US);
+    const quota = Math.round((cpus ?? 0) * periodUs);
     return this.limit(
       cpus !== null,
       this.version === 2
-        ? [[`${folder}/cpu.max`, `${quota} ${PERIOD_US}`, `max ${PERIOD_US}`]]
+        ? [[`${folder}/cpu.max`, `${quota} ${periodUs}`, `max ${PERIOD_US}`]]
         : [
-            [`${folder}/cpu.cfs_period_us`, PERIOD_US, PERIOD_US],
+            [`${folder}/cpu.cfs_period_us`, periodUs, PERIOD_US],
             [`${folder}/cpu.cfs_quota_us`, quota, -1],
           ],
     );

@@ -6,7 +6,7 @@ import type { Machine } from './machine.js';
 /** Starts CPU hogs in containers, as in the 2022 evaluation. Each container has the CPU weight of a node, and is frozen at first. */
 export async function containerCpuHogs(
   count: number,
-  cpu: number | undefined,
+  cpu: number | string | undefined,
   { machine, image, label }: { machine: Machine; image: string; label: string },
 ): Promise<CpuHogs> {
   const { engine } = machine;

@@ -62,7 +62,8 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     },
     freeze: (node, frozen) => change(node, (cgroups, group) => cgroups.freeze(group, frozen)),
     pin: (node, cpu) => change(node, (cgroups, group) => cgroups.pin(group, cpu, infoOf(node).NCPU)),
-    limitCpu: (node, cpus) => change(node, (cgroups, group) => cgroups.limitCpu(group, cpus)),
+    limitCpu: (node, cpus, periodMs) =>
+      change(node, (cgroups, group) => cgroups.limitCpu(group, cpus, periodMs)),
     limitMemory: (node, bytes) => change(node, (cgroups, group) => cgroups.limitMemory(group, bytes)),
     limitDisk: (node, bytesPerS) =>
       change(node, (cgroups, group) => cgroups.limitDisk(group, diskFor(node), bytesPerS)),

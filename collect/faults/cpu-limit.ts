@@ -3,11 +3,11 @@ import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if the node is throttled for this share of the time. Brief throttling, as at a node's start, is not enough. */
-export const MIN_THROTTLED_SHARE = 0.05;
+const MIN_THROTTLED_SHARE = 0.05;
 
 export default {
   needs: ['cpu-limit'],
-  async prepare({ cluster, severity }) {
+  async prepare({ cluster, severity, cpuPeriodMs }) {
     /** An earlier reading of the throttled time. `measure` and `hasEnded` compare their new reading with it. */
     let earlier: Awaited<ReturnType<typeof readThrottling>>;
     const readThrottling = async (node: Node) => {
@@ -18,7 +18,7 @@ export default {
       async inject(node) {
         // `measure` takes the first reading, because reading the counter here would delay the limit
         earlier = undefined;
-        await cluster.limitCpu(node, severity);
+        await cluster.limitCpu(node, severity, cpuPeriodMs);
       },
       async measure(node) {
         const now = await readThrottling(node);

@@ -117,14 +117,15 @@ export interface Nodes {
   /** Restarts a node that has ended: either `empty`, so that it joins again without data, or with its data and another `release`. */
   restartWith?(node: Node, change: { empty: true } | { release: string }): Promise<void>;
   freeze(node: Node, frozen: boolean): Promise<void>;
-  pin(node: Node, cpu: number | null): Promise<void>;
-  limitCpu(node: Node, cpus: number | null): Promise<void>;
+  /** `cpu` is a core, or a list such as `0-1`. */
+  pin(node: Node, cpu: number | string | null): Promise<void>;
+  limitCpu(node: Node, cpus: number | null, periodMs?: number): Promise<void>;
   limitMemory(node: Node, bytes: number | null): Promise<void>;
   limitDisk(node: Node, bytesPerS: number | null): Promise<void>;
   /** Reads the node's current limit from the kernel, in bytes per second; null if there is none. */
   diskLimit(node: Node): Promise<number | null>;
   /** Starts paused CPU hogs. If possible, each has the CPU weight of a node. With `cpu`, they are all pinned to that core. */
-  startCpuHogs(count: number, cpu?: number): Promise<CpuHogs>;
+  startCpuHogs(count: number, cpu?: number | string): Promise<CpuHogs>;
   networkShell(node: Node): Promise<NetworkShell>;
   traceShell(node: Node): Promise<TraceShell>;
   /** Returns the node's own file system. Only `volumeMB` in the cluster's spec makes sure that it has one. */

@@ -10,8 +10,7 @@ import { SLICED_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { CAPTURE, type CapturedRun, type CapturedSlice, SLICE_COLUMNS } from '../capture/format.js';
 import { sealCapture, toCsv } from '../capture/write.js';
 import { CLIENT, CLIENT_NODE } from '../model/node.js';
-import type { Outcome } from './sitting.js';
-import { WARM_UP_SHARE } from './turns.js';
+import type { Outcome } from './measure-clusters.js';
 
 const ATTEMPTS = 'attempts.csv';
 const REPORT = 'client.json';
@@ -84,23 +83,25 @@ function measuredColumns(
 function slicesOf({ setting: { fault }, turns, roles, target }: Outcome, offsetNs: bigint): CapturedSlice[] {
   const unixNs = (ns: number) => BigInt(Math.round(ns)) + offsetNs;
   const rounded = (cores: number | null) => cores && Number(cores.toFixed(3));
-  return turns.map(({ kind, round, ms, report: { start_ns, end_ns, first_operation, operations, use } }) => ({
-    kind,
-    round,
-    first_operation,
-    operations,
-    start_ns: unixNs(start_ns),
-    from_ns: unixNs(start_ns + WARM_UP_SHARE * ms * 1e6),
-    to_ns: unixNs(start_ns + ms * 1e6),
-    end_ns: unixNs(end_ns),
-    severity_share: fault && 'share' in fault ? fault.share : null,
-    load_cores: rounded(use.coresOf(CLIENT_NODE)),
-    server_cores: rounded(use.serverCores),
-    leader_cores: rounded(use.coresOf(roles.leader)),
-    target_cores: rounded(use.coresOf(target)),
-    memory_bytes: use.memoryOf(target ?? roles.leader ?? roles.node),
-    major_faults: use.majorFaultsOf(target ?? roles.leader ?? roles.node),
-  }));
+  return turns.map(
+    ({ kind, round, ms, warmUpMs, report: { start_ns, end_ns, first_operation, operations, use } }) => ({
+      kind,
+      round,
+      first_operation,
+      operations,
+      start_ns: unixNs(start_ns),
+      from_ns: unixNs(start_ns + warmUpMs * 1e6),
+      to_ns: unixNs(start_ns + ms * 1e6),
+      end_ns: unixNs(end_ns),
+      severity_share: fault?.share ?? null,
+      load_cores: rounded(use.coresOf(CLIENT_NODE)),
+      server_cores: rounded(use.serverCores),
+      leader_cores: rounded(use.coresOf(roles.leader)),
+      target_cores: rounded(use.coresOf(target)),
+      memory_bytes: use.memoryOf(target ?? roles.leader ?? roles.node),
+      major_faults: use.majorFaultsOf(target ?? roles.leader ?? roles.node),
+    }),
+  );
 }
 
 /** Returns what turns a time of the load's clock into Unix time. JSON.parse would round that. */

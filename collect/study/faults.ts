@@ -1,91 +1,82 @@
+import { groupBy } from '../../src/common/group.js';
+import { EVIDENCE_METRICS } from '../../src/vocabulary/evidence.js';
 import { membership } from '../databases/membership.js';
-import { MIN_THROTTLED_SHARE } from '../faults/cpu-limit.js';
 import { MECHANICS } from '../faults/index.js';
-import { hogMeasurements } from '../faults/parts/cpu-hogs.js';
-import type { Measurement } from '../faults/parts/fault.js';
-import { type Cluster, usageOf } from '../model/cluster.js';
+import type { FaultContext, Measurement } from '../faults/parts/fault.js';
 import type { Node } from '../model/node.js';
-import type { StudyFault } from './settings.js';
+import { STUDY_FAULTS, type StudyFault } from './fault-table.js';
 
-/** A fault as a study uses it. One that lasts is on already, and does nothing for a slice. */
-export interface SlicedFault {
-  /** Makes the fault hold while `slice` runs. */
-  during<T>(slice: () => Promise<T>): Promise<T>;
-  /** The evidence of all its slices. */
+/** A fault as a study uses it. A lasting one holds from `begin` to `end`, and a switched one only within `during`. */
+export interface HeldFault {
+  begin(): Promise<void>;
+  during<T>(work: () => Promise<T>): Promise<T>;
+  /** The evidence of all the time in which it held. */
   measure(): Promise<readonly Measurement[]>;
   /** The CPU time that the fault itself has used. */
-  cpuNs?(): Promise<number>;
-  end?(): Promise<unknown>;
+  cpuNs(): Promise<number>;
+  end(): Promise<void>;
 }
 
-export interface FaultPlace {
-  readonly cluster: Cluster;
+export interface FaultTarget
+  extends Pick<FaultContext, 'cluster' | 'severity' | 'release' | 'cpuPeriodMs' | 'hogCores'> {
   readonly target: Node;
-  readonly severity: number;
-  readonly release: string;
+  readonly leader?: Node | undefined;
 }
 
-export function prepareFault({ kind }: StudyFault, place: FaultPlace): Promise<SlicedFault> {
-  if (kind === 'cpu-contention') return switchedHogs(place);
-  return kind === 'cpu-limit' ? switchedCpuLimit(place) : lastingFault(kind, place);
-}
-
-async function switchedHogs({ cluster, severity }: FaultPlace): Promise<SlicedFault> {
-  const hogs = await cluster.startCpuHogs(severity);
-  const beforeNs = await hogs.cpuNs();
-  const usedNs = async () => (await hogs.cpuNs()).map((ns, i) => ns - (beforeNs[i] ?? 0));
+export async function prepareFault(
+  { kind }: StudyFault,
+  { target, leader, ...context }: FaultTarget,
+): Promise<HeldFault> {
+  const injection = await MECHANICS[kind].prepare({ ...context, membership, signs: NO_SIGNS });
+  await injection.onWorkloadStart?.();
+  const { isSwitched } = STUDY_FAULTS[kind];
+  const readings: Measurement[] = [];
+  let isHeld = false;
   return {
-    async during(slice) {
-      await hogs.run();
-      return slice().finally(() => hogs.pause());
+    async begin() {
+      if (isSwitched) return;
+      await injection.inject(target, leader ?? null);
+      isHeld = true;
     },
-    measure: async () => hogMeasurements((await usedNs()).map((ns) => ns / 1e9)),
-    cpuNs: async () => (await usedNs()).reduce((sum, ns) => sum + ns, 0),
-    end: () => hogs.end(),
-  };
-}
-
-async function switchedCpuLimit({ cluster, target, severity }: FaultPlace): Promise<SlicedFault> {
-  const throttledNs = async () => Number((await usageOf(cluster, target))?.cpu_throttled_ns ?? 0n);
-  const beforeNs = await throttledNs();
-  let limitedMs = 0;
-  return {
-    async during(slice) {
-      await cluster.limitCpu(target, severity);
-      const start = performance.now();
-      return slice().finally(() => {
-        limitedMs += performance.now() - start;
-        return cluster.limitCpu(target, null);
-      });
+    async during(work) {
+      if (!isSwitched) return work();
+      await injection.inject(target, leader ?? null);
+      try {
+        await injection.measure(target); // a CPU limit counts from its first reading
+        const result = await work();
+        // only the slices in which hogs got much time have `cpu_left`, so its mean would be biased
+        readings.push(...(await injection.measure(target)).filter(({ metric }) => metric !== 'cpu_left'));
+        return result;
+      } finally {
+        await injection.lift(target);
+      }
     },
-    async measure() {
-      const during = ((await throttledNs()) - beforeNs) / 1e6 / limitedMs;
-      return [
-        {
-          metric: 'throttled_share',
-          node: target.name,
-          before: null,
-          during,
-          threshold: MIN_THROTTLED_SHARE,
-        },
-      ];
+    measure: async () => (isHeld ? injection.measure(target) : combined(readings)),
+    cpuNs: async () => (await injection.cpuNs?.()) ?? 0,
+    async end() {
+      try {
+        // the next cluster may inherit a node's network, even from a node that has died
+        const mustLift =
+          isHeld &&
+          (MECHANICS[kind].needs.includes('network') || (await context.cluster.state(target)).running);
+        if (mustLift) await injection.lift(target);
+      } finally {
+        await injection.cleanUp?.();
+      }
     },
   };
 }
 
-async function lastingFault(
-  kind: 'memory-limit' | 'crash',
-  { cluster, target, severity, release }: FaultPlace,
-): Promise<SlicedFault> {
-  const injection = await MECHANICS[kind].prepare({
-    cluster,
-    membership,
-    signs: NO_SIGNS,
-    release,
-    severity,
+/** Times add up over the slices, and rates are averaged. */
+function combined(readings: readonly Measurement[]): Measurement[] {
+  return [...groupBy(readings, ({ metric, node }) => `${metric} ${node}`).values()].flatMap((same) => {
+    const total = same.reduce((sum, { during }) => sum + during, 0);
+    return same.slice(0, 1).map((first) => ({
+      ...first,
+      before: null,
+      during: EVIDENCE_METRICS[first.metric].unit === 's' ? total : total / same.length,
+    }));
   });
-  await injection.inject(target, null);
-  return { during: (slice) => slice(), measure: () => injection.measure(target) };
 }
 
 /** Only faults that restart nodes ask for signs. */

@@ -5,7 +5,7 @@ import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { pollUntil } from '../observe/clock.js';
 import { START_TIMEOUT_MS } from '../run/due.js';
-import type { Role } from './settings.js';
+import type { Role } from './fault-table.js';
 
 const LEADER_TIMEOUT_MS = 10_000;
 

@@ -1,34 +1,42 @@
 import type { FaultKind } from '../../src/vocabulary/faults.js';
+import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
 import { clientSchema } from '../model/client-settings.js';
 import type { SliceOrder } from '../model/load.js';
 import type { System } from '../model/system.js';
+import { earlierDesign } from './earlier-design.js';
+import {
+  DEFAULT_FAULTS,
+  type FaultLevel,
+  onRoles,
+  parseFaultLevel,
+  type Role,
+  STUDY_FAULTS,
+  type StudyFault,
+} from './fault-table.js';
 
-/** The part of a campaign whose settings take turns. docs/method.md tells why. */
+/** The part of a campaign that measures throughput and latency under steady faults. docs/method.md describes it. */
 export interface Study {
   trials: number;
-  /** For how long the reads of a trial take turns, and then its writes. */
+  /** For interleaved slices, the time of all configurations in a trial. For unbroken runs, the length of each. */
   seconds: Record<Kind, number>;
+  /** The operation types that get a run on a new cluster for each configuration. Missing in a study that 0.5.0 began. */
+  unbroken?: readonly Kind[];
+  /** Default: `DEFAULT_FAULTS`. */
+  faults?: readonly FaultLevel[];
+  /** Default: reads and writes. */
+  kind?: Kind;
   /** The faults that the machine cannot inject. */
   without: readonly FaultKind[];
-  /** What the nodes of each release used without a fault. The first trial finds that out. */
+  /** What the nodes of each release used without a fault, before the first trial. */
   usual?: Record<string, UsualUse>;
-  /** For checks of the method: settings in place of those of `settingsOf`, and a length for all slices. */
+  /** For checks of the method: in place of those of `settingsOf`. */
   settings?: readonly Setting[];
-  sliceMs?: number;
 }
 
 export type Kind = SliceOrder['kind'];
-/** `node` is the first node of a system without a leader. */
-export type Role = 'leader' | 'follower' | 'node';
 
-/** Under writes, with all keys stored. */
-export type UsualUse = Partial<Record<Role, { cpus: number; MB: number }>>;
-
-export type StudyFault = { readonly role: Role } & (
-  | { readonly kind: 'cpu-contention'; readonly hogs: number }
-  | { readonly kind: 'cpu-limit' | 'memory-limit'; readonly share: number }
-  | { readonly kind: 'crash' }
-);
+/** With all keys stored: CPU time under writes, and memory once the caches are full. `clusterMB` includes the load generator. */
+export type UsualUse = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
 
 export interface Setting {
   /** The first part of the names of its runs. */
@@ -38,7 +46,7 @@ export interface Setting {
   readonly fault?: StudyFault;
   /** The settings with the same name here share a cluster. */
   readonly cluster: string;
-  /** How many slices it gets in a round. */
+  /** How many slices it gets in a round. In unbroken runs, any number above 0 means one run. */
   readonly turns: Record<Kind, number>;
 }
 
@@ -51,8 +59,6 @@ export const FAULT_WORKERS = 9;
 export const MAX_WORKERS = 16;
 const STORED = { keys: 10_000, value_bytes: 1024 };
 
-/** Writes take longer to measure, so their curve has fewer points. */
-const WORKERS_OF_WRITES = [1, 2, 4, FAULT_WORKERS, MAX_WORKERS];
 /** The shares are made of these settings, so they get more time than the other points of the curve. */
 const TURNS = {
   baseline: { read: 5, write: 2 },
@@ -62,8 +68,8 @@ const TURNS = {
 
 /** 2022 also published dqlite's reads at several levels. */
 const MILDER_LEVELS: readonly StudyFault[] = [
-  { kind: 'cpu-contention', role: 'leader', hogs: 1 },
-  { kind: 'cpu-contention', role: 'leader', hogs: 2 },
+  { kind: 'cpu-contention', role: 'leader', amount: 1 },
+  { kind: 'cpu-contention', role: 'leader', amount: 2 },
   { kind: 'memory-limit', role: 'leader', share: 0.75 },
 ];
 
@@ -81,7 +87,7 @@ export const countClusters = (all: readonly Setting[]): number =>
  */
 export function settingsOf(
   system: System,
-  study: Pick<Study, 'without' | 'settings'>,
+  study: Omit<Study, 'trials' | 'seconds'>,
   jobs = Infinity,
 ): readonly Setting[] {
   if (study.settings) return study.settings;
@@ -90,73 +96,68 @@ export function settingsOf(
   return all.map((one) => (one.cluster === CURVE ? { ...one, cluster: HEALTHY } : one));
 }
 
-function usualSettings(system: System, study: Pick<Study, 'without'>): Setting[] {
-  const curve = Array.from({ length: MAX_WORKERS }, (_, i) => withoutFault(i + 1));
-  const faults = faultsOf(system).filter(({ kind }) => !study.without.includes(kind));
-  const levels = system.can('benchmark-2022')
-    ? MILDER_LEVELS.filter(({ kind }) => !study.without.includes(kind))
-    : [];
-  const all = [
-    ...curve,
-    ...faults.map(withFault),
-    ...levels.map((one) => ({ ...withFault(one), turns: { read: isSwitched(one) ? 2 : 4, write: 0 } })),
+function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>): Setting[] {
+  // dqlite's client sends one write at a time, so more workers only queue
+  const writers = system.can('dqlite-settings') ? [1] : [1, 4, MAX_WORKERS];
+  const design = study.unbroken
+    ? { writers, faults: onRoles(study.faults ?? DEFAULT_FAULTS.map(parseFaultLevel), system) }
+    : earlierDesign(system);
+  const milder = system.can('benchmark-2022') && !study.faults ? MILDER_LEVELS : [];
+  const all: Setting[] = [
+    ...Array.from({ length: MAX_WORKERS }, (_, i) => withoutFault(i + 1, design.writers.includes(i + 1))),
+    ...(study.unbroken ? [CONTROL] : []),
+    ...design.faults.map(withFault),
+    ...milder.map((fault) => ({
+      ...withFault(fault),
+      turns: { read: STUDY_FAULTS[fault.kind].isSwitched ? 2 : 4, write: 0 },
+    })),
   ];
-  if (system.can('reads')) return all;
-  return all.flatMap((one) => (one.turns.write > 0 ? { ...one, turns: { ...one.turns, read: 0 } } : []));
+  return all.flatMap((setting) => {
+    const read = system.can('reads') && study.kind !== 'write' ? setting.turns.read : 0;
+    const write = study.kind !== 'read' ? setting.turns.write : 0;
+    const isPossible = !setting.fault || !study.without.includes(setting.fault.kind);
+    return isPossible && read + write > 0 ? { ...setting, turns: { read, write } } : [];
+  });
 }
 
-export function withoutFault(workers: number): Setting {
+/** A healthy cluster that is treated like one with a lasting fault. It shows the noise, and is no baseline. */
+export const CONTROL: Setting = {
+  name: CONTROL_FAULT,
+  scenario: CONTROL_FAULT,
+  workers: FAULT_WORKERS,
+  cluster: CONTROL_FAULT,
+  turns: TURNS.lasting,
+};
+
+export function withoutFault(workers: number, hasWrites = false): Setting {
   const setting = { name: 'no-fault', scenario: 'no-fault', workers };
   if (workers === FAULT_WORKERS) return { ...setting, cluster: HEALTHY, turns: TURNS.baseline };
-  return {
-    ...setting,
-    cluster: CURVE,
-    turns: { read: 1, write: Number(WORKERS_OF_WRITES.includes(workers)) },
-  };
+  return { ...setting, cluster: CURVE, turns: { read: 1, write: Number(hasWrites) } };
 }
 
 export function withFault(fault: StudyFault): Setting {
-  const stem = {
-    'cpu-contention': 'slow-cpu',
-    'cpu-limit': 'cpu-limit',
-    'memory-limit': 'memory',
-    crash: 'crash',
-  };
-  const scenario = `${stem[fault.kind]}-${fault.role}`;
-  const level = 'hogs' in fault ? `-${fault.hogs}hogs` : 'share' in fault ? `-${100 * fault.share}pct` : '';
-  const name = scenario + level;
+  const { kind, role, amount, share } = fault;
+  const { stem = kind, isSwitched } = STUDY_FAULTS[kind];
+  const scenario = `${stem}-${role}`;
+  const level = share
+    ? `${Number((100 * share).toPrecision(6))}pct`
+    : amount && `${amount}${kind === 'cpu-contention' ? 'hogs' : ''}`;
+  const name = level ? `${scenario}-${level}` : scenario;
   return {
     name,
     scenario,
     workers: FAULT_WORKERS,
     fault,
-    cluster: isSwitched(fault) ? HEALTHY : name,
-    turns: isSwitched(fault) ? TURNS.switched : TURNS.lasting,
+    cluster: isSwitched ? HEALTHY : name,
+    turns: isSwitched ? TURNS.switched : TURNS.lasting,
   };
 }
 
-/** Whether a fault leaves nothing behind, so that it can be switched on for a slice. */
-export const isSwitched = ({ kind }: StudyFault): boolean =>
-  kind === 'cpu-contention' || kind === 'cpu-limit';
-
-function faultsOf({ can }: System): StudyFault[] {
-  const role = can('leader') ? 'leader' : 'node';
-  const other = can('leader') ? 'follower' : 'node';
-  const faults: StudyFault[] = [
-    { kind: 'cpu-contention', role, hogs: 3 },
-    { kind: 'memory-limit', role, share: 0.5 },
-  ];
-  if (!can('peers')) return faults;
-  faults.push({ kind: 'cpu-limit', role: other, share: 0.25 }, { kind: 'crash', role: other });
-  if (can('leader')) faults.push({ kind: 'memory-limit', role: other, share: 0.5 });
-  return faults;
-}
-
-/** Returns the amount of a fault in its own unit, with two digits. */
-export function severityOf(fault: StudyFault, usual: UsualUse): number | null {
-  if (!('share' in fault)) return 'hogs' in fault ? fault.hogs : null;
-  const used = usual[fault.role]?.[fault.kind === 'cpu-limit' ? 'cpus' : 'MB'] ?? 0;
-  return Math.max(MIN_CPUS, Number((fault.share * used).toPrecision(2)));
+/** Returns the amount of a fault in its own unit. That of a share has two digits. */
+export function severityOf({ kind, role, amount, share }: StudyFault, usual: UsualUse): number | null {
+  const { shareOf } = STUDY_FAULTS[kind];
+  if (!share || !shareOf) return amount ?? null;
+  return Math.max(MIN_CPUS, Number((share * (usual[role]?.[shareOf] ?? 0)).toPrecision(2)));
 }
 
 /** The kernel refuses less. */

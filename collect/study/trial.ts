@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
+import { counted } from '../../src/common/counted.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
@@ -7,16 +8,30 @@ import { shuffled } from '../../src/common/random.js';
 import { readLogs, StartError, writeLogs } from '../capture/logs.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
-import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime } from '../model/runtime.js';
-import { systemOf } from '../model/system.js';
 import { KeptClusters } from '../run/kept-clusters.js';
+import {
+  type ClusterWithSettings,
+  type MeasureOptions,
+  measureClusters,
+  measureUsualUse,
+  type Outcome,
+  type Schedule,
+} from './measure-clusters.js';
 import { awaitMembers } from './members.js';
-import { clientSettingsOf, MAX_WORKERS, type Setting, settingsOf } from './settings.js';
-import { measureTogether, type Outcome, type SittingOptions } from './sitting.js';
+import {
+  clientSettingsOf,
+  MAX_WORKERS,
+  type Setting,
+  type Study,
+  settingsOf,
+  type UsualUse,
+} from './settings.js';
+import { takeTurns } from './turns.js';
+import { runUnbroken } from './unbroken-run.js';
 
-/** The places of clusters that run side by side. A trial gets new nodes, but may use the network of the trial before it. */
-export class Places {
+/** The clusters that run side by side. Each gets new nodes, but may use the network of the one before it in its slot. */
+export class ClusterSlots {
   private readonly kept: KeptClusters[] = [];
 
   constructor(private readonly runtime: Pick<Runtime, 'up'>) {}
@@ -26,67 +41,141 @@ export class Places {
     return this.kept[job].up(spec, 'renewed');
   }
 
-  async end(): Promise<void> {
-    await Promise.all(this.kept.map((one) => one.end().catch(rethrowBugs)));
+  async end(fromSlot = 0): Promise<void> {
+    await Promise.all(this.kept.slice(fromSlot).map((one) => one.end().catch(rethrowBugs)));
   }
 }
 
-interface TrialOptions extends Omit<SittingOptions, 'system' | 'release' | 'timeShare'> {
-  readonly places: Places;
-  /** How many clusters can run at a time. */
-  readonly jobs: number;
+export interface TrialOptions extends MeasureOptions {
+  readonly slots: ClusterSlots;
   readonly seed: number;
+  readonly random: () => number;
   /** Gets the logs of a trial that fails. */
   readonly logFolder: string;
+  readonly onStage: (stage: string) => void;
+}
+
+type PlannedCluster = Omit<ClusterWithSettings, 'cluster'>;
+
+export function findUsualUse(options: TrialOptions): Promise<UsualUse> {
+  options.onStage('measuring normal CPU and memory use');
+  return withClusters([{ name: 'usual', settings: [] }], options, (clusters) =>
+    measureUsualUse(clusters, options),
+  );
 }
 
 /**
- * Measures each setting of a system once, on new clusters. Those for which there is no room follow the others, and do not take turns with them.
- * @throws UserError if a setting without a fault fails
+ * Measures each configuration of a system once, on new clusters.
+ * @param jobs how many clusters can be up at a time
+ * @throws UserError if a configuration without a fault fails
  */
-export async function makeTrial(
-  ofSystem: Pick<PlannedRun, 'release' | 'stack'>,
+export async function makeTrial(jobs: number, options: TrialOptions): Promise<Outcome[]> {
+  const all = settingsOf(options.system, options.study, jobs);
+  const interleaved = await interleavedRuns(all, jobs, options);
+  // idle clusters would still take CPU time and memory
+  if (plannedUnbrokenRuns(all, options.study).length > 0) await options.slots.end(1);
+  return [...interleaved, ...(await unbrokenRuns(all, options))];
+}
+
+const slicedKinds = ({ unbroken = [] }: Study) =>
+  (['read', 'write'] as const).filter((kind) => !unbroken.includes(kind));
+
+export const slicedSettings = (all: readonly Setting[], study: Study): Setting[] =>
+  all.filter(({ turns }) => slicedKinds(study).some((kind) => turns[kind] > 0));
+
+/** Clusters for which there is no room follow the others, and are not interleaved with them. */
+async function interleavedRuns(
+  all: readonly Setting[],
+  jobs: number,
   options: TrialOptions,
 ): Promise<Outcome[]> {
-  const { study, places, jobs, seed, signal, onStage, logFolder } = options;
-  const { release, stack } = ofSystem;
-  const system = systemOf(ofSystem);
-  const work = { workload: 'reads', workers: MAX_WORKERS, durationS: 1 } as const;
-  const load = { ...work, settings: clientSettingsOf(system), ratePerS: null, seed, isSliced: true };
-  const all = settingsOf(system, study, jobs);
-  const waiting = [...groupBy(all, ({ cluster }) => cluster)];
+  const { study, random, onStage } = options;
+  const kinds = slicedKinds(study);
+  const countSlices = (settings: readonly Setting[]) =>
+    settings.flatMap(({ turns }) => kinds.map((kind) => turns[kind])).reduce((sum, count) => sum + count, 0);
+  const waiting = [...groupBy(slicedSettings(all, study), ({ cluster }) => cluster)].map(
+    ([name, settings]) => ({ name, settings }),
+  );
   const outcomes: Outcome[] = [];
   while (waiting.length > 0) {
-    onStage('starting');
-    const started: Cluster[] = [];
-    let isIntact = false;
-    try {
-      // a place keeps its network and its position in the firewall's rules, so a setting must not keep its place
-      const batch = shuffled(waiting.splice(0, jobs), options.random);
-      const timeShare = turnsOf(batch.flatMap(([, settings]) => settings)) / turnsOf(all);
-      const starts = batch.map(async ([name, settings], job) => {
-        const cluster = await places.up(job, { ...work, release, driver: CLIENT, load, signal });
-        started.push(cluster);
-        if (!stack) await awaitMembers(cluster, signal);
-        return { name, cluster, settings };
-      });
-      outcomes.push(
-        ...(await measureTogether(await allOrFirstError(starts), { ...options, system, release, timeShare })),
-      );
-      const { failure } = outcomes.find(({ setting, failure }) => failure && !setting.fault) ?? {};
-      if (failure) throw new UserError(`without a fault, ${failure.reason}`);
-      isIntact = true;
-    } catch (error) {
-      if (error instanceof StartError) await writeLogs(logFolder, error.logs);
-      for (const [i, one] of started.entries())
-        await writeLogs(join(logFolder, `cluster${i + 1}`), await readLogs(one));
-      throw error;
-    } finally {
-      await Promise.all(started.map((one) => one.down(isIntact).catch(rethrowBugs)));
-    }
+    // a slot keeps its network and its position in the firewall's rules, so a configuration must not keep its slot
+    const batch = shuffled(waiting.splice(0, jobs), random);
+    const timeShare = countSlices(batch.flatMap(({ settings }) => settings)) / countSlices(all);
+    const schedule: Schedule = async (runs) => {
+      const slices = [];
+      for (const kind of kinds) {
+        onStage(`interleaved ${kind}s`);
+        slices.push(...(await takeTurns(runs, { kind, seconds: timeShare * study.seconds[kind], random })));
+      }
+      return slices;
+    };
+    onStage(`starting ${counted(batch.length, 'cluster')}`);
+    outcomes.push(...(await measure(batch, schedule, options)));
   }
   return outcomes;
 }
 
-const turnsOf = (all: readonly Setting[]) =>
-  all.reduce((sum, { turns }) => sum + turns.read + turns.write, 0);
+export const plannedUnbrokenRuns = (all: readonly Setting[], { unbroken = [] }: Study) =>
+  unbroken.flatMap((kind) =>
+    all.filter(({ turns }) => turns[kind] > 0).map((setting) => ({ kind, setting })),
+  );
+
+/** One cluster at a time, in random order. Two loaded clusters would compete, which changes what a fault costs. */
+async function unbrokenRuns(all: readonly Setting[], options: TrialOptions): Promise<Outcome[]> {
+  const { study, random, onStage } = options;
+  const planned = shuffled(plannedUnbrokenRuns(all, study), random);
+  const outcomes: Outcome[] = [];
+  for (const [i, { kind, setting }] of planned.entries()) {
+    onStage(`${kind}s ${i + 1} of ${planned.length}, ${setting.name}`);
+    const schedule: Schedule = async ([run]) => {
+      if (!run) return [];
+      const load = () => runUnbroken((ms) => run.load(kind, ms), kind, study.seconds[kind]);
+      return [[run, await (run.fault?.during(load) ?? load())]];
+    };
+    const cluster = { name: `run${i + 1}`, settings: [{ ...setting, name: `${setting.name}-${kind}s` }] };
+    outcomes.push(...(await measure([cluster], schedule, options)));
+  }
+  return outcomes;
+}
+
+function measure(
+  planned: readonly PlannedCluster[],
+  schedule: Schedule,
+  options: TrialOptions,
+): Promise<Outcome[]> {
+  return withClusters(planned, options, async (clusters) => {
+    const outcomes = await measureClusters(clusters, schedule, options);
+    const { failure } = outcomes.find(({ setting, failure }) => failure && !setting.fault) ?? {};
+    if (failure) throw new UserError(`without a fault, ${failure.reason}`);
+    return outcomes;
+  });
+}
+
+async function withClusters<T>(
+  planned: readonly PlannedCluster[],
+  { system, release, slots, seed, signal, logFolder }: TrialOptions,
+  use: (clusters: ClusterWithSettings[]) => Promise<T>,
+): Promise<T> {
+  const work = { workload: 'reads', workers: MAX_WORKERS, durationS: 1 } as const;
+  const load = { ...work, settings: clientSettingsOf(system), ratePerS: null, seed, isSliced: true };
+  const started: Cluster[] = [];
+  let isIntact = false;
+  try {
+    const starts = planned.map(async (plan, job) => {
+      const cluster = await slots.up(job, { ...work, release, driver: CLIENT, load, signal });
+      started.push(cluster);
+      if (system.can('go-client')) await awaitMembers(cluster, signal);
+      return { ...plan, cluster };
+    });
+    const result = await use(await allOrFirstError(starts));
+    isIntact = true;
+    return result;
+  } catch (error) {
+    if (error instanceof StartError) await writeLogs(logFolder, error.logs);
+    for (const [i, cluster] of started.entries())
+      await writeLogs(join(logFolder, `cluster${i + 1}`), await readLogs(cluster));
+    throw error;
+  } finally {
+    await Promise.all(started.map((cluster) => cluster.down(isIntact).catch(rethrowBugs)));
+  }
+}

@@ -13,7 +13,7 @@ async function play(
   const order: string[] = [];
   const players = Object.entries(latenciesMs).map(([name, latencyMs]) => ({
     setting: { ...withoutFault(2), name, turns: { read: 1, write: 0 }, ...changes[name] },
-    async play(_: unknown, ms: number) {
+    async run(_: unknown, ms: number) {
       order.push(name);
       const start_ns = now * 1e6;
       now += ms;
@@ -74,7 +74,7 @@ test('a setting that is compared follows neither CPU hogs nor a slice on its own
   const changes: Record<string, Partial<Setting>> = {
     b: { workers: 9, turns: { read: 3, write: 0 } },
     t: { workers: 9, cluster: 'twin' },
-    h: { workers: 9, fault: { kind: 'cpu-contention', role: 'leader', hogs: 3 } },
+    h: { workers: 9, fault: { kind: 'cpu-contention', role: 'leader', amount: 3 } },
   };
   const { order, turns } = await play({ b: 1, t: 1, h: 1, c: 1 }, { changes });
   const afterFirstSlices = order.slice(4).join('');

@@ -10,14 +10,15 @@ const MAX_SLICE_MS = 5000;
 /** A slice lasts as long as this many requests of a worker. */
 const REQUESTS_PER_SLICE = 10;
 /** The share of a slice at its start that does not count: workers begin in step, and caches are cold. */
-export const WARM_UP_SHARE = 0.2;
+const WARM_UP_SHARE = 0.2;
 const MIN_ROUNDS = 3;
 /** A setting that serves nothing in this many slices in a row gets no more, because each would wait for the deadline. */
 const MAX_IDLE_SLICES = 3;
 
-export interface Player<R extends SliceReport = SliceReport> {
+export interface SliceRunner<R extends SliceReport = SliceReport> {
   readonly setting: Setting;
-  play(kind: Kind, ms: number): Promise<R>;
+  readonly minSliceMs?: number | undefined;
+  run(kind: Kind, ms: number): Promise<R>;
 }
 
 export interface Turn<R extends SliceReport = SliceReport> {
@@ -25,6 +26,8 @@ export interface Turn<R extends SliceReport = SliceReport> {
   /** From 1. */
   readonly round: number;
   readonly ms: number;
+  /** The requests at its start do not count for so long. */
+  readonly warmUpMs: number;
   readonly report: R;
 }
 
@@ -32,8 +35,6 @@ interface TurnOptions {
   readonly kind: Kind;
   readonly seconds: number;
   readonly random: () => number;
-  /** The length of all slices. Default: as short as the latency of a setting allows. */
-  readonly sliceMs?: number | undefined;
   readonly nowMs?: () => number;
 }
 
@@ -42,46 +43,51 @@ interface TurnOptions {
  * does not count. Only whole rounds are made, so that all settings meet the same machine.
  */
 export async function takeTurns<R extends SliceReport>(
-  all: readonly Player<R>[],
-  { kind, seconds, random, sliceMs, nowMs = () => performance.now() }: TurnOptions,
-): Promise<Map<Player<R>, Turn<R>[]>> {
-  const players = [];
-  for (const player of shuffled(
+  all: readonly SliceRunner<R>[],
+  { kind, seconds, random, nowMs = () => performance.now() }: TurnOptions,
+): Promise<Map<SliceRunner<R>, Turn<R>[]>> {
+  const runners = [];
+  for (const runner of shuffled(
     all.filter(({ setting }) => setting.turns[kind] > 0),
     random,
   )) {
     const minMs =
-      player.setting.fault?.kind === 'cpu-limit' && kind === 'write' ? MIN_CPU_LIMIT_MS : MIN_SLICE_MS[kind];
-    const ms = sliceMs ?? sliceLengthMs(await player.play(kind, minMs), player.setting.workers, minMs);
-    players.push({ player, ms, turns: [] as Turn<R>[] });
+      runner.setting.fault?.kind === 'cpu-limit' && kind === 'write'
+        ? MIN_CPU_LIMIT_MS
+        : Math.max(MIN_SLICE_MS[kind], runner.minSliceMs ?? 0);
+    const ms = sliceLengthMs(await runner.run(kind, minMs), runner.setting.workers, minMs);
+    runners.push({ runner, ms, turns: [] as Turn<R>[] });
   }
-  const slices = players.flatMap((one) =>
-    Array.from({ length: sliceMs ? 1 : one.player.setting.turns[kind] }, () => one),
-  );
+  const slices = runners.flatMap((one) => Array.from({ length: one.runner.setting.turns[kind] }, () => one));
   const start = nowMs();
   // another round begins if more than half of it fits
   const hasTime = (done: number) => (nowMs() - start) * (1 + 0.5 / done) < 1000 * seconds;
-  const minRounds = sliceMs ? 1 : MIN_ROUNDS;
   const hasTwins = new Set(all.map(({ setting }) => setting.cluster)).size > 1;
   let last: Setting | undefined;
-  const isFairAfter = (previous: Setting | undefined, { setting }: Player<R>) =>
-    kind === 'write' || Boolean(sliceMs) || mayFollow(previous, setting, hasTwins);
-  for (let round = 1; round <= minRounds || (slices.some(isServing) && hasTime(round - 1)); round++)
+  const isFairAfter = (previous: Setting | undefined, { setting }: SliceRunner<R>) =>
+    kind === 'write' || mayFollow(previous, setting, hasTwins);
+  for (let round = 1; round <= MIN_ROUNDS || (slices.some(isServing) && hasTime(round - 1)); round++)
     for (const waiting = shuffled(slices, random); waiting.length > 0; ) {
-      const index = waiting.findIndex(({ player }) => isFairAfter(last, player));
+      const index = waiting.findIndex(({ runner }) => isFairAfter(last, runner));
       const [one] = waiting.splice(Math.max(index, 0), 1);
       if (!one || !isServing(one)) continue;
       if (index < 0) {
         // a slice that does not count comes between
-        const between = shuffled(players.filter(isServing), random).find(({ player }) =>
-          isFairAfter(player.setting, one.player),
+        const between = shuffled(runners.filter(isServing), random).find(({ runner }) =>
+          isFairAfter(runner.setting, one.runner),
         );
-        await between?.player.play(kind, MIN_SLICE_MS[kind]);
+        await between?.runner.run(kind, MIN_SLICE_MS[kind]);
       }
-      one.turns.push({ kind, round, ms: one.ms, report: await one.player.play(kind, one.ms) });
-      last = one.player.setting;
+      one.turns.push({
+        kind,
+        round,
+        ms: one.ms,
+        warmUpMs: WARM_UP_SHARE * one.ms,
+        report: await one.runner.run(kind, one.ms),
+      });
+      last = one.runner.setting;
     }
-  return new Map(players.map(({ player, turns }) => [player, turns]));
+  return new Map(runners.map(({ runner, turns }) => [runner, turns]));
 }
 
 /**

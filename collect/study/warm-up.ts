@@ -38,7 +38,10 @@ export async function warmUpBeforeFaults(
   const atEnd = await together(all, kind, setsLimits ? READS_BEFORE_LIMITS_MS : READS_MS.beforeFaults);
   const meanOver = (amountOf: (roles: Roles, i: number) => number | null | undefined) =>
     all.reduce((sum, { roles }, i) => sum + (amountOf(roles, i) ?? 0), 0) / all.length;
-  const usual: UsualUse = {};
+  const usages = (await Promise.all(all.map(({ cluster }) => cluster.usage()))).flat();
+  const usual: UsualUse = {
+    clusterMB: usages.reduce((sum, { memory_bytes }) => sum + (memory_bytes ?? 0), 0) / all.length / MIB,
+  };
   for (const role of ['leader', 'follower', 'node'] as const) {
     if (!all[0]?.roles[role]) continue;
     usual[role] = {

@@ -11,7 +11,7 @@ import {
   type OfDatabase,
   upstreamVersion,
 } from '../vocabulary/databases.js';
-import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
+import { CONTROL_FAULT, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { OWN_WORKLOAD, RUN_WORKLOADS } from '../vocabulary/workloads.js';
@@ -228,7 +228,7 @@ export function faultLabels(all: readonly Configuration[], withRole = false) {
   const settings = settingLabels(all, ['workers', 'campaign']);
   const shortLabel = (one: Configuration) => {
     // a fault on all nodes is stored as one on the leader
-    const hitsOne = one.fault !== NO_FAULT && !faultDescription(one.fault)?.hitsAll;
+    const hitsOne = ![NO_FAULT, CONTROL_FAULT].includes(one.fault) && !faultDescription(one.fault)?.hitsAll;
     const role = withRole && hitsOne && one.target_role !== NOT_KNOWN && one.target_role;
     return commaList(faultVariantWords(one), role, levelWords(one), settings(one));
   };

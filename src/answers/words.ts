@@ -4,7 +4,7 @@ import type { Estimate } from '../results/core/interval.js';
 import type { Waits } from '../results/core/waits.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import type { Evidence } from '../results/derived/evidence.js';
-import type { Latencies } from '../results/derived/latency-distributions.js';
+import type { Latencies } from '../results/performance/latency-distributions.js';
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../vocabulary/evidence.js';
 import {
   type FaultVariant,
@@ -13,7 +13,7 @@ import {
   faultWords,
   hostSuffix,
 } from '../vocabulary/fault-labels.js';
-import { faultDescription, NO_FAULT, severityWords } from '../vocabulary/faults.js';
+import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { BOUND_SIGN, rounded, SECONDS } from './units.js';
 
@@ -70,7 +70,7 @@ function unnamedFaultWords({ fault, inject_at_s, target_role }: FaultOnRole): st
 
 /** Returns a role with its fault: `Leader: crash` or `Follower: CPU limit, 0.05 CPU`. */
 export function roleAndFaultWords(target: FaultOnRole): string {
-  if (target.fault === NO_FAULT) return faultWords(target.fault);
+  if (target.fault === NO_FAULT || target.fault === CONTROL_FAULT) return faultWords(target.fault);
   if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
   if (target.target_role === NOT_KNOWN) return faultOnRole(target);
   // a user's own name of a fault may begin with a proper noun

@@ -1,6 +1,6 @@
 import { settingLabels } from '../answers/labels.js';
 import { commaList, faultOnRole, p99Words, round } from '../answers/words.js';
-import { type LoopPair, loopPairs } from '../results/derived/latency-distributions.js';
+import { type LoopPair, loopPairs } from '../results/performance/latency-distributions.js';
 import { PERCENT_LABEL, plotTitle, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Spec } from './parts/figure.js';
 

@@ -193,11 +193,15 @@ export function plotOf(
   choices: Choices = {},
 ): RolePlot | undefined {
   for (const levelsOf of faults ?? [undefined]) {
-    const available = filterFaults(
+    const ofRole = filterFaults(
       all,
       (item) => roleOf(item) === role && item.fault === (levelsOf ?? item.fault),
     );
-    const hasLevels = bySystem(available.means).some((system) => new Set(system.map(levelKey)).size > 1);
+    const controls = all.means.filter(
+      (mean) => roleOf(mean) === 'control' && ofRole.means.some(({ baseline }) => baseline === mean.baseline),
+    );
+    const available = { ...ofRole, means: [...controls, ...ofRole.means] };
+    const hasLevels = bySystem(ofRole.means).some((system) => new Set(system.map(levelKey)).size > 1);
     const chosen = chooseFaults(available, choices);
     const statistic = comparableStatistic(chosen, choices.statistic && levelsOf ? ['latency'] : measures);
     if (statistic && (!levelsOf || hasLevels)) return { ...chosen, statistic, levelsOf };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { Distribution } from '../results/derived/latency-distributions.js';
+import type { Distribution } from '../results/performance/latency-distributions.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import latencyDistribution from './latency-distribution.js';
 

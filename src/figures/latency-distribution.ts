@@ -10,8 +10,9 @@ import {
 } from '../answers/words.js';
 import { groupBy } from '../common/group.js';
 import { keepOneDatabase } from '../results/core/setting.js';
+import { configurationKey } from '../results/derived/configurations.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
-import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
+import { type Distribution, latencyDistributions } from '../results/performance/latency-distributions.js';
 import { faultDescription, NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { DURATION_LABEL, logTicks, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
@@ -102,11 +103,14 @@ function rolesToDraw(all: readonly Distribution[]): Distribution['role'][] {
   return [...new Set((slower.length > 0 ? slower : all.slice(0, 1)).map(({ role }) => role))];
 }
 
+const baselineKey = ({ baseline }: Distribution) => baseline && configurationKey(baseline);
+
 function spec(all: readonly Distribution[], widthPx = COLUMN_PX): Spec {
   const limited = all.filter((one) => {
     const ofRole = all.filter(({ role, fault }) => role === one.role && fault !== NO_FAULT);
     // a fault with another baseline than the one that is drawn would be misjudged, so it is left out
-    const faults = ofRole.filter(({ baseline }) => baseline?.trials === ofRole[0]!.baseline?.trials);
+    const [drawn] = ofRole.map(baselineKey);
+    const faults = ofRole.filter((fault) => baselineKey(fault) === drawn);
     const slowestFaults = [...new Set(faults.map(faultVariantWords))].slice(0, MAX_FAULTS);
     return one.fault === NO_FAULT || (faults.includes(one) && slowestFaults.includes(faultVariantWords(one)));
   });

@@ -88,7 +88,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     using duck = await openDuck({ ...settingsFor(files), temp_directory: join(folder, 'spilled') });
     const { sources, notes: requestNotes } = await readRequests(duck, runs, folder, options.signal);
     notes.push(...requestNotes);
-    const { slices, sources: ofSlices } = await readSlices(duck, runs, options.signal);
+    const { slices, sources: ofSlices, quantiles } = await readSlices(duck, runs, options.signal);
     numberTrials(runs);
     // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
     markIncomplete(runs, options.partial);
@@ -112,7 +112,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     );
     await writeRows(duck, TABLES.samples, folder, samples);
     options.signal?.throwIfAborted();
-    const writeCounts = await storeResults(duck, folder, createEstimates);
+    const writeCounts = await storeResults(duck, folder, createEstimates, { quantiles });
     options.signal?.throwIfAborted();
     await judgeRuns(duck, rows, writeCounts);
     // the runs have verdicts now, so their table is written again

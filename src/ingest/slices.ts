@@ -6,6 +6,7 @@ import { type Duck, literal, runSql } from '../dataset/duck.js';
 import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
 import { bigint, type Row, TABLES } from '../dataset/schema.js';
 import { readCsvSql } from '../dataset/views.js';
+import { latencies as LATENCIES, STORED_SHARES } from '../results/latencies.js';
 import { isDisturbed } from '../vocabulary/flags.js';
 import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
 import { ATTEMPTS_FILE, attemptsCsvSql, readClientFile, STACK_PROGRAM } from './attempts.js';
@@ -26,6 +27,7 @@ const CAPTURED_SLICES = {
 export async function readSlices(duck: Duck, all: readonly RunToIngest[], signal?: AbortSignal) {
   const slices: Row<'slices'>[] = [];
   const sources: Row<'sources'>[] = [];
+  const quantiles: object[] = [];
   for (const run of all.filter(
     ({ isSliced, row, problems }) => isSliced && row.status !== 'failed' && problems.length === 0,
   )) {
@@ -47,6 +49,7 @@ export async function readSlices(duck: Duck, all: readonly RunToIngest[], signal
     );
     if (isDisturbed(run.row)) run.row.run_flags = 'other_cpu';
     slices.push(...own);
+    quantiles.push(...(await runSql<object>(duck, quantilesSql(run.row.run_id))));
     const [{ lines = 0 } = {}] = await runSql<{ lines: number }>(
       duck,
       'SELECT sum(attempts)::DOUBLE AS lines FROM sliced',
@@ -54,7 +57,7 @@ export async function readSlices(duck: Duck, all: readonly RunToIngest[], signal
     const counts = { lines: lines + 1, lines_kept: lines, lines_layout: 1, lines_cut: 0 };
     sources.push(sourceRowOf(run, { worker: null, op: null, file: ATTEMPTS_FILE, bytes, sha256, ...counts }));
   }
-  return { slices, sources };
+  return { slices, sources, quantiles };
 }
 
 /** A request that timed out has no end of its own, but had ended when its slice did. */
@@ -66,7 +69,7 @@ function requestsSql({ folder, row }: RunToIngest, path: string, offsetNs: bigin
       WITH attempts AS MATERIALIZED (
         SELECT '' AS run_id, client, operation, attempt, op, intended_ns, sent_ns, done_ns, outcome, reason, final FROM ${attemptsCsvSql([path])}
       )
-      SELECT s.kind, start_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts,
+      SELECT s.kind, start_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts, sent_ns + ${offsetNs} AS sent,
         coalesce(done_ns + ${offsetNs}, end_ns) AS done
       FROM (${CLIENT_REQUESTS_SQL}) request ASOF JOIN captured_slices s ON number >= first_operation`;
 }
@@ -90,15 +93,43 @@ function slicesSql(workers: number): string {
     FROM captured_slices LEFT JOIN sums USING (start_ns) ORDER BY start_ns`;
 }
 
-type Latencies = Pick<Total, 'kind' | 'mean_ms' | 'p50_ms' | 'p99_ms'>;
+/** The rows of a run in the table `latencies`. */
+function quantilesSql(run: string): string {
+  const shares = `[${STORED_SHARES.join(', ')}]::DOUBLE[]`;
+  return `
+    SELECT ${literal(run)} AS run_id, 'all' AS part, kind, unnest(${shares}) AS share, unnest(quantile_disc(done - due, ${shares})) AS since_due_ns,
+      unnest(quantile_disc(done - sent, ${shares})) AS since_sent_ns, count(*) AS n, ${LATENCIES.version} AS definition
+    FROM sliced WHERE counts AND is_ok GROUP BY kind`;
+}
+
+interface Latencies extends Pick<Total, 'kind' | 'mean_ms' | 'p50_ms' | 'p99_ms'> {
+  /** The fraction of the latency that passed before a request was sent. */
+  queued: number | null;
+  /** The rate in the last quarter of the time that counts, relative to that in its first half. */
+  trend: number | null;
+}
 
 /** Requests that did not succeed count as the slowest. */
 const percentileSql = (share: number) =>
   `nullif(quantile_disc(if(is_ok, (done - due) / 1e6, 'Infinity'), ${share}), 'Infinity')`;
 
 const LATENCIES_SQL = `
-  SELECT kind, sum(done - due) FILTER (is_ok) / count(*) FILTER (is_ok) / 1e6 AS mean_ms, ${percentileSql(0.5)} AS p50_ms, ${percentileSql(0.99)} AS p99_ms
-  FROM sliced WHERE counts GROUP BY kind`;
+  SELECT kind, sum(done - due) FILTER (is_ok) / count(*) FILTER (is_ok) / 1e6 AS mean_ms, ${percentileSql(0.5)} AS p50_ms, ${percentileSql(0.99)} AS p99_ms,
+    sum(sent - due) FILTER (is_ok) / sum(done - due) FILTER (is_ok) AS queued,
+    2 * count(*) FILTER (is_ok AND progress >= 0.75) / nullif(count(*) FILTER (is_ok AND progress < 0.5), 0) AS trend
+  FROM (
+    SELECT *, (until_ns - (to_ns - due)) / total_ns AS progress FROM sliced JOIN (
+      SELECT start_ns, sum(to_ns - from_ns) OVER (PARTITION BY kind ORDER BY start_ns)::DOUBLE AS until_ns, sum(to_ns - from_ns) OVER (PARTITION BY kind)::DOUBLE AS total_ns
+      FROM captured_slices
+    ) USING (start_ns)
+  ) WHERE counts GROUP BY kind`;
+
+/** By Little's law, throughput times latency is the number of workers. What is missing waited in the load generator. */
+const MIN_BUSY_WORKERS = 0.9;
+const MIN_REQUESTS_FOR_P99 = 1000;
+/** Within one cycle, the cost of a healthy write in dqlite doubles, which gives a trend of about 0.6. */
+const MIN_TREND = 0.55;
+const MIN_TREND_S = 5;
 
 function totalOf(
   run: Row<'runs'>,
@@ -113,16 +144,21 @@ function totalOf(
   const isLoadBusy =
     sum('load_cores') >= BUSY_CORES * slices.length &&
     (hasOneThread || sum('load_cores') > 2 * sum('server_cores'));
+  const { mean_ms = null, p50_ms = null, p99_ms = null, queued, trend } = latencies ?? {};
+  const busyWorkers = (sum('ok') / seconds) * ((mean_ms ?? Number.NaN) / 1000);
   const notes = [
+    sum('failed') === 0 && busyWorkers < MIN_BUSY_WORKERS * (run.workers ?? 1) && NOTES.generatorWaits,
+    kind === 'write' && (queued ?? 0) > 0.5 && NOTES.queued,
+    p99_ms !== null && sum('ok') < MIN_REQUESTS_FOR_P99 && NOTES.fewRequests,
+    seconds >= MIN_TREND_S && (trend ?? 1) < MIN_TREND && NOTES.falling,
     isLoadBusy && NOTES.loadIsLimit,
     run.target_role === 'follower' && kind === 'read' && NOTES.idle,
     isDisturbed(run) && NOTES.disturbed,
   ];
   return {
-    mean_ms: null,
-    p50_ms: null,
-    p99_ms: null,
-    ...latencies,
+    mean_ms,
+    p50_ms,
+    p99_ms,
     kind,
     seconds,
     throughput_per_s: seconds > 0 ? sum('ok') / seconds : 0,

@@ -11,9 +11,9 @@ import { mainSetting } from './core/setting.js';
 import { mainConfigurations } from './derived/configurations.js';
 import { nodeUse } from './derived/evidence.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
-import { percentileFinder } from './derived/latency-distributions.js';
 import { trials } from './derived/trials.js';
 import { CURVE_SHARES } from './latencies.js';
+import { percentileFinder } from './performance/latency-distributions.js';
 import { heatCells } from './runs/request-points.js';
 import { runByName, typicalRun } from './runs/run.js';
 

@@ -15,7 +15,7 @@ export const NAMED_SHARES: readonly number[] = [
 /** The percentiles that `npm run summary` prints, as shares. */
 export const SUMMARY_SHARES: readonly number[] = [0.5, 0.9, 0.99, 0.999, 1];
 
-const STORED_SHARES = [...new Set([...CURVE_SHARES, ...NAMED_SHARES])].sort((a, b) => a - b);
+export const STORED_SHARES = [...new Set([...CURVE_SHARES, ...NAMED_SHARES])].sort((a, b) => a - b);
 
 const PERCENTILES: Digest = {
   name: 'digest_latencies',

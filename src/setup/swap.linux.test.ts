@@ -5,7 +5,7 @@ import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { assertEachTells } from '../tools/testing/facts.js';
 import { type FakeHost, fakeHost } from '../tools/testing/fake-host.js';
-import { addSwap, removeSwap } from './swap.js';
+import { addSwap, borrowSwap, removeSwap } from './swap.js';
 
 const HEAD = 'Filename\tType\tSize\tUsed\tPriority\n';
 
@@ -81,4 +81,17 @@ test('only root can make a swap file', async (t) => {
   const host = fakeHost(t, COMMANDS);
   const { paths, say } = machine(host);
   await assert.rejects(addSwap(host, 64, say, paths), /only root .*sudo/);
+});
+
+test('a command takes over the swap file of a killed command, but not that of a running one or of `setup`', async (t) => {
+  const host = fakeHost(t, COMMANDS, { isRoot: true });
+  const { paths, say } = machine(host);
+  assert.equal(await borrowSwap(host, 64, say, paths), true);
+  assert.equal(await borrowSwap(host, 64, say, paths), false);
+  const aboveAnyPid = 2 ** 22 + 1;
+  writeFileSync(`${paths.file}.owner`, String(aboveAnyPid));
+  assert.equal(await borrowSwap(host, 64, say, paths), true);
+  await removeSwap(host, say, paths);
+  await addSwap(host, 64, say, paths);
+  assert.equal(await borrowSwap(host, 64, say, paths), false);
 });

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../common/errors.js';
 import { interruptible } from '../common/interrupt.js';
+import { readIfThere } from '../common/read-if-there.js';
 import { execaOptionsFor, run } from './command.js';
 import type { Host } from './host.js';
 import type { Say } from './satisfy.js';
@@ -23,7 +24,7 @@ export async function addSwap(host: Host, megabytes: number, say: Say, paths = P
   requireRoot(host, 'make');
   say(`making a swap file of ${megabytes} MB, ${paths.file}; npm run setup -- --no-swap removes it …`);
   await mkdir(dirname(paths.file), { recursive: true });
-  await rm(paths.file, { force: true });
+  for (const file of [paths.file, ownerFile(paths)]) await rm(file, { force: true });
   try {
     await interruptible(async (cancelSignal) => {
       await writeFile(paths.file, '', { mode: 0o600 });
@@ -45,6 +46,21 @@ export async function addSwap(host: Host, megabytes: number, say: Say, paths = P
   return true;
 }
 
+const ownerFile = ({ file }: typeof PATHS) => `${file}.owner`;
+
+/** Like `addSwap`, for one command. Returns whether the caller must remove the file, which is also so if a killed command left it. */
+export async function borrowSwap(host: Host, megabytes: number, say: Say, paths = PATHS): Promise<boolean> {
+  const owner = readIfThere(ownerFile(paths));
+  const isAbandoned =
+    host.isRoot &&
+    owner !== undefined &&
+    !existsSync(`/proc/${owner}`) &&
+    activeSwapAreas(paths).includes(paths.file);
+  if (!isAbandoned && !(await addSwap(host, megabytes, say, paths))) return false;
+  await writeFile(ownerFile(paths), String(process.pid));
+  return true;
+}
+
 export async function removeSwap(host: Host, say: Say, paths = PATHS): Promise<void> {
   if (!existsSync(paths.file)) {
     say(`there is no swap file ${paths.file}: nothing to remove`);
@@ -53,6 +69,7 @@ export async function removeSwap(host: Host, say: Say, paths = PATHS): Promise<v
   requireRoot(host, 'remove');
   if (activeSwapAreas(paths).includes(paths.file)) await run(host, 'swapoff', [paths.file]);
   await rm(paths.file);
+  await rm(ownerFile(paths), { force: true });
   say(`removed the swap file ${paths.file}`);
 }
 

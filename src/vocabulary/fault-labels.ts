@@ -1,9 +1,10 @@
 import { uncapitalize } from '../common/capitalize.js';
-import { FAULT_KINDS, type FaultKind, faultDescription, NO_FAULT } from './faults.js';
+import { CONTROL_FAULT, FAULT_KINDS, type FaultKind, faultDescription, NO_FAULT } from './faults.js';
 
 /** Returns the label of a fault, or of several that are joined by `+`. A kind of fault without a description keeps its name. */
 export function faultWords(fault: string): string {
   if (fault === NO_FAULT) return 'No fault';
+  if (fault === CONTROL_FAULT) return 'Control (no fault)';
   // an imported run has the fault `unknown` if no mapping describes it (see `ingest --mapping`)
   if (fault === 'unknown') return 'Fault not known';
   // in a user's own name, such as `3+3` or `C++ upgrade`, the sign joins no faults

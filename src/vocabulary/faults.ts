@@ -326,6 +326,9 @@ export const NO_EFFECT_SEEN = 'as stated, no effect seen';
 /** The value of the column `fault` in runs without a fault. */
 export const NO_FAULT = 'none';
 
+/** The value of the column `fault` for a healthy cluster that a study treats like a faulty one. */
+export const CONTROL_FAULT = 'healthy-control';
+
 /**
  * Returns the description of a value in the column `fault`. Undefined for `none`, for several faults (joined by +), and for unknown faults
  * of imported datasets.

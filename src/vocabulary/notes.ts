@@ -10,6 +10,11 @@ export const NOTES = {
   otherSession: 'the baseline is of another session',
   otherMachine: 'no ratio, because the baseline is from another machine',
   severalMachines: 'the mean is over several machines',
+  generatorWaits: 'workers spent over 10% of their time in the load generator, so the system can do more',
+  queued: 'write latency is mostly queueing in the client, which sends one write at a time',
+  fewRequests: 'the p99 is of fewer than 1,000 requests',
+  falling: 'throughput is still falling during the run',
+  controlDiffers: 'the control differs from the baseline, so effects of that size are not reliable',
 } as const;
 
 export const NOTE_SEPARATOR = '; ';

@@ -55,7 +55,7 @@ export function cpuHogInjection(cluster: Nodes, hogs: CpuHogs) {
 }
 
 /** "burner" is the name of a CPU hog in datasets. */
-export function hogMeasurements(usedSeconds: readonly number[]): Measurement[] {
+function hogMeasurements(usedSeconds: readonly number[]): Measurement[] {
   return usedSeconds.map((during, i) => ({
     metric: 'burner_cpu_time',
     node: `burner${i + 1}`,

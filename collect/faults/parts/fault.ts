@@ -26,6 +26,10 @@ export interface FaultContext {
   readonly release: string;
   /** The severity in the fault's unit; 0 if the fault has none. */
   readonly severity: number;
+  /** The period over which a CPU limit holds. Default: the kernel's 100 ms. */
+  readonly cpuPeriodMs?: number | undefined;
+  /** A list of cores, such as `0-1`, to which CPU hogs confine the nodes and the load generator. Default: none. */
+  readonly hogCores?: string | undefined;
 }
 
 export interface Measurement {

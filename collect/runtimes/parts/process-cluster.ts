@@ -192,7 +192,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       if (await pollUntil(tryPin, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
       throw new Error(`${node.name} could not be bound to CPU ${cpuList}`);
     },
-    limitCpu: (node, cpus) => cgroups.limitCpu(groupOf(node), cpus),
+    limitCpu: (node, cpus, periodMs) => cgroups.limitCpu(groupOf(node), cpus, periodMs),
     limitMemory: (node, bytes) => cgroups.limitMemory(groupOf(node), bytes),
     limitDisk: (node, bytesPerS) => cgroups.limitDisk(groupOf(node), diskFor(node), bytesPerS),
     diskLimit: async (node) => diskLimitIn(groupOf(node)('blkio'), diskFor(node)),

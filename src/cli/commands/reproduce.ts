@@ -1,16 +1,18 @@
+import { DEFAULT_FAULTS, parseFaultLevel, STUDY_FAULTS } from '../../../collect/study/fault-table.js';
+import { MIN_RUN_S } from '../../../collect/study/unbroken-run.js';
 import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import type { ReproduceOptions } from '../../workflows/reproduce/reproduce.js';
 import { reportBroken } from '../figures-broken.js';
-import { choice, type DefineCommand, NETWORK, positiveInteger } from '../options.js';
+import { choice, commaList, type DefineCommand, NETWORK, parser, positiveInteger } from '../options.js';
 import { print } from '../terminal.js';
 
 export const reproduce: DefineCommand = (program) => {
   program
     .command('reproduce')
     .description(
-      'measure the five plots on a real cluster: of dqlite (9 minutes), another database, or your own',
+      'measure the five plots on a real cluster: of dqlite (20 minutes), another database, or your own',
     )
     .argument(
       '[system...]',
@@ -18,8 +20,31 @@ export const reproduce: DefineCommand = (program) => {
     )
     .option(
       '--trials <n>',
-      'number of new clusters for each setting; four times as many halve the intervals; default: 5',
+      'number of new clusters for each setting; four times as many halve the intervals; default: 3',
       positiveInteger,
+    )
+    .option(
+      '--faults <faults>',
+      `faults and their levels, such as disk-throttle or network-delay:1,network-delay:100. There are: ${Object.keys(STUDY_FAULTS).join(', ')}; default: ${DEFAULT_FAULTS.join(', ')}`,
+      (text) => commaList(text).map(parseFaultLevel),
+    )
+    .addOption(
+      choice('--kind <kind>', 'measure only reads, as in 2022, or only writes; default: both', [
+        'read',
+        'write',
+      ]),
+    )
+    .option(
+      '--write-seconds <n>',
+      `length of each run of writes; default: ${MIN_RUN_S}`,
+      parser(
+        (text) => (Number(text) >= MIN_RUN_S && Number(text) <= 3600 ? Number(text) : undefined),
+        `a number from ${MIN_RUN_S} to 3600`,
+      ),
+    )
+    .option(
+      '--out <dir>',
+      'folder for campaign/, dataset/ and figures/; default: data/quick and figures/quick',
     )
     .option(
       '--full',
@@ -41,34 +66,31 @@ export const reproduce: DefineCommand = (program) => {
     .addHelpText(
       'after',
       `
-The load has 1 to 16 workers, which only read or only write stored keys, each one request at a time. Its faults are slow CPU, little
-memory and a crash, on the leader and on a follower. All of these take turns in short slices, so that they meet the same machine. Only the
-crash of the leader has whole runs. --full and --today make whole runs of everything, and only work with dqlite.
+The load has 1 to 16 workers, which only read or only write stored keys. The leader and a follower get the same faults, and a healthy
+control shows the noise. Reads are interleaved in short slices. Each run of writes, and each crash of the leader, has a new cluster to itself.
+--full and --today make whole runs of everything, and only work with dqlite.
 
 If you stop the command, type it again to continue. With a larger --trials, it adds trials to those that it has.
 
 Examples:
   npm run reproduce
+  npm run reproduce -- --faults network-delay:1,network-delay:100 --out delay
   npm run reproduce -- etcd postgres
   npm run reproduce -- mine/valkey.ts --trials 10`,
     )
     .action(async (systems: string[], options: ReproduceOptions) => {
       const { reproduce, sayPhase } = await import('../../workflows/reproduce/reproduce.js');
-      const { describeLeftOut, describeOutcome } = await import('../figure-outcomes.js');
       const { datasetFolder, figuresFolder, figures, notices, summary } = await reproduce(systems, options);
-      for (const one of figures) if (one.missing === undefined) print(describeOutcome(one));
-      print(`${describeLeftOut(figures)}figures are in ${figuresFolder}\n`);
       for (const notice of notices) say(`\n${notice}`);
       sayPhase('summary');
       print(summary);
       const isDrawn = (name: string) =>
         figures.some((one) => one.figure.name === name && one.missing === undefined);
       const first = ['overview', 'baseline', 'every-request'].find(isDrawn);
-      const table = isDrawn('published')
-        ? `${figuresFolder}/published.csv`
-        : `npm run summary -- --data ${datasetFolder}`;
-      say(`Pictures: ${figuresFolder}${first ? `; begin with ${first}.png` : ''}. All numbers: ${table}
-All on one page: npm run report -- --data ${datasetFolder}`);
+      say(`All numbers: npm run summary -- --data ${datasetFolder}`);
+      print(
+        `figures are in ${figuresFolder}\n${first ? `The picture: ${figuresFolder}/${first}.png\n` : ''}`,
+      );
       reportBroken(figures);
     });
 };

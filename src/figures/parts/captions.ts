@@ -4,6 +4,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
 import type { Mean } from '../../results/performance/means.js';
 import { NOTES } from '../../vocabulary/notes.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Choices } from './choices.js';
 import { settingSentence } from './names.js';
 
@@ -74,15 +75,18 @@ export function caveats(
   const each = means.flatMap((mean) =>
     mean.notes.map((note) => {
       const text = note.replace(SOME_TRIALS, '');
+      // in a study, reads and writes are separate runs
+      const kind = mean.workload === SLICED_WORKLOAD ? `, ${mean.kind}s` : '';
       return {
         text: text.replace(TREND, 'throughput drifts during the runs'),
-        where: labelOf(mean) + note.slice(text.length),
+        where: labelOf(mean) + kind + note.slice(text.length),
       };
     }),
   );
   return [...groupBy(each, ({ text }) => text)].flatMap(([text, same]) => {
     if (text === NOTES.idle)
       return isComplete ? 'Under reads alone, a follower has nothing to replicate.' : [];
+    if (text === NOTES.queued) return `${capitalize(text)}.`;
     const places = [...new Set(same.map(({ where }) => where))];
     return `${capitalize(text)} (${isComplete || places.length <= MAX_NAMED ? places.join('; ') : `${places.length} configurations`}).`;
   });

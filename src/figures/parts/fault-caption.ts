@@ -10,10 +10,10 @@ import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
 import type { Mean } from '../../results/performance/means.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type CaptionParts, caveats, methodSentences } from './captions.js';
 import { labelFor } from './choices.js';
-import { type ChosenFaults, everyFault, type Remark, roleOf, withBaselines } from './fault-choice.js';
+import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './fault-choice.js';
 import { rowLabels } from './fault-labels.js';
 import { withoutRareWrites } from './kinds.js';
 import { NO_FAULT_NAMES, systemLabel } from './names.js';
@@ -38,10 +38,12 @@ export function faultCaption(
   const all = everyFault(faults);
   const labelOf = rowLabels(faults);
   const hasSystems = bySystem(all).length > 1;
-  const hasRoles = new Set(all.map(roleOf)).size > 1;
+  const hasRoles = ROLES.filter((role) => all.some((item) => roleOf(item) === role)).length > 1;
   const nameOf = (item: Mean | Remark) => {
     const role =
-      hasRoles && ![NO_FAULT, 'cpu-contention'].includes(item.fault) ? ` ${onRole(roleOf(item))}` : '';
+      hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault)
+        ? ` ${onRole(roleOf(item))}`
+        : '';
     return commaList(labelOf(item) + role, hasSystems && systemLabel(item, all, choices));
   };
   const [loss] = outages.toSorted(worstFirst);
@@ -58,7 +60,7 @@ export function faultCaption(
     method: methodSentences(drawn, choices, means.some(({ baseline }) => baseline) ? scope : ''),
     findings,
     notes: [
-      means.some(({ severity_share }) => severity_share != null) ? 'Limits are fractions of normal use.' : '',
+      fractionsNote(means),
       loss ? `Outages: ${trialsWordsOf(outages)}.` : '',
       ...caveats(drawn, nameOf),
     ],
@@ -70,6 +72,14 @@ export function faultCaption(
       hasRareWrites ? 'The few writes of a read workload are not drawn.' : '',
     ],
   };
+}
+
+function fractionsNote(means: readonly Mean[]): string {
+  if (means.every(({ severity_share }) => severity_share == null)) return '';
+  const hasAbsolute = means.some(
+    ({ fault, severity_share }) => fault.endsWith('-limit') && severity_share == null,
+  );
+  return hasAbsolute ? 'Fractions are of normal use.' : 'Limits are fractions of normal use.';
 }
 
 function effectSentence(

@@ -17,7 +17,7 @@ import { hasOutage } from '../../results/performance/notes.js';
 import { uncountedRuns } from '../../results/performance/settings.js';
 import { allRuns } from '../../results/runs/run.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type Choices, isAmong } from './choices.js';
 import { withoutRareWrites } from './kinds.js';
 import { faultsNamed, levelNames } from './names.js';
@@ -27,7 +27,11 @@ import { isUnbounded, type Measure, type Statistic, statisticsFor } from './stat
 export const ROLES = ['leader', 'follower', 'node'] as const;
 export type Role = (typeof ROLES)[number];
 
-export function roleOf({ target_role: role }: Pick<Configuration, 'target_role'>): Role {
+export function roleOf({
+  fault,
+  target_role: role,
+}: Pick<Configuration, 'fault' | 'target_role'>): Role | 'control' {
+  if (fault === CONTROL_FAULT) return 'control';
   return role === 'leader' || role === 'follower' ? role : 'node';
 }
 

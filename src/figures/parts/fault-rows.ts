@@ -11,7 +11,7 @@ import { systemKey } from '../../results/derived/systems.js';
 import { levelDirection } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
-import { faultDescription, severityRank } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, faultDescription, severityRank } from '../../vocabulary/faults.js';
 import type { BarCell, BarRow } from './bar-table.js';
 import { type Choices, isAmong, relabel } from './choices.js';
 import { type ChosenFaults, type Remark, ROLES, roleOf } from './fault-choice.js';
@@ -61,12 +61,14 @@ export function faultRows(
   return groups.flatMap(([label, group], i) => {
     const baselines = [...new Set(group.flatMap(({ baseline }) => baseline ?? []))];
     const items = inOrder([...group, ...(i === 0 ? [...failures, ...outages] : [])], faults);
-    const rows = ROLES.flatMap((role) => {
+    const rows = (['control', ...ROLES] as const).flatMap((role) => {
       const ofRole = mergeRows(
         items.filter((item) => roleOf(item) === role),
         labelOf,
       );
-      return withRoles && ofRole.length > 0 ? [headingRow(capitalize(onRole(role))), ...ofRole] : ofRole;
+      return withRoles && role !== 'control' && ofRole.length > 0
+        ? [headingRow(capitalize(onRole(role))), ...ofRole]
+        : ofRole;
     });
     return label
       ? [...mergeRows(baselines, labelOf).map((row) => ({ ...row, isBaseline: true })), ...rows]
@@ -128,7 +130,12 @@ function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRe
   if (!ratio) return { text: `${amount}, no baseline`, bar: isRelative ? undefined : mean };
   // on an axis in units too, the error bar is that of the ratio, which the changing speed of the machine does not widen
   const reference = isRelative ? unit : ratio.value && mean.value / ratio.value;
-  return { text: ratioText(statistic, ratio.value), bar: scaleEstimate(ratio, reference), reference };
+  return {
+    text: ratioText(statistic, ratio.value),
+    bar: scaleEstimate(ratio, reference),
+    reference,
+    ...(item.fault === CONTROL_FAULT && { colour: '$ended' }),
+  };
 }
 
 /** Beyond this multiple of the baseline, its bar would vanish on a linear axis. */

@@ -1,12 +1,12 @@
 import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { DATABASES, databaseKey } from '../../vocabulary/databases.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { CALIBRATION_SCENARIO, OWN_WORKLOAD, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
 import { cached, MissingData, type Queryable } from './query.js';
 
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do those whose fault is only stated. */
-export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR ((source = 'imported' OR runtime = 'attached') AND fault_confirmed IS NULL))`;
+export const CONFIRMED = `(fault IN ('${NO_FAULT}', '${CONTROL_FAULT}') OR fault_confirmed OR ((source = 'imported' OR runtime = 'attached') AND fault_confirmed IS NULL))`;
 
 type Stated = Pick<Row<'runs'>, 'source' | 'fault' | 'inject_at_s' | 'runtime' | 'fault_confirmed'>;
 

@@ -1,5 +1,6 @@
 import { counted } from '../../common/counted.js';
 import type { Queryable } from '../core/query.js';
+import { hasTotals } from '../core/setting.js';
 
 /** A name after a comma is a table, unless it is in the list of an `order by` or `group by`. */
 const READS_REQUESTS =
@@ -11,8 +12,11 @@ export async function leftOutWarning(data: Queryable, sql: string): Promise<stri
   // `errors` has a row for every run that made requests
   const [row] = await data.query<{ runs: number; stored: number }>(
     `SELECT count(*)::INTEGER AS runs, (count(*) FILTER (run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)))::INTEGER AS stored
-     FROM (SELECT DISTINCT run_id FROM errors)`,
+     FROM (SELECT run_id FROM errors UNION SELECT run_id FROM run_totals)`,
   );
   if (row!.stored === row!.runs) return undefined;
-  return `this dataset has the requests of only ${row!.stored} of its ${counted(row!.runs, 'run')}. Results such as impact, seconds and latencies cover all runs`;
+  const others = (await hasTotals(data))
+    ? 'The table performance has the others'
+    : 'Results such as impact, seconds and latencies cover all runs';
+  return `this dataset has the requests of only ${row!.stored} of its ${counted(row!.runs, 'run')}. ${others}`;
 }

@@ -1,11 +1,12 @@
 // Means and ratios over the rows of `performance`. The table `performance_summary` and every other output take them from here.
 
 import { groupBy } from '../../common/group.js';
-import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
+import { CONTROL_FAULT } from '../../vocabulary/faults.js';
+import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { sourceNames } from './names.js';
-import { type BlockValue, pairedBlocks, type RatioEstimate, ratioOfMeans } from './ratio.js';
+import { type BlockValue, pairedBlocks, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
 import { type Setting, settings } from './settings.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
@@ -39,6 +40,7 @@ export const performanceMeans = cached(async (data): Promise<Mean[]> => {
     mean.baseline = baseline;
     mean.ratios = eachStatistic((statistic) => ratioOf(mean, baseline, statistic));
     mean.notes.push(...pairingNotes(mean, baseline));
+    if (mean.fault === CONTROL_FAULT && differsClearly(mean)) mean.notes.push(NOTES.controlDiffers);
   }
   return all;
 });
@@ -80,6 +82,13 @@ export function ratioOf(mean: Mean, baseline: Mean, statistic: Statistic): Ratio
 function blockValues({ rows }: Mean, statistic: Statistic): BlockValue[] {
   return rows.flatMap(({ block_id, [statistic]: value }) =>
     value === null ? [] : { block: String(block_id), value },
+  );
+}
+
+/** A study tests the throughput and the p99 of its control's reads and writes, so each test gets a quarter of 5%. */
+function differsClearly({ ratios }: Mean): boolean {
+  return [ratios.throughput_per_s, ratios.p99_ms].some(
+    (ratio) => ratio && (pValue(ratio, 1) ?? 1) < 0.05 / 4,
   );
 }
 

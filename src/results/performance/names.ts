@@ -3,7 +3,7 @@
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
-import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { configurationKey } from '../derived/configurations.js';
@@ -49,7 +49,8 @@ export function settingNames(all: readonly Setting[]): (one: Setting) => Names {
 function faultName(one: Setting): string {
   const description = faultDescription(one.fault);
   // a fault on all nodes is stored as one on the leader
-  const hasRole = one.fault !== NO_FAULT && one.target_role !== NOT_KNOWN && !description?.hitsAll;
+  const hasRole =
+    ![NO_FAULT, CONTROL_FAULT].includes(one.fault) && one.target_role !== NOT_KNOWN && !description?.hitsAll;
   const isBareNumber = one.severity !== null && one.severity_unit === null;
   const severity = isBareNumber ? String(one.severity) : severityWords(one);
   return join(faultVariantWords(one), hasRole && one.target_role, severity);

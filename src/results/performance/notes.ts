@@ -38,3 +38,8 @@ export function trendNote(share: number): string {
   if (share > 2) return 'throughput more than doubles during the run';
   return `throughput ${share < 1 ? 'falls' : 'rises'} by ${Math.round(100 * Math.abs(share - 1))} % during the run`;
 }
+
+/** The leader of dqlite and cowsql answers reads alone. In other systems, followers may confirm or serve them. */
+export function isTrueOf({ database }: Trial, note: string): boolean {
+  return note !== NOTES.idle || ['dqlite', 'cowsql'].includes(database ?? 'dqlite');
+}

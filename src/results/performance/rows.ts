@@ -6,7 +6,7 @@ import { baselineOf } from '../derived/baseline.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import { measuredByRun } from './measured.js';
 import { settingNames } from './names.js';
-import { hasOutage, notesOfRun, trendNote } from './notes.js';
+import { hasOutage, isTrueOf, notesOfRun, trendNote } from './notes.js';
 import { baselineAmong, settings } from './settings.js';
 import type { PerformanceRow } from './table.js';
 import { trendFinder } from './trend.js';
@@ -39,7 +39,9 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
           ...names,
           block_id: blockIds.get(run.in_block) ?? null,
           note:
-            [...new Set([...(row.note?.split(NOTE_SEPARATOR) ?? []), ...notes])].join(NOTE_SEPARATOR) || null,
+            [...new Set([...(row.note?.split(NOTE_SEPARATOR) ?? []), ...notes])]
+              .filter((note) => isTrueOf(run, note))
+              .join(NOTE_SEPARATOR) || null,
         };
       }),
     );

@@ -10,6 +10,7 @@ import { LOAD_TIMES_SQL, REQUESTS_SQL } from '../../dataset/requests.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { rowsSql } from '../core/result.js';
 import { ESTIMATES } from '../derived/estimates.js';
+import { latencies } from '../latencies.js';
 import { declareDigests } from './digests.js';
 import { RESULT_TABLES } from './tables.js';
 
@@ -23,6 +24,13 @@ export interface KeptRuns {
   runs: readonly { readonly run: { readonly run_id: string }; readonly was: string }[];
 }
 
+/** Results that cannot be computed from the dataset's requests. */
+interface GivenResults {
+  keptRuns?: readonly KeptRuns[];
+  /** Rows of `latencies` for the runs of a study. */
+  quantiles?: readonly object[];
+}
+
 const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
 
 /**
@@ -33,7 +41,7 @@ export async function storeResults(
   duck: Duck,
   folder: string,
   createEstimates: (catalog: Catalog) => Promise<void>,
-  keptRuns: readonly KeptRuns[] = [],
+  { keptRuns = [], quantiles = [] }: GivenResults,
 ): Promise<Map<string, WriteCounts>> {
   const catalog = await makeResults(duck, folder);
   const computed = await runSql<{ run_id: string }>(duck, 'SELECT DISTINCT run_id FROM errors');
@@ -51,6 +59,7 @@ export async function storeResults(
       await appendRows(duck, result, result.name, renamed);
     }
   }
+  if (quantiles.length > 0) await appendRows(duck, latencies, latencies.name, quantiles);
   await mkdir(join(folder, 'results'), { recursive: true });
   await createEstimates(catalog);
   const estimates = { ...ESTIMATES, sortedBy: [...ESTIMATES.sortedBy, 'baseline'] };

@@ -101,7 +101,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const slices = await copyRows('slices', chosen);
       if (slices.length > 0) await writeFile(join(folder, TABLES.slices.file), toCsv('slices', slices));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
-      await storeResults(duck, folder, createEstimates, copiedResults);
+      await storeResults(duck, folder, createEstimates, { keptRuns: copiedResults });
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
       const description = { ...describe(sources, runs), ...descriptionWithTotals(runs, totals) };

@@ -10,12 +10,12 @@ import { measureCommand, ownCommand, reportMetric } from './measure-commands.js'
 import { compareWithItself, formatShare, measureWholeRuns, printBesideWholeRuns } from './slices.js';
 
 const MAX_ROUGHNESS = 0.1;
-const MAX_MINUTES = 8;
+const MAX_MINUTES = 15;
 
 /**
  * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints the effect of each fault, as
  * measured three times: by the 2022 evaluation, by this reproduction, and in `data/shipped/2022`. Last come the checks of the
- * slices, which take half an hour: a setting against itself, and each fault against whole runs.
+ * slices, which take an hour: a setting against itself, and each fault against whole runs.
  */
 export async function run(folder: string): Promise<void> {
   const { s } = await measureCommand(ownCommand('reproduce', '--fresh'), { cwd: folder, stdio: 'inherit' });

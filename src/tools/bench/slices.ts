@@ -23,7 +23,7 @@ import { measureOnce } from '../../workflows/measure.js';
 
 const COMPARISONS = 40;
 const TWINS = 4;
-const WHOLE_RUN_MS = 30_000;
+const WHOLE_RUN_S = 30;
 
 /** Compares a setting with itself, on one cluster and on two, and prints how many of the intervals include 1. */
 export async function compareWithItself(folder: string, trials = 4): Promise<void> {
@@ -67,15 +67,15 @@ export async function compareWithItself(folder: string, trials = 4): Promise<voi
 /** Measures each fault in whole runs of 30 s, with the limits of a campaign of `reproduce`, and returns the dataset. */
 export async function measureWholeRuns(folder: string, campaign: string, trials = 3): Promise<string> {
   const usual = (await readCampaign(campaign)).study?.usual;
-  const settings = settingsOf(systemOf({ release: DEFAULT_RELEASE }), { without: [] }).filter(
-    ({ workers, turns }) => workers === FAULT_WORKERS && turns.write > 0,
+  const settings = settingsOf(systemOf({ release: DEFAULT_RELEASE }), { without: [], unbroken: [] }).filter(
+    ({ workers }) => workers === FAULT_WORKERS,
   );
   return measureStudy(folder, 'whole', {
     trials,
-    seconds: { read: 0, write: 0 },
+    seconds: { read: WHOLE_RUN_S, write: WHOLE_RUN_S },
+    unbroken: ['read', 'write'],
     settings,
     usual,
-    sliceMs: WHOLE_RUN_MS,
   });
 }
 

@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeCaptures } from '../../../collect/study/capture.js';
+import type { Outcome } from '../../../collect/study/measure-clusters.js';
 import type { Kind, Setting } from '../../../collect/study/settings.js';
-import type { Outcome } from '../../../collect/study/sitting.js';
 import { packagePath } from '../../common/paths.js';
-import { FAULTS, NO_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, FAULTS, NO_FAULT } from '../../vocabulary/faults.js';
 
 export interface MadeUpSetting {
   readonly setting: Setting;
@@ -12,6 +12,11 @@ export interface MadeUpSetting {
   /** How long a request takes that begins so many ms into a slice of that round. Null: it gets no answer within a second. */
   latencyMs(kind: Kind, atMs: number, round: number): number | null;
   readonly loadCores?: number;
+  /** A worker waits so long between an answer and its next request. */
+  readonly idleMs?: number;
+  /** This part of a latency passes before the request is sent. */
+  readonly queuedMs?: number;
+  readonly sliceMs?: number;
 }
 
 const SLICE_MS = 100;
@@ -37,16 +42,21 @@ export async function writeStudyTrial(
   let nowMs = 0;
   for (const kind of ['read', 'write'] as const)
     for (let round = 1; round <= ROUNDS; round++)
-      for (const [i, { setting, latencyMs, loadCores = 0.1 }] of all.entries()) {
+      for (const [
+        i,
+        { setting, latencyMs, loadCores = 0.1, idleMs = 0, queuedMs = 0, sliceMs = SLICE_MS },
+      ] of all.entries()) {
         const first_operation = lines.length - 1;
         let endMs = 0;
         for (let worker = 0; worker < setting.workers; worker++)
-          for (let atMs = 0; atMs < SLICE_MS; ) {
+          for (let atMs = 0; atMs < sliceMs; ) {
             const ms = latencyMs(kind, atMs, round);
             const sent = Math.round((nowMs + atMs) * 1e6);
             const ending = ms === null ? ',unknown,lost,timeout' : `${Math.round(sent + ms * 1e6)},ok,,`;
-            lines.push(`${lines.length - 1},1,${worker},${kind},1,,,${sent},${sent},${ending},,1`);
-            atMs += ms ?? 1000;
+            lines.push(
+              `${lines.length - 1},1,${worker},${kind},1,,,${sent},${sent + queuedMs * 1e6},${ending},,1`,
+            );
+            atMs += (ms ?? 1000) + idleMs;
             endMs = Math.max(endMs, atMs);
           }
         const operations = lines.length - 1 - first_operation;
@@ -60,7 +70,8 @@ export async function writeStudyTrial(
         turns[i]?.push({
           kind,
           round,
-          ms: SLICE_MS,
+          ms: sliceMs,
+          warmUpMs: sliceMs / 5,
           report: { ...times, first_operation, operations, ok: 0, empty_reads: 0, use },
         });
         nowMs += PAUSE_MS;
@@ -100,7 +111,7 @@ export async function writeStudyTrial(
       block: trial,
       arrivals: 'closed',
       offered_per_s: null,
-      fault: fault?.kind ?? NO_FAULT,
+      fault: fault?.kind ?? (scenario === CONTROL_FAULT ? CONTROL_FAULT : NO_FAULT),
       target_role: fault?.role ?? 'none',
       severity,
       severity_unit: fault ? FAULTS[fault.kind].unit : null,

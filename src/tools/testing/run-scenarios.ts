@@ -10,7 +10,16 @@ import { withDataset } from '../../compat/open.js';
 import type { Row } from '../../dataset/schema.js';
 import { ingest } from '../../ingest/ingest.js';
 
-const progress = { begin() {}, start() {}, stage() {}, done() {}, skip() {}, note() {}, end() {} };
+const progress = {
+  begin() {},
+  start() {},
+  stage() {},
+  done() {},
+  skip() {},
+  status() {},
+  note() {},
+  end() {},
+};
 
 export interface RecordedRun {
   data: string;

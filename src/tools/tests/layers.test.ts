@@ -35,6 +35,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/dataset/',
     'src/evaluation-2022/',
     'src/results/store/',
+    'src/results/latencies.ts',
     'src/consistency/',
     'collect/capture/',
   ],

@@ -6,6 +6,7 @@ import { withFault, withoutFault } from '../../../collect/study/settings.js';
 import { openDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import { performanceMeans } from '../../results/performance/means.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { summarise } from '../../workflows/reproduce/summary.js';
 import { afterFile } from '../testing/after-file.js';
 import { barsIn, cellTextsIn } from '../testing/drawn-marks.js';
@@ -71,7 +72,10 @@ test('a request without an answer costs its time, and counts as the slowest', ()
 test('notes tell of a busy load, and of a follower without work', () => {
   assert.match(meanOf('none', 'read', 1).notes.join(), /load’s own process/);
   assert.match(meanOf('crash').notes.join(), /nothing to replicate/);
-  assert.deepEqual([meanOf('none').notes, meanOf('crash', 'write').notes], [[], []]);
+  assert.deepEqual(
+    [meanOf('none').notes, meanOf('crash', 'write').notes],
+    [[NOTES.fewRequests], [NOTES.fewRequests]],
+  );
 });
 
 test('slices keep their true times, and the pauses between them are no outage', async () => {

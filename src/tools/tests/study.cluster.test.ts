@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { localEngine } from '../../../collect/docker/api.js';
 import { buildImage } from '../../../collect/image/build.js';
-import { type Setting, type StudyFault, withFault, withoutFault } from '../../../collect/study/settings.js';
+import type { StudyFault } from '../../../collect/study/fault-table.js';
+import { type Setting, withFault, withoutFault } from '../../../collect/study/settings.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { performanceMeans } from '../../results/performance/means.js';
@@ -21,7 +22,13 @@ async function measure(
   const folder = temporaryFolder(context);
   const folders = { campaign: join(folder, 'captures'), dataset: join(folder, 'data') };
   const settings = [withoutFault(9), ...faults.map(withFault)].map((one) => ({ ...one, turns }));
-  const study = { trials: 1, seconds: { read: 4, write: 0 }, without: [], settings };
+  const study = {
+    trials: 1,
+    seconds: { read: 4, write: 0 },
+    unbroken: ['write'] as const,
+    without: [],
+    settings,
+  };
   const plan = {
     name: `test-study-${process.pid}`,
     scenarios: ['reproduce/memory-baseline'],
@@ -51,7 +58,7 @@ test('a store that its follower’s crash slows by 10 % is measured so', async (
 
 test('dqlite’s reads find their values, and the faults that are switched are confirmed', async (context) => {
   const faults: StudyFault[] = [
-    { kind: 'cpu-contention', role: 'leader', hogs: 3 },
+    { kind: 'cpu-contention', role: 'leader', amount: 3 },
     { kind: 'cpu-limit', role: 'follower', share: 0.25 },
   ];
   const means = await measure(context, {}, faults, { read: 1, write: 1 });

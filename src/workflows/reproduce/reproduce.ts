@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { readCampaign } from '../../../collect/campaign/campaign.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
@@ -12,10 +13,11 @@ import { hasBegun, measureOnce } from '../measure.js';
 import { readSystems } from '../systems.js';
 import { type Method, planOf, scenariosOf } from './plan.js';
 import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
-import { isOnlyDqlite, limitsOfStacks, systemsName } from './study.js';
+import { isOnlyDqlite, limitsOfStacks, requireSameStudy, systemsName } from './study.js';
 import { summarise } from './summary.js';
 
 export interface ReproduceOptions extends Method {
+  out?: string;
   fresh?: boolean;
   runtime?: StartingRuntime;
   network?: string;
@@ -44,13 +46,14 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
     );
   if (options.runtime === 'process' && !isDqlite)
     throw new UserError('--runtime process only works with dqlite: leave it out');
-  for (const limit of limitsOfStacks(systems)) say(`Note: ${limit}`);
+  if ((options.full || options.today) && (options.faults || options.kind || options.writeSeconds))
+    throw new UserError(
+      '--full and --today have fixed scenarios: leave out --faults, --kind and --write-seconds',
+    );
+  for (const limit of limitsOfStacks(systems, options)) say(`Note: ${limit}`);
 
   sayPhase('set-up');
-  const setup = await setUpRuntime(
-    scenariosOf(systems, options),
-    isDqlite ? options.runtime : DEFAULT_RUNTIME,
-  );
+  const setup = await setUpRuntime(scenariosOf(options), isDqlite ? options.runtime : DEFAULT_RUNTIME);
   if (setup.notice) say(setup.notice);
   const fingerprints = await setupFingerprints(systems.stacks);
 
@@ -62,11 +65,23 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
   ]
     .filter(Boolean)
     .join('-');
-  const folders = { campaign: `data/${name}-captures`, dataset: `data/${name}` };
-  const figuresFolder = `figures/${name}`;
+  const { out } = options;
+  const folders = out
+    ? { campaign: join(out, 'campaign'), dataset: join(out, 'dataset') }
+    : { campaign: `data/${name}-captures`, dataset: `data/${name}` };
+  const figuresFolder = out ? join(out, 'figures') : `figures/${name}`;
 
   sayPhase('campaign');
   const begun = !options.fresh && hasBegun(folders) ? await readCampaign(folders.campaign) : undefined;
+  if (begun && out && begun.name !== name)
+    throw new UserError(
+      `${out} has the campaign ${begun.name}, not ${name}: choose another --out, or add --fresh`,
+    );
+  if (begun) requireSameStudy(options, begun.study, folders.campaign);
+  if (begun?.study && !begun.study.unbroken)
+    say(
+      'NOTE: 0.5.0 began this study, so its writes are measured in slices, which biases them. For the present method, add --fresh',
+    );
   const condition = systems.files.length > 0 ? ', unless a stack has changed' : '';
   if (begun) say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
   const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);

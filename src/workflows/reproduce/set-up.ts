@@ -1,8 +1,10 @@
 import { runnableScenarios } from '../../../collect/collect.js';
 import { UserError } from '../../common/errors.js';
 import { Interrupted } from '../../common/interrupt.js';
-import { indent } from '../../common/say.js';
-import { setUp, setUpSwap } from '../../setup/setup.js';
+import { indent, say } from '../../common/say.js';
+import { thisHost } from '../../setup/host.js';
+import { setUp } from '../../setup/setup.js';
+import { borrowSwap } from '../../setup/swap.js';
 import { DEFAULT_RUNTIME, RUNTIMES, type StartingRuntime } from '../../vocabulary/runtimes.js';
 
 /** How the campaign can run on this machine. */
@@ -61,7 +63,10 @@ const SWAP_MB = 1024;
 export async function addSwapIfNeeded(scenarios: readonly string[]) {
   const needsSwap = (name: string) => name.includes('memory');
   try {
-    return { scenarios, hasAddedSwap: scenarios.some(needsSwap) && (await setUpSwap(SWAP_MB)) };
+    return {
+      scenarios,
+      hasAddedSwap: scenarios.some(needsSwap) && (await borrowSwap(thisHost(), SWAP_MB, say)),
+    };
   } catch (error) {
     if (!(error instanceof UserError) || error instanceof Interrupted) throw error;
     const swapNotice = `NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(error.message)}`;

@@ -5,7 +5,7 @@ import { systemOf } from '../../../collect/model/system.js';
 import { settingsOf } from '../../../collect/study/settings.js';
 import { runCli } from '../../tools/testing/run-cli.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
-import { limitsOfStacks, studyPlan, studyScenarios, systemsName } from './study.js';
+import { limitsOfStacks, requireSameStudy, studyPlan, studyScenarios, systemsName } from './study.js';
 
 const STACK = {
   database: 'mydb',
@@ -20,7 +20,7 @@ const systemsOf = (changes: object) => ({
   stacks: { mydb: { path: 'mydb.ts', description: { ...STACK, ...changes } } },
 });
 const faultsOf = (changes: object, without: readonly FaultKind[] = []) =>
-  settingsOf(systemOf({ release: 'mydb', stack: { ...STACK, ...changes } }), { without })
+  settingsOf(systemOf({ release: 'mydb', stack: { ...STACK, ...changes } }), { without, unbroken: ['write'] })
     .filter(({ fault }) => fault)
     .map(({ scenario }) => scenario);
 
@@ -28,20 +28,24 @@ test('a system gets the faults that it can have, and is told what it lacks', () 
   assert.deepEqual(limitsOfStacks(systemsOf({})), []);
   assert.deepEqual(faultsOf({}), [
     'slow-cpu-leader',
-    'memory-leader',
+    'cpu-limit-leader',
     'cpu-limit-follower',
-    'crash-follower',
+    'memory-leader',
     'memory-follower',
+    'network-delay-leader',
+    'network-delay-follower',
+    'crash-follower',
   ]);
   assert.match(limitsOfStacks(systemsOf({ hasLeader: false })).join(), /no leader, so .* one node, a$/);
   assert.deepEqual(faultsOf({ hasLeader: false }), [
     'slow-cpu-node',
-    'memory-node',
     'cpu-limit-node',
+    'memory-node',
+    'network-delay-node',
     'crash-node',
   ]);
   assert.match(limitsOfStacks(systemsOf({ nodes: ['a'] })).join(), /only one node/);
-  assert.deepEqual(faultsOf({ nodes: ['a'] }), ['slow-cpu-leader', 'memory-leader']);
+  assert.deepEqual(faultsOf({ nodes: ['a'] }), ['slow-cpu-leader', 'cpu-limit-leader', 'memory-leader']);
   assert.match(limitsOfStacks(systemsOf({ onlyWrites: true })).join(), /only writes/);
 });
 
@@ -49,10 +53,13 @@ test('a machine without swap leaves out the limits on memory', () => {
   const systems = systemsOf({});
   const { study, scenarios } = studyPlan(
     systems,
-    studyScenarios(systems).filter((name) => !name.includes('memory')),
+    studyScenarios().filter((name) => !name.includes('memory')),
   );
   assert.deepEqual(scenarios, ['reproduce/leader-killed']);
-  assert.deepEqual(faultsOf({}, study.without), ['slow-cpu-leader', 'cpu-limit-follower', 'crash-follower']);
+  assert.deepEqual(
+    faultsOf({}, study.without),
+    faultsOf({}).filter((name) => !name.startsWith('memory')),
+  );
 });
 
 test('a stack that cannot take turns is refused, with the command that takes it', () => {
@@ -77,3 +84,13 @@ test.for([['--full'], ['--today'], ['--runtime', 'process']])(
     assert.doesNotMatch(all, /set-up/);
   },
 );
+
+test('a study is only continued with the options that it began with', () => {
+  const { study } = studyPlan(systemsOf({}), studyScenarios(), { kind: 'read' });
+  requireSameStudy({ kind: 'read', trials: 10 }, study, 'mine');
+  assert.throws(() => requireSameStudy({}, study, 'mine'), /in mine was begun with another --kind/);
+  assert.throws(
+    () => requireSameStudy({ kind: 'read', faults: [{ kind: 'crash' }] }, study, 'mine'),
+    /--faults/,
+  );
+});

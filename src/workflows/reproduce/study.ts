@@ -1,38 +1,65 @@
 import { createHash } from 'node:crypto';
 import { systemOf } from '../../../collect/model/system.js';
 import type { Study } from '../../../collect/study/settings.js';
+import { MIN_RUN_S } from '../../../collect/study/unbroken-run.js';
 import { UserError } from '../../common/errors.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
 import type { readSystems } from '../systems.js';
 
 export type Systems = Awaited<ReturnType<typeof readSystems>>;
 
-export const STUDY = { trials: 5, seconds: { read: 34, write: 11 } };
+export const STUDY = { trials: 3, seconds: { read: 48, write: MIN_RUN_S }, unbroken: ['write'] } as const;
+
+/** What the user can choose of a study. */
+export interface StudyChoices extends Pick<Study, 'faults' | 'kind'> {
+  trials?: number;
+  writeSeconds?: number;
+}
 
 /** A machine that can run one of these scenarios can inject its fault in a study. */
 export const PROBES: Readonly<Record<string, FaultKind>> = {
   'reproduce/slow-cpu-follower': 'cpu-limit',
   'reproduce/memory-leader': 'memory-limit',
+  'reproduce/requests-delay': 'network-delay',
 };
 const LEADER_CRASH = 'reproduce/leader-killed';
-/** For the figures of single requests. */
-const OF_REQUESTS = ['reproduce/requests-delay', 'reproduce/requests-baseline'];
-/** dqlite's whole runs have so light a load that all of them fit side by side. */
-const DQLITE_JOBS = 6;
 
 export const isOnlyDqlite = ({ names }: Systems): boolean => names.every((name) => name === 'dqlite');
 
 /** The scenarios to try on the machine: the whole runs, and `PROBES`. */
-export function studyScenarios(systems: Systems): string[] {
-  return [LEADER_CRASH, ...(isOnlyDqlite(systems) ? OF_REQUESTS : []), ...Object.keys(PROBES)];
+export function studyScenarios({ faults }: StudyChoices = {}): string[] {
+  const isWanted = (name: string) => faults?.some(({ kind }) => kind === PROBES[name]) ?? true;
+  return [LEADER_CRASH, ...Object.keys(PROBES).filter(isWanted)];
+}
+
+/** @throws UserError if the options ask for another study than the one that has begun */
+export function requireSameStudy(
+  { faults, kind, writeSeconds }: StudyChoices,
+  begun: Study | undefined,
+  folder: string,
+): void {
+  const options = {
+    '--faults': [faults, begun?.faults],
+    '--kind': [kind, begun?.kind],
+    '--write-seconds': [writeSeconds, begun?.unbroken && begun.seconds.write],
+  };
+  for (const [option, [given, earlier]] of Object.entries(options))
+    if (
+      JSON.stringify(given) !== JSON.stringify(earlier) &&
+      (given !== undefined || option !== '--write-seconds')
+    )
+      throw new UserError(
+        `the study in ${folder} was begun with another ${option}. Repeat its options to continue it, choose another --out, or add --fresh`,
+      );
 }
 
 /** @param runnable those of `studyScenarios` that this machine can run */
-export function studyPlan(systems: Systems, runnable: readonly string[], trials = STUDY.trials) {
+export function studyPlan(systems: Systems, runnable: readonly string[], choices: StudyChoices = {}) {
   const { releases, files } = systems;
+  const { trials = STUDY.trials, writeSeconds: write = STUDY.seconds.write, faults, kind } = choices;
   const isDqlite = isOnlyDqlite(systems);
-  const without = Object.entries(PROBES).flatMap(([name, kind]) => (runnable.includes(name) ? [] : kind));
-  const study: Study = { ...STUDY, trials, without };
+  const without = Object.entries(PROBES).flatMap(([name, fault]) => (runnable.includes(name) ? [] : fault));
+  const study: Study = { ...STUDY, seconds: { ...STUDY.seconds, write }, trials, faults, kind, without };
   return {
     study,
     scenarios: runnable.filter((name) => !(name in PROBES)),
@@ -40,14 +67,13 @@ export function studyPlan(systems: Systems, runnable: readonly string[], trials 
     ...(!isDqlite && releases.length > 0 && { releases }),
     stack: files,
     hitFirstNode: true,
-    jobs: isDqlite ? DQLITE_JOBS : ('auto' as const),
     trials: 1,
     durationS: 1, // the scenarios and the systems say how long a whole run must be
   };
 }
 
 /** Returns what the stacks cannot do, a line for each. @throws UserError for a stack that cannot be measured so */
-export function limitsOfStacks({ stacks }: Systems): string[] {
+export function limitsOfStacks({ stacks }: Systems, { kind }: StudyChoices = {}): string[] {
   return Object.entries(stacks).flatMap(([release, { path, description: stack }]) => {
     if (stack.cluster)
       throw new UserError(
@@ -58,6 +84,7 @@ export function limitsOfStacks({ stacks }: Systems): string[] {
         `${path} brings its own load, which cannot take turns with other settings: give the stack connect() with read and write, or use the command failover`,
       );
     const { label, nodes, can } = systemOf({ release, stack });
+    if (kind === 'read' && !can('reads')) throw new UserError(`${label} has no reads: leave out --kind read`);
     return [
       !can('leader') && `${label} has no leader, so the plots show faults on one node, ${nodes[0]}`,
       !can('peers') && `${label} has only one node, so there are no plots of a follower`,

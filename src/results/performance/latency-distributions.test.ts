@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { confirmedConfigurations } from '../derived/configurations.js';
 import { CURVE_SHARES } from '../latencies.js';
-import { confirmedConfigurations } from './configurations.js';
 import { percentileFinder } from './latency-distributions.js';
 
 test('a percentile is kept if exactly one request took longer', async (t) => {

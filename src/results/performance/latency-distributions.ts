@@ -1,19 +1,21 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Estimate, geometricEstimate } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/setting.js';
-import { CURVE_SHARES, NAMED_SHARES } from '../latencies.js';
-import { baselineOf } from './baseline.js';
+import { baselineOf } from '../derived/baseline.js';
 import {
   type Configuration,
   configurations,
   confirmedConfigurations,
   inOneSession,
-} from './configurations.js';
-import { KINDS, type Kind } from './find-service-levels.js';
-import { causesLeaderLoss } from './leader-losses.js';
-import { comparableDurationS, trials } from './trials.js';
+} from '../derived/configurations.js';
+import { KINDS, type Kind } from '../derived/find-service-levels.js';
+import { causesLeaderLoss } from '../derived/leader-losses.js';
+import { comparableDurationS, trials } from '../derived/trials.js';
+import { CURVE_SHARES, NAMED_SHARES } from '../latencies.js';
+import { performanceMeans } from './means.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
 export interface Latencies extends Configuration {
@@ -90,6 +92,17 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
       };
     });
   });
+  const ofStudy = (await hasTotals(data)) ? await performanceMeans(data) : [];
+  for (const { baseline, ...mean } of ofStudy.filter(({ workload }) => workload === SLICED_WORKLOAD)) {
+    const { target_role: role, kind } = mean;
+    if (!baseline || (role !== 'leader' && role !== 'follower')) continue;
+    candidates.push({
+      ...mean,
+      role,
+      points: pointsOf(mean, kind),
+      baseline: { ...baseline, baseline: undefined, role, points: pointsOf(baseline, kind) },
+    });
+  }
   const measured = candidates.filter(({ points }) => points.length > 0);
   if (measured.length === 0 && (await hasTotals(data)))
     throw new MissingData('no latencies of single requests under a fault, only totals');

@@ -1,0 +1,91 @@
+// The faults that a study can hold steady. `collect/faults/` injects them.
+
+import { UserError, unknownName } from '../../src/common/errors.js';
+import { kindLabelled } from '../../src/vocabulary/fault-labels.js';
+import { FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
+import { displayName, SEVERITY_LIMITS } from '../../src/vocabulary/severity-units.js';
+import type { System } from '../model/system.js';
+
+/** `node` is the first node of a system without a leader. */
+export type Role = 'leader' | 'follower' | 'node';
+
+export interface FaultLevel {
+  readonly kind: StudyFaultKind;
+  /** In the unit of the fault. */
+  readonly amount?: number;
+  /** In place of an amount: a fraction of what the node normally uses. */
+  readonly share?: number;
+}
+
+export interface StudyFault extends FaultLevel {
+  readonly role: Role;
+}
+
+interface Entry {
+  /** The level if the user names none. */
+  readonly usual?: Omit<FaultLevel, 'kind'>;
+  /** What a share is of. Default: a level must be an amount. */
+  readonly shareOf?: 'cpus' | 'MB';
+  /** Whether it leaves nothing behind, so that it can be switched on for one slice of the baseline's cluster. */
+  readonly isSwitched?: true;
+  /** Default: both roles. A leader that is taken away gives an outage, and no rate. */
+  readonly onlyOn?: 'leader' | 'follower';
+  /** The start of its scenarios' names. Default: its kind. */
+  readonly stem?: string;
+}
+
+const ENTRIES = {
+  // hogs load the whole host. Their runs are stored with the role that 2022 gave them
+  'cpu-contention': { usual: { amount: 3 }, isSwitched: true, onlyOn: 'leader', stem: 'slow-cpu' },
+  'cpu-limit': { usual: { amount: 0.1 }, shareOf: 'cpus', isSwitched: true },
+  'memory-limit': { usual: { share: 0.5 }, shareOf: 'MB', stem: 'memory' },
+  'network-delay': { usual: { amount: 10 } },
+  'network-jitter': { usual: { amount: 10 } },
+  'network-loss': { usual: { amount: 5 } },
+  'network-rate': { usual: { amount: 100_000 } },
+  'disk-throttle': { usual: { amount: 100_000 } },
+  'disk-slow': { usual: { amount: 20 } },
+  crash: { onlyOn: 'follower' },
+  pause: { onlyOn: 'follower' },
+  'network-cut': { onlyOn: 'follower' },
+} as const satisfies Partial<Record<FaultKind, Entry>>;
+
+export type StudyFaultKind = keyof typeof ENTRIES;
+export const STUDY_FAULTS: Record<StudyFaultKind, Entry> = ENTRIES;
+export const DEFAULT_FAULTS = ['cpu-contention', 'cpu-limit', 'memory-limit', 'network-delay', 'crash'];
+
+/** Parses `disk-throttle`, `network-delay:100` or `memory-limit:50%`. */
+export function parseFaultLevel(text: string): FaultLevel {
+  const [name = '', level] = text.split(/:(.*)/);
+  const kinds = Object.keys(ENTRIES) as StudyFaultKind[];
+  const kind = kinds.find((known) => known === name || known === kindLabelled(name));
+  if (!kind) throw unknownName('fault for a study', name, kinds);
+  const [{ usual, shareOf }, { unit }] = [STUDY_FAULTS[kind], FAULTS[kind]];
+  if (level === undefined) return { kind, ...usual };
+  if (!unit) throw new UserError(`--faults ${text}: ${kind} has no level, so write ${kind}`);
+  const value = Number(shareOf || unit === 'percent' ? level.replace(/%$/, '') : level);
+  const isShare = shareOf !== undefined && level.endsWith('%');
+  const { min = 0, max, isInteger = false } = isShare ? { max: 100 } : SEVERITY_LIMITS[unit];
+  if (value > 0 && value >= min && value <= max && (!isInteger || Number.isInteger(value)))
+    return isShare ? { kind, share: value / 100 } : { kind, amount: value };
+  throw new UserError(
+    `--faults ${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}${shareOf ? ', or a percentage of normal use such as 50%' : ''}`,
+  );
+}
+
+/** Puts each fault on the roles that the system has. An injector that costs time by itself also gets its zero level. */
+export function onRoles(levels: readonly FaultLevel[], { can }: System): StudyFault[] {
+  const zeroLevels = levels.flatMap(({ kind }) => {
+    const amount = FAULTS[kind].controlSeverity;
+    return amount === undefined ? [] : { kind, amount };
+  });
+  const faults = [...levels, ...zeroLevels].flatMap((level) => {
+    const { onlyOn } = STUDY_FAULTS[level.kind];
+    // the evidence of a network fault is measured between two nodes
+    const needsPeers = (role: Role) => role === 'follower' || level.kind.startsWith('network');
+    return (onlyOn ? [onlyOn] : (['leader', 'follower'] as const))
+      .filter((role) => can('peers') || !needsPeers(role))
+      .map((role): StudyFault => ({ ...level, role: can('leader') ? role : 'node' }));
+  });
+  return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()];
+}

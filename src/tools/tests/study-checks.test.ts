@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { CONTROL, withFault, withoutFault } from '../../../collect/study/settings.js';
+import { openDataset, withDataset } from '../../compat/open.js';
+import { ingest } from '../../ingest/ingest.js';
+import { performanceMeans } from '../../results/performance/means.js';
+import { NOTES } from '../../vocabulary/notes.js';
+import { afterFile } from '../testing/after-file.js';
+import { cellTextsIn, notesIn } from '../testing/drawn-marks.js';
+import { specOf } from '../testing/five-plots.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { type MadeUpSetting, writeStudyTrial } from '../testing/made-up-study.js';
+import { runCli } from '../testing/run-cli.js';
+
+const folder = temporaryFolder(afterFile);
+for (const trial of [1, 2, 3]) {
+  const settings: MadeUpSetting[] = [
+    { setting: withoutFault(9), latencyMs: () => 2 },
+    { setting: CONTROL, latencyMs: (kind) => (kind === 'read' ? 1.8 : 4) + trial / 10 },
+    { setting: withFault({ kind: 'crash', role: 'follower' }), latencyMs: () => 10 },
+    { setting: withoutFault(1), latencyMs: () => 3, idleMs: 1 },
+    { setting: withoutFault(2), latencyMs: () => 10, queuedMs: 9 },
+    { setting: withoutFault(3), latencyMs: (_, __, round) => (round < 3 ? 50 : 200), sliceMs: 3000 },
+    { setting: withoutFault(4), latencyMs: () => 100, sliceMs: 3000 },
+  ];
+  await writeStudyTrial(folder, settings, { trial, database: 'etcd', database_label: null });
+}
+await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
+const data = await openDataset(join(folder, 'data'));
+afterFile.onTestFinished(() => data.close());
+const means = await performanceMeans(data);
+const flagged = (note: string) =>
+  means
+    .filter(({ notes }) => notes.includes(note))
+    .map(({ fault, workers, kind }) => `${fault} ${workers} ${kind}`)
+    .sort();
+
+test('the control has its own row, is no baseline, and is flagged where it differs', async () => {
+  assert.deepEqual(new Set(means.flatMap(({ baseline }) => baseline?.fault ?? [])), new Set(['none']));
+  assert.deepEqual(flagged(NOTES.controlDiffers), ['healthy-control 9 write']);
+  assert.match(
+    cellTextsIn(await specOf(data, 'follower-throughput')).join(),
+    /Control \(no fault\): 100%.*Crash: 20%/,
+  );
+});
+
+test('workers that wait in the load generator are found by Little’s law', () => {
+  assert.deepEqual(flagged(NOTES.generatorWaits), ['none 1 read', 'none 1 write']);
+});
+
+test('queueing in the client, a falling rate, and a p99 of few requests are flagged', () => {
+  assert.deepEqual(flagged(NOTES.queued), ['none 2 write']);
+  assert.deepEqual(flagged(NOTES.falling), ['none 3 read', 'none 3 write']);
+  assert.ok(flagged(NOTES.fewRequests).includes('crash 9 read'));
+  assert.ok(!flagged(NOTES.fewRequests).includes('none 9 read'));
+});
+
+test('a figure says whether a note is about reads or writes', async () => {
+  assert.match(
+    notesIn(await specOf(data, 'follower-throughput')),
+    /not reliable \(Control \(no fault\), writes\)/,
+  );
+});
+
+test('no note says that etcd’s followers are idle during reads', () => {
+  assert.deepEqual(flagged(NOTES.idle), []);
+});
+
+test('every run stores its latency quantiles, which a subset keeps', async () => {
+  const medians = `select distinct fault, since_due_ns / 1e6 as ms from latencies join runs using (run_id)
+    where share = 0.5 and workers = 9 and fault <> 'healthy-control' order by ms`;
+  const expected = [
+    { fault: 'none', ms: 2 },
+    { fault: 'crash', ms: 10 },
+  ];
+  assert.deepEqual(await data.query(medians), expected);
+  assert.match(JSON.stringify(await specOf(data, 'latency-distribution')), /Crash/);
+  const out = join(folder, 'part');
+  await runCli(['dataset', 'subset', data.folder, '--scenario', 'no-fault,crash-follower', '--out', out]);
+  assert.deepEqual(await withDataset(out, (part) => part.query(medians)), expected);
+});
