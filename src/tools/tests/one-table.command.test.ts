@@ -86,7 +86,7 @@ function checkCaptions(text: string, all: Group[]): number {
     ...words.matchAll(/\. ([^:{}]+?)(?: on (?:the|a) \w+)?: (\w+ )?(read|write) (\w+) is ([\d.,]+%?)/g),
   ];
   for (const [sentence, fault = '', statistic = '', kind, name, value = ''] of claims) {
-    const label = fault.split('. ').at(-1)!;
+    const label = fault.replace(' (whole host)', '').split('. ').at(-1)!;
     const groups = all.filter((group) => group.kind === kind && labelOf(group).endsWith(label));
     assert.ok(
       groups.some((group) => isRounded(value, shareOf(group, columnNamed(statistic + name)!, all))),
