@@ -48,6 +48,7 @@ export const performanceMeans = cached(async (data): Promise<Mean[]> => {
 function meanOfRows(setting: Setting, rows: PerformanceRow[], origin: string | null): Mean {
   const { setting: name, kind, rate, variant } = rows[0]!;
   const runIds = new Set(rows.map(({ run_id }) => run_id));
+  const trials = setting.trials.filter(({ run_id }) => runIds.has(run_id));
   const means = eachStatistic((statistic) => {
     const values = rows.flatMap((row) => row[statistic] ?? []);
     return values.length > 0 && countUnbounded({ rows }, statistic) === 0 ? meanEstimate(values) : null;
@@ -59,7 +60,8 @@ function meanOfRows(setting: Setting, rows: PerformanceRow[], origin: string | n
   return {
     ...setting,
     setting: name,
-    trials: setting.trials.filter(({ run_id }) => runIds.has(run_id)),
+    trials,
+    fault_confirmed: trials[0]?.fault_confirmed ?? null,
     kind,
     rate,
     variant,

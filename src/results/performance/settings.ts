@@ -32,18 +32,28 @@ export const settings = cached(async (data): Promise<Setting[]> => {
   const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${CONFIRMED}`);
   const confirmed = new Set(rows.map(({ run_id }) => run_id));
   const counts = (run: Trial) => confirmed.has(run.run_id) || isBelowLimit(run);
+  const writeRuns = await data.query<{ run_id: string }>(
+    `SELECT run_id FROM slices GROUP BY run_id HAVING bool_and(kind = 'write')`,
+  );
+  const onlyWrites = new Set(writeRuns.map(({ run_id }) => run_id));
+  // a study has separate runs for reads and writes, and a fault of the disk only shows under writes
+  const countedAmong = (runs: readonly Trial[]) =>
+    [...groupBy(runs, ({ run_id }) => onlyWrites.has(run_id)).values()].flatMap((ofKind) => {
+      const counted = ofKind.filter(counts);
+      return 2 * counted.length > ofKind.length ? counted : [];
+    });
   const machines = await machineByRun(data);
   const byMachine = groupBy(await completeRuns(data), ({ run_id }) => machines.get(run_id) ?? '');
   return [...byMachine].flatMap(([machine, ofMachine]) =>
     groupSessions(ofMachine).flatMap((runs) =>
       configurations(runs).flatMap((configuration) => {
-        const trials = configuration.trials.filter(counts);
+        const trials = countedAmong(configuration.trials);
         const missed = configuration.trials.length - trials.length;
         // a limit relative to normal use has another amount in each session
         const hasOneAmount = trials.every(({ severity }) => severity === configuration.severity);
         const severity = hasOneAmount ? configuration.severity : null;
         const session = sessionOf(runs[0]!);
-        return trials.length > missed ? { ...configuration, severity, trials, missed, session, machine } : [];
+        return trials.length > 0 ? { ...configuration, severity, trials, missed, session, machine } : [];
       }),
     ),
   );

@@ -17,6 +17,9 @@ export interface MadeUpSetting {
   /** This part of a latency passes before the request is sent. */
   readonly queuedMs?: number;
   readonly sliceMs?: number;
+  /** Default: reads and writes in one run. */
+  readonly only?: Kind;
+  readonly lacksEvidence?: boolean;
 }
 
 const SLICE_MS = 100;
@@ -46,6 +49,7 @@ export async function writeStudyTrial(
         i,
         { setting, latencyMs, loadCores = 0.1, idleMs = 0, queuedMs = 0, sliceMs = SLICE_MS },
       ] of all.entries()) {
+        if ((all[i]?.only ?? kind) !== kind) continue;
         const first_operation = lines.length - 1;
         let endMs = 0;
         for (let worker = 0; worker < setting.workers; worker++)
@@ -82,11 +86,12 @@ export async function writeStudyTrial(
     join(source, 'results/client.json'),
     `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
   );
-  const outcomes = all.map(({ setting, severity = null }, i): Outcome => {
+  const outcomes = all.map(({ setting, severity = null, lacksEvidence }, i): Outcome => {
     const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
-    const evidence = target
-      ? [{ metric: 'exit_code', node: target.name, before: null, during: 137, threshold: 0 } as const]
-      : [];
+    const evidence =
+      target && !lacksEvidence
+        ? [{ metric: 'exit_code', node: target.name, before: null, during: 137, threshold: 0 } as const]
+        : [];
     return {
       setting,
       severity,

@@ -80,3 +80,23 @@ test('every run stores its latency quantiles, which a subset keeps', async () =>
   await runCli(['dataset', 'subset', data.folder, '--scenario', 'no-fault,crash-follower', '--out', out]);
   assert.deepEqual(await withDataset(out, (part) => part.query(medians)), expected);
 });
+
+test('a fault that only shows under writes keeps its confirmed writes', async (context) => {
+  const own = temporaryFolder(context);
+  const runs = (['disk-slow', 'cpu-limit'] as const).flatMap((kind) =>
+    (['read', 'write'] as const).map((only) => ({
+      setting: { ...withFault({ kind, role: 'follower', amount: 1 }), name: `${kind}-${only}` },
+      severity: 1,
+      only,
+      lacksEvidence: only === 'read',
+      latencyMs: () => 10,
+    })),
+  );
+  await writeStudyTrial(own, runs, { trial: 1 });
+  await ingest({ paths: [join(own, 'captures')], out: join(own, 'data') });
+  const kept = await withDataset(join(own, 'data'), performanceMeans);
+  assert.deepEqual(
+    kept.map(({ fault, kind, fault_confirmed }) => `${fault} ${kind} ${fault_confirmed}`).sort(),
+    ['cpu-limit read false', 'cpu-limit write true', 'disk-slow write true'],
+  );
+});

@@ -67,7 +67,7 @@ test('dqlite’s reads find their values, and the faults that are switched are c
     [
       'cpu-contention read true',
       'cpu-contention write true',
-      'cpu-limit read true',
+      'cpu-limit read false', // under reads, a follower is idle
       'cpu-limit write true',
       'none read null',
       'none write null',
