@@ -15,11 +15,11 @@ export function logOptions(): readonly Option[] {
     )
     .option(
       '--columns <role=name,...>',
-      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. For a table with a row for each run: throughput, mean, p50, p99, workers, fault, role, severity, database, ignore. Units: s, ms, us, ns. Without a header, columns are 1, 2, …. The name none leaves a role without a column',
+      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. For a table with a row for each run: throughput, mean, p50, p99, workers, fault, role, severity, database, and parameters=A+B or ignore=A+B for extra columns. Units: s, ms, us, ns. Without a header, columns are 1, 2, …. The name none leaves a role without a column',
     )
     .option(
       '--values <meaning=value,...>',
-      'what the values of a log mean, such as ok=done+cached,read=lookup. Meanings: ok, fail (it had no effect), read, write',
+      'what the values of a log mean, such as ok=done+cached,read=lookup. Meanings: ok, fail (it had no effect), read, write. For a table of runs: baseline',
     )
     .option(
       '--one-run',

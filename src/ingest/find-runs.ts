@@ -15,10 +15,10 @@ import {
   runsOfTotals,
   type TotalsFile,
   type TotalsLocation,
-  totalsAdvice,
   totalsAmong,
   withoutLoadPhases,
 } from './totals/find.js';
+import { unreadableFile } from './totals/refusal.js';
 
 /** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, a Jepsen history, or totals. */
 export type RunLocation = {
@@ -90,7 +90,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
       const found = await logsOfFile(root, told);
       if ('refusal' in found) {
         const [file] = totalsAmong([root], dirname(root), told);
-        if (!file) throw new UserError(`${root} ${found.refusal}${totalsAdvice(root, found)}`);
+        if (!file) throw unreadableFile(root, found, told);
         totals.push(file);
       } else logs.push(...found);
       continue;
@@ -118,7 +118,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
         .sort((a, b) => Number(b.isOfTool ?? false) - Number(a.isOfTool ?? false))
         .slice(0, 3);
       throw new UserError(
-        `${path} contains no run: expected ${EXPECTED}${ignoredFileHints(others)}${reasons.map((one) => `\n${one.path} ${one.refusal}${totalsAdvice(one.path, one)}`).join('')}`,
+        `${path} contains no run: expected ${EXPECTED}${ignoredFileHints(others)}${reasons.map((one) => `\n${unreadableFile(one.path, one, told).message}`).join('')}`,
       );
     }
     logs.push(...found);

@@ -8,7 +8,7 @@ import { isClientWorkload, OWN_WORKLOAD, RUN_WORKLOAD_NAMES } from '../vocabular
 import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { statedTimes } from './stated-time.js';
 import { databaseName, faultSettings, type RunSettings } from './told-run.js';
-import { descriptionIn, isOtherResult } from './totals/headings.js';
+import { descriptionIn, isStatisticOrTime } from './totals/headings.js';
 
 /** The settings of runs by folder or file, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
 export type Mapping = ReadonlyMap<string, RunSettings>;
@@ -55,7 +55,7 @@ export function readMapping(file: string, hasTotals = false): { mapping: Mapping
 
 function isFact(column: string): boolean {
   const isOfOneRun =
-    /^(run_id|trial|block|note)$/.test(descriptionIn(column)?.role ?? '') || isOtherResult(column);
+    /^(run_id|trial|block|note)$/.test(descriptionIn(column)?.role ?? '') || isStatisticOrTime(column);
   return column === 'workload' || !(KNOWN_COLUMNS.includes(column) || isOfOneRun);
 }
 

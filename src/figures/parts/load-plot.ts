@@ -10,6 +10,7 @@ import type { Kind } from '../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import { eachStatistic, type Mean, performanceMeans, ratioOf } from '../../results/performance/means.js';
+import { uncountedRuns } from '../../results/performance/settings.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { caveats } from './captions.js';
@@ -52,11 +53,14 @@ export async function loadPlot(data: Queryable, choices: Choices, preferred?: St
     (mean) => mean.fault === NO_FAULT && !all.flat().includes(mean),
   );
   const incomplete = hasSeveralLoads({ curves }) ? points.filter((mean) => !isComplete(mean)) : [];
+  const failed = (await uncountedRuns(data))
+    .filter(({ fault }) => fault === NO_FAULT)
+    .map(({ run_id }) => ({ setting: `${run_id}, which failed` }));
   return {
     curves,
     latency,
     choices,
-    leftOut: [...new Set([...others, ...incomplete].map(({ setting }) => setting))],
+    leftOut: [...new Set([...others, ...incomplete, ...failed].map(({ setting }) => setting))],
   };
 }
 

@@ -42,7 +42,7 @@ export type Role = TimeRole | (typeof TEXT_ROLES)[number];
 export type Fields = Partial<Record<TimeRole, TimeField> & Record<Exclude<Role, TimeRole>, Field>>;
 
 /** The values of the outcome and the kind that a user has named, in lower case. */
-export type Values = Partial<Record<'ok' | 'fail' | 'read' | 'write', readonly string[]>>;
+export type Values = Partial<Record<'ok' | 'fail' | 'read' | 'write' | 'baseline', readonly string[]>>;
 
 /** Where a file has what. This is all that the reader knows of a tool. */
 export interface Layout {

@@ -11,7 +11,7 @@ export interface LogOptions {
    * that no column has a role. A table of totals has roles such as throughput, mean, p50, p99, workers and fault.
    */
   columns?: string;
-  /** What the values of the outcome and the kind mean, such as `ok=done+cached,fail=rejected,read=lookup,write=store`. */
+  /** What the values of the outcome and the kind mean, such as `ok=done+cached,fail=rejected,read=lookup,write=store`. For totals, `baseline=lan` names the runs without a fault. */
   values?: string;
   /** Whether a log is one run despite pauses or repeated rows, and the logs in a folder together too. Default: false. */
   oneRun?: boolean;
@@ -28,13 +28,22 @@ export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   /** The columns whose roles only a table of totals has. */
   totalsColumns?: Record<string, { name: string; unit?: Unit }>;
   values: Values;
+  /** The name of the fault whose level is in a column. */
+  fault?: string;
   /** As in `Layout`. */
   isCaptured?: boolean;
   /** Whether the final reads are made elsewhere, so that the keys of a table count without a column `final`. */
   isVerified?: boolean;
 }
 
-export function parseLogOptions({ columns = '', values = '', oneRun, split, timeZone }: LogOptions): Told {
+export function parseLogOptions({
+  columns = '',
+  values = '',
+  oneRun,
+  split,
+  timeZone,
+  fault,
+}: LogOptions & Pick<Told, 'fault'>): Told {
   if (oneRun && split) throw new UserError('--one-run and --split contradict each other: give one of them');
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw new UserError(`--time-zone: expected a name such as Europe/Berlin or UTC, received "${timeZone}"`);
@@ -52,15 +61,19 @@ export function parseLogOptions({ columns = '', values = '', oneRun, split, time
     },
   );
   const ofTotals = toldColumns.filter(([role]) => !roles.includes(role));
-  const toldValues = pairsIn('--values', values, ['ok', 'fail', 'read', 'write'], 'ok=done+cached').map(
-    ([meaning, text]) => [meaning, text.split('+').map((value) => value.trim().toLowerCase())],
-  );
+  const toldValues = pairsIn(
+    '--values',
+    values,
+    ['ok', 'fail', 'read', 'write', 'baseline'],
+    'ok=done+cached',
+  ).map(([meaning, text]) => [meaning, text.split('+').map((value) => value.trim().toLowerCase())]);
   return {
     columns: Object.fromEntries(toldColumns.filter(([role]) => roles.includes(role))),
     ...(ofTotals.length > 0 && { totalsColumns: Object.fromEntries(ofTotals) }),
     values: Object.fromEntries(toldValues),
     split,
     timeZone,
+    ...(fault && { fault }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { hasTotals, totalsTableIn } from '../totals/grid.js';
+import { hasTotals, totalsTableIn } from '../totals/recognise.js';
 import { ISO_TIME } from './dates.js';
 import { type Head, objectIn, readHead } from './head.js';
 import { layoutOfJsonLines } from './json-lines.js';

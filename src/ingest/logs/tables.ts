@@ -13,7 +13,7 @@ export function* csvTables({ path, lines }: Head): Generator<Table> {
   for (const [titleLines, line] of lines.slice(0, MAX_TITLE_LINES).entries()) {
     for (const separator of SEPARATORS.filter((one) => line.trim().includes(one))) {
       // blanks only separate names that look like a program's, or else any sentence would be a header
-      if (separator === ' ' && !/^\w+( \w+)+$/.test(line)) continue;
+      if (separator === ' ' && !/^\w+( \w+)+$|^"[^"]+"( "[^"]+")+$/.test(line)) continue;
       const [names = []] = cellsIn(line, separator);
       if (!names.some((name) => /^\P{N}*\p{L}/u.test(name))) continue;
       const rows = cellsIn(lines.slice(titleLines + 1, titleLines + 1 + EXAMPLE_ROWS).join('\n'), separator);

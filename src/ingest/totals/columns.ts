@@ -1,6 +1,7 @@
 // Gives each column of a table of totals its role.
 
 import { UserError } from '../../common/errors.js';
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { isSameName, unitIn } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import { NO_COLUMN } from '../logs/table.js';
@@ -9,24 +10,34 @@ import type { Grid } from './grid.js';
 import {
   type Description,
   descriptionIn,
-  isOtherResult,
+  headingNamed,
   isPlainLatency,
+  isResult,
+  isStatisticOrTime,
   type Measure,
   measureIn,
 } from './headings.js';
+import type { ExtraColumn } from './parameters.js';
 import { kindNamed } from './run.js';
+import { isStatusColumn } from './status.js';
 
 export interface MeasureColumn extends Measure {
   heading: string;
+  /** Whether the user named it. */
+  isTold?: boolean;
 }
 
 export interface Columns {
   measures: MeasureColumn[];
   /** The heading of each role. */
   described: Partial<Record<Description, string>>;
-  /** The columns that may tell settings apart. */
-  others: string[];
+  /** The columns that may be parameters. */
+  others: ExtraColumn[];
+  /** Those among them that the user named as the parameters. */
+  toldParameters?: string[];
   unused: string[];
+  /** The heading that says which runs succeeded. */
+  status?: string;
 }
 
 /** These names only have our meaning beside another column of `performance`. A `block` may also be a size. */
@@ -41,10 +52,11 @@ const COMPANIONS: Partial<Record<Description, Description>> = {
 export function columnsOf(grid: Grid, told: Told): Columns {
   const measures: MeasureColumn[] = [];
   const described: Columns['described'] = {};
+  let toldParameters: string[] | undefined;
+  const valuesIn = (heading: string) => grid.rows.map(({ fields }) => fields[heading] ?? '');
   const free = new Set(grid.headings);
   const take = (name: string): string => {
-    const heading =
-      grid.headings.find((one) => one === name) ?? grid.headings.find((one) => isSameName(one, name));
+    const heading = headingNamed(grid.headings, name);
     if (heading === undefined && name !== NO_COLUMN)
       throw new UserError(
         `--columns: ${grid.path} has no column ${name}: expected one of ${grid.headings.join(', ')}`,
@@ -59,23 +71,40 @@ export function columnsOf(grid: Grid, told: Told): Columns {
       const heading = take(name);
       const own = measureIn(heading);
       const knownUnit = unit ?? own?.unit ?? unitIn(heading) ?? measure.unit;
-      measures.push({ ...measure, heading, unit: knownUnit, factor: own?.factor });
+      measures.push({ ...measure, heading, unit: knownUnit, factor: own?.factor, isTold: true });
     } else if (role) described[role] = take(name);
-    else for (const one of name.split('+')) take(one);
+    else if (word === 'parameters') toldParameters = name === NO_COLUMN ? [] : name.split('+').map(take);
+    else for (const ignored of name.split('+')) take(ignored);
   }
+  const { baseline } = told.values;
+  if (baseline && !described.fault && !described.severity) {
+    const heading = [...free].find(
+      (name) => !isResult(name) && valuesIn(name).some((value) => baseline.includes(value.toLowerCase())),
+    );
+    if (heading)
+      described[valuesIn(heading).every((value) => /^(\d|$)/.test(value)) ? 'severity' : 'fault'] =
+        take(heading);
+  }
+  const hasSeconds = [...measures, ...grid.headings.map(measureIn)].some(
+    (measure) => measure?.name === 'seconds',
+  );
+  const status = [...free].find((heading) => isStatusColumn(heading, valuesIn(heading)));
+  if (status) take(status);
   const rankOf = (heading: string) =>
     descriptionIn(heading)?.rank ?? Number(isPlainLatency(heading) || BARE_OPS.test(heading));
   for (const heading of [...free].sort((a, b) => rankOf(a) - rankOf(b))) {
-    const measure = measureIn(heading);
+    const measure = isInjectedDelay(heading, grid) ? undefined : measureIn(heading);
     if (measure && isCount(heading, grid)) measure.name = 'count';
     const role = descriptionIn(heading)?.role;
     const companion = role && COMPANIONS[role];
     if (companion && !grid.headings.some((one) => isSameName(one, companion))) continue;
     if (role) described[role] ??= take(heading);
-    else if (measure && !measures.some(({ name, kind }) => name === measure.name && kind === measure.kind))
-      measures.push({ ...measure, heading: take(heading) });
+    else if (measure) {
+      const rivals = measures.filter((taken) => covers(taken, measure, hasSeconds));
+      if (rivals.every((rival) => alternates(rival, heading, grid)))
+        measures.push({ ...measure, unit: measure.unit ?? rivals[0]?.unit, heading: take(heading) });
+    }
   }
-  const valuesIn = (heading: string) => grid.rows.map(({ fields }) => fields[heading] ?? '');
   const takeByValues = (role: Description, fits: (values: string[], heading: string) => boolean): void => {
     const heading = [...free].find((one) => fits(valuesIn(one), one));
     if (heading !== undefined) described[role] ??= take(heading);
@@ -95,17 +124,66 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   const levels = grid.rows.flatMap(({ fields }) =>
     meansNoFault(fields[fault] ?? '') ? (fields[severity] ?? '') : [],
   );
-  if (new Set(levels.filter((one) => !meansNoFault(one))).size > 1 && !told.totalsColumns?.['severity']) {
+  if (
+    new Set(levels.filter((one) => !meansNoFault(one))).size > 1 &&
+    !told.totalsColumns?.['severity'] &&
+    !baseline
+  ) {
     free.add(severity);
     delete described.severity;
   }
-  const isUnused = (heading: string) => isOtherResult(heading) || variesOverTrials(heading, grid, described);
+  const firstResult = grid.headings.findIndex((heading) =>
+    measures.some((column) => column.heading === heading && isResult(column.name)),
+  );
+  const isAmongResults = (heading: string) => grid.headings.indexOf(heading) > firstResult;
+  // `failures` may count failed nodes, and `request_count` may have been chosen
+  const hasRate = measures.some(({ name }) => name === 'throughput');
+  const counters = measures.filter(
+    ({ name, heading, isTold }) =>
+      (name === 'errors' || (name === 'count' && hasRate)) && !isTold && !isAmongResults(heading),
+  );
+  const candidates =
+    toldParameters ??
+    [...free, ...counters.map(({ heading }) => heading)].filter((heading) => !isStatisticOrTime(heading));
   return {
     measures: measures.filter(({ heading }) => grid.headings.includes(heading)),
     described,
-    others: [...free].filter((one) => !isUnused(one)),
-    unused: [...free].filter(isUnused),
+    others: candidates.map((name) => ({ name, isAmongResults: isAmongResults(name) })),
+    toldParameters,
+    status,
+    unused: [...free].filter((heading) => !candidates.includes(heading)),
   };
+}
+
+/** A count that the user named is not replaced by a rate from another column. */
+function covers(
+  { name, kind, isTold, heading }: MeasureColumn,
+  other: Measure,
+  hasSeconds: boolean,
+): boolean {
+  const rate = { count: 'throughput', errors: 'failed' }[name as string];
+  return (
+    kind === other.kind &&
+    (name === other.name || (isTold === true && hasSeconds && heading !== NO_COLUMN && rate === other.name))
+  );
+}
+
+/** Whether no row has both columns, as when some workloads insert and others update. */
+function alternates({ kind, heading }: MeasureColumn, other: string, { headings, rows }: Grid): boolean {
+  return (
+    kind !== ANY_REQUEST &&
+    headings.includes(heading) &&
+    rows.every(({ fields }) => !fields[heading] || !fields[other])
+  );
+}
+
+/** A round-trip time is the network's, not that of the requests, if it has whole values and stands before all results. */
+function isInjectedDelay(heading: string, { headings, rows }: Grid): boolean {
+  const [first, second] = headings.filter(isResult);
+  const isWhole = rows.every(({ fields }) => /^\d*(\.0+)?$/.test(fields[heading] ?? ''));
+  return (
+    /rtt/i.test(heading) && isPlainLatency(heading) && heading === first && second !== undefined && isWhole
+  );
 }
 
 const BARE_OPS = /^((read|write|update|insert)s?[_ ])?ops$/i;
@@ -118,20 +196,6 @@ function isCount(heading: string, { headings, rows }: Grid): boolean {
   return (
     BARE_OPS.test(heading) && isBeside && rows.every(({ fields }) => /^\d*$/.test(fields[heading] ?? ''))
   );
-}
-
-/** Where each setting numbers its own trials, what changes from one to the next is no setting. */
-function variesOverTrials(
-  heading: string,
-  { rows }: Grid,
-  { trial, run_id, note, block, block_id, ...settings }: Columns['described'],
-): boolean {
-  if (!trial) return false;
-  const countDistinct = (...headings: string[]) =>
-    new Set(rows.map(({ fields }) => headings.map((one) => fields[one]).join('\n'))).size;
-  const known = Object.values(settings);
-  const numbersTrials = countDistinct(trial) < rows.length && countDistinct(...known, trial) === rows.length;
-  return numbersTrials && countDistinct(...known, heading) > countDistinct(...known);
 }
 
 /** A column such as `compression` may also have the value `none`, so its heading counts too. */

@@ -54,17 +54,33 @@ export function describeTotals(
     .filter((one) => mapping.size === 0 || !untold.has(one))
     .map((one) => describeRun(one, mapping, options));
   spellAlike(runs);
-  notes.push(
-    ...tellApart(
-      runs.filter(({ row }) => row.status !== 'failed'),
-      ignored,
-    ),
-  );
+  notes.push(...tellApart(runs, ignored));
+  requireRates(runs, locations);
   if (runs.some(({ row }) => row.target_role === NOT_KNOWN && !faultDescription(row.fault)?.hitsAll))
     notes.push(
       'it is not known whether some faults hit the leader or a follower: add a column target_role, or --role',
     );
   return { runs, notes };
+}
+
+/** A chosen limit. Healthy trials at one target rate differ by less. */
+const MAX_RATE_SPREAD = 1.2;
+
+/** @throws UserError if runs at different target rates would become trials of one configuration */
+function requireRates(runs: readonly RunToIngest[], locations: readonly TotalsLocation[]): void {
+  const names = new Set(locations.filter(({ run }) => run.lacksRate).map(({ name }) => name));
+  const healthy = runs.filter(
+    ({ row }) => names.has(row.run_id) && row.fault === NO_FAULT && row.arrivals !== 'open',
+  );
+  for (const trials of groupBy(healthy, ({ row }) =>
+    [row.database, row.workers, row.client_settings].join(),
+  ).values()) {
+    const rates = trials.flatMap(({ totals }) => totals?.[0]?.throughput_per_s ?? []);
+    if (Math.max(...rates) > MAX_RATE_SPREAD * Math.min(...rates))
+      throw new UserError(
+        `${trials.map(({ row }) => row.run_id).join(', ')} had different target rates, which pgbench does not print. Put each value of -R into the column rate of a mapping. The command drafts one if you give it neither --fault nor --mapping`,
+      );
+  }
 }
 
 /** Names that differ only in their capitals get the spelling of the first run. */
@@ -76,7 +92,7 @@ function spellAlike(runs: readonly RunToIngest[]): void {
 
 /** A mapping counts before the run's file, and the file before the options. */
 function describeRun(location: TotalsLocation, mapping: Mapping, options: Options): RunToIngest {
-  const { settings: own, totals, tool } = location.run;
+  const { settings: own, totals, tool, failure, lacksRate } = location.run;
   const mapped = findSettings(location, mapping);
   const told = { ...options.shared, ...(!mapped && options.unmapped), ...own, ...mapped };
   // one row of a mapping cannot tell the faults of all rows of a table
@@ -86,7 +102,9 @@ function describeRun(location: TotalsLocation, mapping: Mapping, options: Option
   if (own.fault && told.target_role === NOT_KNOWN)
     told.target_role = options.unmapped.target_role ?? NOT_KNOWN;
   told.facts = { ...own.facts, ...mapped?.facts };
-  const { stated, facts, faultDetails, knownSettings, ...columns } = told;
+  const rate = Number(told.facts['rate']);
+  if (lacksRate && rate > 0) Object.assign(told, { arrivals: 'open', offered_per_s: rate });
+  const { stated, facts, faultDetails, knownSettings, extraColumns, ...columns } = told;
   const isPartOfRun = stated?.lift || stated?.inject?.some(({ text }) => !/^[0.]+\D*$/.test(text));
   const note = isPartOfRun ? 'of the whole run, although the fault lasted only for a part of it' : null;
   return {
@@ -104,7 +122,10 @@ function describeRun(location: TotalsLocation, mapping: Mapping, options: Option
       client_version: tool ?? null,
       ...columns,
       scenario: told.scenario ?? location.name,
-      ...(totals.length === 0 && { status: 'failed', status_reason: `the output of ${tool} has no totals` }),
+      ...(totals.length === 0 && {
+        status: 'failed',
+        status_reason: failure ?? `the output of ${tool} has no totals`,
+      }),
     },
     told,
     totals: totals.map((one) => ({

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { csv } from '../../common/csv.js';
 import { UserError } from '../../common/errors.js';
@@ -33,19 +33,22 @@ export function draftMapping(locations: readonly TotalsLocation[]): UserError {
   for (const row of rows) if (variants.size < 2 || !variants.has(row.variant)) row.variant = undefined;
   rows.sort((a, b) => naturalOrder(a.folder, b.folder));
   const path = join(isInside('.', root) ? relative('.', root) : root, 'mapping.csv');
+  const lacksRates = locations.some(({ run }) => run.lacksRate);
+  const text = csv(lacksRates ? [...COLUMNS, 'rate'] : COLUMNS, rows);
   const problem = `these ${rows.length} results have totals, but do not tell which fault each had`;
   const advice = `repeat the command with --mapping ${shellWord(path)}\nIf all had the same fault, or none, add --fault NAME or --fault none instead`;
   try {
-    writeFileSync(path, csv(COLUMNS, rows), { flag: 'wx' });
+    writeFileSync(path, text, { flag: 'wx' });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST')
       return new UserError(`${problem}. ${path} exists, and was left as it is. To use it, ${advice}`);
+    if (existsSync(path)) rmSync(path); // a full disk leaves an empty file
     return new UserError(
-      `${problem}, and ${path} cannot be written. Save these lines elsewhere, fill them in, and add --mapping FILE\n${csv(COLUMNS, rows)}`,
+      `${problem}, and ${path} cannot be written. Save these lines elsewhere, fill them in, and add --mapping FILE\n${text}`,
       { cause },
     );
   }
   return new UserError(
-    `${problem}. Wrote ${path}, with guesses from their names.\nCheck and fill in its columns fault (none for a baseline), target_role and severity, give the trials of a fault one scenario, and ${advice}`,
+    `${problem}. Wrote ${path}, with guesses from their names.\nCheck and fill in its columns fault (none for a baseline), ${lacksRates ? 'rate (the value of -R), ' : ''}target_role and severity, give the trials of a fault one scenario, and ${advice}`,
   );
 }

@@ -2,11 +2,10 @@ import { basename } from 'node:path';
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { readHead } from '../logs/head.js';
-import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
 import { refusalOf } from '../logs/tools/refused.js';
 import { runNamesOf } from '../run-names.js';
-import { totalsTableIn } from './grid.js';
+import { totalsTableIn } from './recognise.js';
 import type { TotalsRun } from './run.js';
 import { readSummaries } from './summaries/index.js';
 import { readTotalsTable } from './table.js';
@@ -33,13 +32,20 @@ export function totalsAmong(paths: readonly string[], root: string, told: Told):
   const summaries = paths
     .map((path) => ({ path, root, runs: readSummaries(readHead(path)), notes: [] }))
     .filter(({ runs }) => runs.length > 0);
-  if (summaries.some(({ runs }) => runs.some(({ totals }) => totals.length > 0))) return summaries;
-  return paths.flatMap((path) => {
+  if (summaries.some(({ runs }) => runs.some(({ totals, failure }) => totals.length > 0 || failure)))
+    return summaries;
+  const tables = paths.flatMap((path) => {
     const head = readHead(path);
     const isOther = refusalOf(head)?.isOfTool || (paths.length > 1 && !TABLE_FILE.test(basename(path)));
-    const table = !isOther && totalsTableIn(head, told);
-    return table ? { path, root, ...readTotalsTable(table, told) } : [];
+    return (!isOther && totalsTableIn(head, told)) || [];
   });
+  // nested or long files beside a plain table are usually what it was made from
+  const plain = tables.filter(({ isReshaped }) => !isReshaped);
+  return (plain.length > 0 ? plain : tables).map((table) => ({
+    path: table.path,
+    root,
+    ...readTotalsTable(table, told),
+  }));
 }
 
 /** In a folder, scripts and pictures are not searched for tables. */
@@ -77,14 +83,4 @@ export function notesOfFiles(files: readonly TotalsFile[]): { about: string; not
     about: `${first?.path}${others.length > 0 ? ` and ${counted(others.length, 'other file')}` : ''}`,
     note,
   }));
-}
-
-/** Ends the message about a file that has neither requests nor totals. */
-export function totalsAdvice(path: string, { refusal }: Refusal): string {
-  if (readSummaries(readHead(path)).length > 0)
-    return '\nIts totals would be read, but the file ends before them';
-  if (refusal.includes('only totals'))
-    return '\nOr copy the totals into a CSV file with a row for each run, and columns such as fault,workers,throughput_per_s,p99_ms';
-  if (!refusal.includes('--columns')) return '';
-  return '\nIf each row has the totals of a run, name those instead: --columns throughput=COLUMN,mean=COLUMN:ms,workers=COLUMN';
 }

@@ -1,7 +1,7 @@
 // What the heading of a column in a table of totals means.
 
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
-import { plainName, unitIn } from '../logs/column-names.js';
+import { isSameName, plainName, unitIn } from '../logs/column-names.js';
 import type { Unit } from '../logs/layout.js';
 import { type Kind, kindNamed } from './run.js';
 
@@ -48,7 +48,7 @@ export const TOTALS_ROLES: readonly string[] = [
     (name) => [name, `read_${name}`, `write_${name}`],
   ),
   ...Object.keys(DESCRIPTIONS),
-  ...['role', 'scenario', 'duration', 'ignore'],
+  ...['role', 'scenario', 'duration', 'parameters', 'ignore'],
 ];
 
 /** Returns the role of a heading, and how far down its name is among the names of that role. */
@@ -61,7 +61,8 @@ export function descriptionIn(heading: string): { role: Description; rank: numbe
   return undefined;
 }
 
-const REQUESTS = '(ops?|operations?|reqs?|requests?|txn?s?|transactions?|queries|msgs?|commits)';
+const REQUESTS =
+  '(ops?|operations?|reqs?|requests?|txn?s?|transactions?|queries|msgs?|messages|commits|cmds?|commands)';
 const PER_SECOND = '(per_)?(s|sec|second)';
 const ERRORS = '(errors?|errs?|failed|fails?|failures)';
 const LATENCY = /(^|_)(latency|latencies|lat|response_time|resp_time|response|rtt|rt)(?=_|$)/;
@@ -69,7 +70,9 @@ const whole = (pattern: string): RegExp => new RegExp(`^(${pattern})$`);
 
 const FAILED = whole(`${ERRORS}_(${REQUESTS}_)?${PER_SECOND}`);
 const RATE_UNIT = `k?_?(${REQUESTS}_${PER_SECOND}|[tqr]ps|ops|iops)|(1_)?${PER_SECOND}`;
-const THROUGHPUT = whole(`(throughput|goodput|tput|thr|thpt|thrpt|thruput)(_(${RATE_UNIT}))?|${RATE_UNIT}`);
+const THROUGHPUT = whole(
+  `(throughput|goodput|tput|thr|thru|thpt|thrpt|thruput)(_(${RATE_UNIT}))?|${RATE_UNIT}`,
+);
 const COUNT = whole(`count|successes|(${REQUESTS}_)?(ok|succeeded)|(ok|successful)_${REQUESTS}`);
 const ERROR_COUNT = whole(`((${REQUESTS}|n|num)_)?${ERRORS}(_(count|${REQUESTS}))?`);
 
@@ -93,14 +96,17 @@ export function measureIn(heading: string): Measure | undefined {
   if (ERROR_COUNT.test(name)) return { name: 'errors', kind };
   // `ops` alone is a rate, as in go-ycsb, but `total_ops` is a number of requests
   if (COUNT.test(name) || (name === 'ops' && all.includes('total'))) return { name: 'count', kind };
-  const rate = name.replace(/(^|_)(avg|average|mean|achieved|actual|measured)(?=_|$)/, '').replace(/^_/, '');
+  const rate = name
+    .replace(/(^|_)(avg|average|mean|achieved|actual|measured|sustained|observed|effective)(?=_|$)/, '')
+    .replace(/^_/, '');
   const isOnlyUnit = /^(s|sec|second)$/.test(rate) && (kinds.length === 0 || rate !== name);
   if (THROUGHPUT.test(rate) && !isOnlyUnit)
     return { name: 'throughput', kind, factor: /(^|_)k/.test(rate) ? 1000 : 1 };
   const statistic = stem
     .replace(LATENCY, '')
     .replace(/_?(percentile|pct|time)/, '')
-    .replace(/^_/, '');
+    .replace(/^_/, '')
+    .replace(/^(p\d+)_(mean|avg)$|^(?:mean|avg)_(p\d+)$/, '$1$3');
   if (/^(mean|avg|average)(lat(ency)?)?$/.test(statistic) || (statistic === '' && LATENCY.test(stem)))
     return { name: 'mean', kind, unit };
   if (/^(median|med|[pq]?_?50(th|p)?(_0+)?)$/.test(statistic) && name !== '50')
@@ -114,17 +120,39 @@ export function isPlainLatency(heading: string): boolean {
   return measureIn(heading)?.name === 'mean' && !/mean|avg|average/i.test(heading);
 }
 
-const RESULT_WORD = whole(
-  `p\\d+|\\d+th|percentile|std|stdd?ev|sd|stderr|ci\\d*|variance|mean|avg|average|median|slowest|fastest|throughput|${ERRORS}|usage|util|utilization|used|timestamp|date|datetime|started|finished`,
+export const isResult = (heading: string): boolean =>
+  ['throughput', ...LATENCIES].includes(measureIn(heading)?.name ?? '');
+
+const STATISTIC_OR_TIME = whole(
+  'p\\d+|\\d+th|percentile|std|stdd?ev|sd|stderr|ci\\d*|variance|slowest|fastest|timestamp|date|datetime|started|finished',
 );
 
-/** Whether a column that is not used has, by its name, a further result or the time of a run. It then tells no settings apart. */
-export function isOtherResult(heading: string): boolean {
+/** Whether a heading names a statistic that is not stored, such as p95, or the time or number of a row. These are never parameters. */
+export function isStatisticOrTime(heading: string): boolean {
   const name = wordsOf(heading);
   const isExtreme = /(^|_)(min|max)(_|$)/.test(name) && measureIn(name.replace(/min|max/, 'mean'));
   return (
-    Boolean(isExtreme || measureIn(heading)) ||
-    /^(unnamed_\d+|index|time|start|end|(start|end)_time|success_rate)?$/.test(name) ||
-    name.split('_').some((word) => RESULT_WORD.test(word))
+    Boolean(isExtreme) ||
+    /^(unnamed_\d+|index|time|start|end|(start|end)_time)?$/.test(name) ||
+    name.split('_').some((word) => STATISTIC_OR_TIME.test(word))
   );
+}
+
+/** Finds the heading that a user means. A field of nested JSON may be given with its whole path. */
+export function headingNamed(headings: readonly string[], name: string): string | undefined {
+  return (
+    headings.find((heading) => heading === name) ??
+    headings.find((heading) => isSameName(heading, name)) ??
+    headings.find((heading) => name.endsWith(`.${heading}`))
+  );
+}
+
+/** The headings of the metric, its value and its unit. Undefined unless the table is a long one. */
+export function longColumns(
+  headings: readonly string[],
+): { metric: string; value: string; unit?: string } | undefined {
+  const find = (names: RegExp) => headings.find((heading) => names.test(plainName(heading)));
+  const metric = find(/^(metric|measure|measurement|stat|statistic|variable)(_name)?$/) ?? find(/^name$/);
+  const value = find(/^(metric_)?(value|val)$/);
+  return metric && value && !headings.some(isResult) ? { metric, value, unit: find(/^units?$/) } : undefined;
 }

@@ -4,13 +4,14 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { numberIn } from '../../common/read-table.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
 import { unitIn } from '../logs/column-names.js';
 import { UNIT_NS } from '../logs/layout.js';
-import { shellWord } from '../logs/shell-word.js';
 import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { LATENCIES } from './headings.js';
 import { type Kind, NOT_MEASURED, type Total } from './run.js';
+import { meansFailed } from './status.js';
 
 /** Reads a number of at least 0. `text` is the part of the cell that has it. */
 export type NumberReader = (row: GridRow, heading: string, text?: string) => number | null;
@@ -36,6 +37,8 @@ export function numberReader({ rows }: Grid): NumberReader {
   };
 }
 
+const RATE_SUFFIX = / ?((ops?|req|tx)?\/s(ec)?|[tqr]ps)$/i;
+
 const isLatency = ({ name }: MeasureColumn): boolean => LATENCIES.some((one) => one === name);
 
 /** Returns a total for each kind of request that has a rate or a latency. `rowKind` is for the columns that name none. */
@@ -48,8 +51,10 @@ export function totalsIn(
   const cellOf = (column?: MeasureColumn): number | null => {
     if (!column) return null;
     const { heading, name, factor = 1 } = column;
-    if (name === 'throughput' || name === 'failed') return scale(read(row, heading), factor);
     const cell = row.fields[heading] ?? '';
+    if (meansFailed(cell)) return null;
+    if (name === 'throughput' || name === 'failed')
+      return scale(read(row, heading, cell.replace(RATE_SUFFIX, '')), factor);
     // a column such as `error` may have a message in place of a number
     if (name === 'count' || name === 'errors')
       return /^\d[\d.,'’ e+]*$/i.test(cell) ? numberIn(row, heading, true) : null;
@@ -64,7 +69,8 @@ export function totalsIn(
   const seconds = cellOf(measures.find(({ name }) => name === 'seconds')) || null;
   const byKind = groupBy(measures, ({ kind }) => (kind === ANY_REQUEST ? rowKind : kind));
   return [...byKind].flatMap(([kind, own]) => {
-    const value = (name: MeasureColumn['name']) => cellOf(own.find((one) => one.name === name));
+    const value = (name: MeasureColumn['name']) =>
+      cellOf(own.find((column) => column.name === name && row.fields[column.heading]));
     const rateOf = (name: 'count' | 'errors') => (seconds ? scale(value(name), 1 / seconds) : null);
     const throughput_per_s = value('throughput') ?? rateOf('count');
     // scripts write a latency of 0 where nothing was answered
@@ -83,11 +89,28 @@ export function scale(value: number | null, factor: number): number | null {
   return value === null || factor === 1 ? value : Number((value * factor).toPrecision(14));
 }
 
+/** The word for a column in `--columns`. */
+export const roleOf = ({ kind, name }: MeasureColumn): string =>
+  kind === ANY_REQUEST ? name : `${kind}_${name}`;
+
+/** The pairs for `--columns` that give a unit to each latency without one. */
+export function unitPairs({ fields }: GridRow, measures: readonly MeasureColumn[], unit: string): string[] {
+  return measures
+    .filter((column) => column === measures.find((first) => roleOf(first) === roleOf(column)))
+    .filter(
+      (column) =>
+        isLatency(column) && !column.unit && !/\ds$|\p{L}s$| s$/u.test(fields[column.heading] ?? ''),
+    )
+    .map((column) => `${roleOf(column)}=${optionName(column.heading)}:${unit}`);
+}
+
 function unknownUnit(row: GridRow, heading: string, measures: readonly MeasureColumn[]): UserError {
-  const pairs = measures
-    .filter((one) => isLatency(one) && !one.unit)
-    .map((one) => `${one.kind === ANY_REQUEST ? '' : `${one.kind}_`}${one.name}=${one.heading}:UNIT`);
-  return new UserError(
-    `${row.place(heading)}: the unit of ${row.fields[heading]} is not known. Add --columns ${shellWord(pairs.join(','))}, with s, ms, us or ns for UNIT`,
+  const units = { ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds', s: 'seconds' };
+  return new AmbiguousColumns(
+    `${row.place(heading)}: the unit of ${row.fields[heading]} is not known`,
+    Object.entries(units).map(([unit, name]) => ({
+      when: `For ${name}`,
+      pairs: unitPairs(row, measures, unit),
+    })),
   );
 }

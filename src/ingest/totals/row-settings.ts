@@ -6,6 +6,7 @@ import { faultWords } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { SEVERITY_UNITS, type SeverityUnit } from '../../vocabulary/severity-units.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import type { Told } from '../logs/options.js';
 import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
 import type { Columns } from './columns.js';
 import { meansNoFault, roleNamed, splitRole, withoutTrial } from './fault-words.js';
@@ -18,15 +19,16 @@ export function textOf({ fields }: GridRow, { described }: Columns, role: Descri
   return heading === undefined ? '' : (fields[heading] ?? '');
 }
 
-export function settingsIn(row: GridRow, columns: Columns, read: NumberReader): RunSettings {
+export function settingsIn(row: GridRow, columns: Columns, read: NumberReader, told: Told): RunSettings {
   const { described, others } = columns;
   const text = (role: Description) => textOf(row, columns, role);
   const whole = (role: Description) => positiveIn(row, described[role] ?? role, true);
   // a user's workload `reads` is not the one of this project
   const workload = described.fault_label && RUN_WORKLOAD_NAMES.find((name) => name === text('workload'));
   const rate = /^\d[\d.,]*$/.test(text('rate')) ? read(row, described.rate ?? 'rate') : null;
+  const fault = faultNameIn(row, columns, told);
   return {
-    ...((described.fault ?? described.fault_label) !== undefined && faultIn(row, columns, read)),
+    ...(fault !== undefined && faultIn(fault, row, columns, read)),
     ...(text('database') && { database: databaseName(text('database')) }),
     ...(text('release') && { debian_release: text('release') }),
     ...(text('workers') && { workers: whole('workers') }),
@@ -35,13 +37,8 @@ export function settingsIn(row: GridRow, columns: Columns, read: NumberReader): 
     ...(workload && { workload }),
     ...(/^\d/.test(text('rate')) && rate !== 0 && { arrivals: 'open', offered_per_s: rate }),
     facts: {
-      ...Object.fromEntries(
-        others.map((heading) => [
-          /^\d+$/.test(heading) ? `column_${heading}` : heading,
-          withoutTrial(row.fields[heading] ?? ''),
-        ]),
-      ),
-      ...(!described.fault && { role: text('target_role'), severity: text('severity') }),
+      ...Object.fromEntries(others.map(({ name }) => [factName(name), withoutTrial(row.fields[name] ?? '')])),
+      ...(fault === undefined && { role: text('target_role'), severity: text('severity') }),
       ...(!workload && { workload: text('workload') }),
       ...factsInVariant(text('variant')),
       rate: String(rate ?? text('rate')),
@@ -55,9 +52,28 @@ function factsInVariant(text: string): Record<string, string> {
   return Object.fromEntries(pairs.map((pair) => pair ?? ['variant', text]));
 }
 
-function faultIn(row: GridRow, columns: Columns, read: NumberReader): RunSettings {
+export const factName = (heading: string): string => (/^\d+$/.test(heading) ? `column_${heading}` : heading);
+
+export const isToldBaseline = (row: GridRow, columns: Columns, { values }: Told): boolean =>
+  (['fault', 'severity'] as const).some((role) =>
+    values.baseline?.includes(withoutTrial(textOf(row, columns, role)).toLowerCase()),
+  );
+
+/** Undefined if the table has no faults. A column of levels alone is one fault, whose baseline is the level 0. */
+function faultNameIn(row: GridRow, columns: Columns, told: Told): string | undefined {
+  const { fault, fault_label, severity } = columns.described;
+  if (isToldBaseline(row, columns, told)) return NO_FAULT;
+  if ((fault ?? fault_label) !== undefined)
+    return withoutTrial(textOf(row, columns, 'fault')) || textOf(row, columns, 'fault_label');
+  if (!severity || !(severity in row.fields) || !(told.totalsColumns?.['severity'] ?? told.values.baseline))
+    return undefined;
+  const level = textOf(row, columns, 'severity');
+  const isZero = meansNoFault(level) || /^0([.,]0+)?\D*$/.test(level);
+  return isZero && !told.values.baseline ? NO_FAULT : (told.fault ?? severity);
+}
+
+function faultIn(given: string, row: GridRow, columns: Columns, read: NumberReader): RunSettings {
   const text = (role: Description) => textOf(row, columns, role);
-  const given = withoutTrial(text('fault')) || text('fault_label');
   if (meansNoFault(given)) return { fault: NO_FAULT, target_role: 'none' };
   const toldRole = roleNamed(text('target_role')) ?? findName(TARGET_ROLES, text('target_role'));
   const { name, role } = toldRole ? { name: given, role: toldRole } : splitRole(given);

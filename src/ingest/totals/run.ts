@@ -12,10 +12,14 @@ export interface TotalsRun {
   runName?: string;
   /** The load tool whose summary it is. */
   tool?: string;
-  /** Empty if the tool ended before its summary. */
+  /** Empty if the run failed. */
   totals: Total[];
   /** What its file tells. `fault` is missing if the file does not tell that. */
   settings: RunSettings;
+  /** Why it has no totals. */
+  failure?: string;
+  /** Whether it had a target rate, which its file does not state. */
+  lacksRate?: boolean;
   /** Whether it only filled the store. */
   isLoadPhase?: boolean;
 }
@@ -41,15 +45,38 @@ export function kindNamed(word: string): Kind | undefined {
   return KIND_WORDS.find(([, words]) => words.test(word))?.[0];
 }
 
-/** Leaves out the total of all requests if reads and writes have their own rates and latencies, so that no request counts twice. */
+/** Rates that differ by less than this only differ in their rounding, or in where their time began. */
+export const RATE_TOLERANCE = 0.05;
+
+/** Whether the reads and writes of a run add up to its overall throughput, if it has one. */
+export function addsUp(totals: readonly Total[]): boolean {
+  const overall = totals.find(({ kind }) => kind === ANY_REQUEST)?.throughput_per_s ?? null;
+  const rates = totals.flatMap(({ kind, throughput_per_s }) =>
+    kind === ANY_REQUEST ? [] : (throughput_per_s ?? []),
+  );
+  return (
+    overall === null ||
+    Math.abs(rates.reduce((sum, rate) => sum + rate, 0) - overall) <= RATE_TOLERANCE * overall
+  );
+}
+
+/** Whether the total of all requests only repeats those of the reads and writes. */
+export function isSumRedundant(totals: readonly Total[]): boolean {
+  const sum = totals.find(({ kind }) => kind === ANY_REQUEST);
+  const parts = totals.filter((total) => total !== sum);
+  const metrics = ['throughput_per_s', 'mean_ms', 'p50_ms', 'p99_ms'] as const;
+  return (
+    !sum ||
+    (addsUp(totals) &&
+      metrics.every((metric) => sum[metric] === null || parts.some((part) => part[metric] !== null)))
+  );
+}
+
+/** Leaves out the total of all requests, so that no request counts twice. */
 export function withoutSum(totals: readonly Total[]): Total[] {
   const sum = totals.find(({ kind }) => kind === ANY_REQUEST);
-  const parts = totals.filter((one) => one !== sum);
+  const parts = totals.filter((total) => total !== sum);
   if (!sum) return parts;
-  const hasRate = (one: Total) => one.throughput_per_s !== null;
-  const hasLatency = (one: Total) => (one.mean_ms ?? one.p50_ms ?? one.p99_ms) !== null;
-  const tellsMore = [hasRate, hasLatency].some((has) => has(sum) && !parts.some(has));
-  if (tellsMore || parts.length === 0) return [...totals];
   if (sum.failed_per_s === 0) return parts.map((one) => ({ ...one, failed_per_s: 0 }));
   const hidesFailures = sum.failed_per_s !== null && parts.every((one) => one.failed_per_s === null);
   const note = 'some reads or writes failed';

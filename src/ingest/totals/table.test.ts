@@ -43,7 +43,7 @@ test('--columns names other columns, and a unit is never guessed', async (contex
   });
   const numbered = await read(context, 'a, 50, 900\n', { columns: 'throughput=2,p99=3:us' });
   assert.deepEqual([...named.numbers, ...numbered.numbers], ['request,50,,,0.9', 'request,50,,,0.9']);
-  await assertUserError(read(context, 'tps,p99\n5,7\n'), /line 2, column p99: the unit.*p99=p99:UNIT/);
+  await assertUserError(read(context, 'tps,p99\n5,7\n'), /line 2, column p99: the unit.*p99=p99:us/s);
   await assertUserError(
     read(context, 'threads,tps\n1,-1\n'),
     /line 2, column tps: expected a number of at least 0/,
@@ -103,7 +103,7 @@ test('an unknown column tells settings or faults apart, unless it is a result', 
     'slow, quota 10 {"nodes":3}',
     'slow, quota 20 {"nodes":3}',
   ]);
-  assert.match(notes, /runs that differ in nodes.*faults that differ in quota.*not used.*: cpu/s);
+  assert.match(notes, /Not used: cpu.*runs that differ in nodes.*faults that differ in quota/s);
   const joined = await read(context, text, { columns: 'ignore=nodes+quota' });
   assert.deepEqual(joined.settings, ['baseline', 'baseline', 'slow', 'slow']);
 });
@@ -189,4 +189,143 @@ test('another program’s manifest.json does not make its folder a capture', asy
 test('a count of errors becomes a rate', async (context) => {
   const { totals } = await read(context, 'workers,duration_s,throughput,errors\n8,20,100,50\n');
   assert.equal(totals[0]?.failed_per_s, 2.5);
+});
+
+test.for([
+  ['pandas', ',fault,role,threads,tps\n0,none,,8,40\n1,crash,leader,8,20\n'],
+  ['write.csv of R', '"","fault","role","threads","tps"\n"1","none",NA,8,40\n"2","crash","leader",8,20\n'],
+  ['write.table of R', '"fault" "role" "threads" "tps"\n"1" "none" NA 8 40\n"2" "crash" "leader" 8 20\n'],
+  ['a sheet with a title', 'Throughput,,,\n,,,\nfault,role,threads,tps\nnone,,8,40\ncrash,leader,8,20\n'],
+  ['to_json of pandas', '{"fault":{"0":"none","1":"leader_crash"},"tps":{"0":40,"1":20}}'],
+  [
+    'JSON by scenario',
+    '{"baseline":{"tps":40,"cpu":{"mean":3}},"leader_crash":{"tps":20,"cpu":{"mean":NaN}}}',
+  ],
+  [
+    'JSON with samples',
+    '[{"fault":"none","stats":{"tps":40},"samples":[{"tps":1},{"tps":2}]},{"fault":"leader_crash","stats":{"tps":20}}]',
+  ],
+  [
+    'a long table',
+    'fault,metric,value,unit\nnone,throughput,40,ops/s\nnone,cpu,3,%\nleader_crash,throughput,20,ops/s\n',
+  ],
+] as const)('a table is read as saved by %s', async ([, text], context) => {
+  const { numbers, faults } = await read(context, text);
+  assert.deepEqual([...faults, ...numbers], ['none none', 'crash leader', 'request,40,,,', 'request,20,,,']);
+});
+
+test('an empty fault is merged with the cell above only if the baseline has a name', async (context) => {
+  const merged = await read(context, 'fault,role,tps\nnone,,9\n,,8\ncrash,leader,2\n,,3\n,follower,7\n');
+  assert.deepEqual(merged.faults, [
+    'none none',
+    'none none',
+    'crash leader',
+    'crash leader',
+    'crash follower',
+  ]);
+  assert.match(merged.notes, /merged with the cell above, in fault, role/);
+  assert.deepEqual((await read(context, 'fault,role,tps\ncrash,leader,2\n,,9\n')).faults, [
+    'crash leader',
+    'none none',
+  ]);
+});
+
+test.for<[string, string, number]>([
+  ['a counter along a curve', 'clients,tps,retries\n1,9,0\n4,30,0\n16,60,17\n', 1],
+  ['a counter in numbered trials', 'clients,trial,retries,tps\n1,1,0,9\n1,2,2,8\n4,1,0,30\n4,2,2,31\n', 1],
+  ['a row number', 'no,clients,tps\n1,1,9\n2,1,8\n3,4,30\n4,4,31\n', 1],
+  ['a result that 0.5.0 knew by its name', 'clients,tps,cpu_usage\n1,9,10\n1,8,20\n4,30,50\n4,31,50\n', 1],
+  ['failed nodes at each load', 'failed_nodes,clients,tps\n0,1,9\n0,4,30\n1,1,5\n1,4,20\n', 2],
+  ['failures at each load', 'failures,clients,tps\n0,1,9\n0,4,30\n1,1,5\n1,4,20\n', 2],
+  ['an injected delay', 'rtt_set_ms,clients,tps\n0,1,9\n0,4,30\n20,1,5\n20,4,20\n', 2],
+  ['a sweep in the last column', 'tps,batch\n9,1\n50,16\n80,256\n', 3],
+  ['a parameter with loads of its own', 'nodes,clients,tps\n3,1,9\n3,2,15\n5,4,20\n5,8,22\n', 2],
+])('an extra column with %s', async ([, text, curves], context) => {
+  const { settings, totals } = await read(context, text);
+  assert.equal(new Set(settings).size, curves);
+  assert.ok(totals.every(({ kind }) => kind === 'request'));
+});
+
+test('the user names the baseline, or the column with the level of a fault', async (context) => {
+  const named = await read(context, 'network,tps\nLocalhost,9\nwan,2\n', { values: 'baseline=localhost' });
+  assert.deepEqual(named.faults, ['none none', 'wan unknown']);
+  const options = { columns: 'severity=rtt_ms', fault: 'network-delay', role: 'leader' } as const;
+  assert.deepEqual((await read(context, 'rtt_ms,tps\n0,9\n50,2\n', options)).faults, [
+    'none none',
+    'network-delay leader 50 ms',
+  ]);
+  await assertUserError(
+    read(context, 'fault,tps\nlan,9\n', { values: 'baseline=local' }),
+    /no fault or level .* is local/,
+  );
+});
+
+test('a column that the user names is never replaced', async (context) => {
+  const text = 'during,duration_s,read_count,write_count\n80,10,900,900\n';
+  const { numbers, notes } = await read(context, text, { columns: 'throughput=during' });
+  assert.deepEqual(numbers, ['request,80,,,']);
+  assert.match(notes, /Not used: read_count, write_count/);
+  assert.deepEqual((await read(context, 'good,seconds,tps\n50,10,9\n', { columns: 'count=good' })).numbers, [
+    'request,5,,,',
+  ]);
+});
+
+test('overall columns stay unless reads and writes repeat them', async (context) => {
+  assert.deepEqual((await read(context, 'read_tps,read_mean_ms,p99_ms\n9,2,40\n')).numbers, [
+    'read,9,2,,',
+    'request,,,,40',
+  ]);
+  assert.deepEqual((await read(context, 'tps,write_tps\n10,1\n')).numbers, ['request,10,,,', 'write,1,,,']);
+  assert.match((await read(context, 'tps,read_tps,write_tps\n10,9,1\n')).notes, /Not used: tps/);
+});
+
+test('a row without numbers is a failed run, and a footnote is none', async (context) => {
+  const { runs } = await read(
+    context,
+    'fault,threads,tps\nnone,8,9\nswap,8,OOM\ncrash,8,\nMeasured in May,,\n',
+  );
+  assert.deepEqual(
+    runs.map(({ row }) => `${row.fault} ${row.status}`),
+    ['none complete', 'swap failed', 'crash failed'],
+  );
+});
+
+test.for([undefined, 'start=time_s', 'end=time_s'])(
+  'totals of each second are no requests, with --columns %s',
+  async (columns, context) => {
+    const rows = [0, 1, 2, 3, 4, 5].map((second) => `${second},640,6.2\n`).join('');
+    await assertUserError(
+      read(context, `time_s,ops_per_sec,latency_ms\n${rows}`, { columns }),
+      /each interval of a run/,
+    );
+  },
+);
+
+test('a run that its table calls failed has no totals', async (context) => {
+  const { numbers, runs } = await read(
+    context,
+    'scenario,success,latency_ms\nhealthy,True,20\nno_quorum,False,1\n',
+  );
+  assert.deepEqual([numbers, runs[1]?.row.status], [['request,,20,,'], 'failed']);
+});
+
+test('the writes of a row are its updates, or else its inserts', async (context) => {
+  const text = 'workload,update_avg,insert_avg\nA,300,\nD,,700\n';
+  await assertUserError(read(context, text), /--columns write_mean=update_avg:us$/m);
+  assert.deepEqual((await read(context, text, { columns: 'write_mean=update_avg:us' })).numbers, [
+    'write,,0.3,,',
+    'write,,0.7,,',
+  ]);
+});
+
+test('means over trials keep their statistic, and the duration of a job is not that of the run', async (context) => {
+  const { numbers, totals } = await read(context, 'duration_ms,thru_avg_ops_s,p50_mean_ms\n5,40,900\n');
+  assert.deepEqual([numbers, totals[0]?.seconds], [['request,40,,900,'], null]);
+});
+
+test('a chosen number of requests is not averaged away', async (context) => {
+  await assertUserError(
+    read(context, 'request_count,tps\n1000,5\n10000,9\n'),
+    /differ only in request_count/,
+  );
 });

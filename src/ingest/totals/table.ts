@@ -7,12 +7,24 @@ import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
 import type { RunSettings } from '../told-run.js';
-import { type Columns, columnsOf } from './columns.js';
+import { type Columns, columnsOf, type MeasureColumn } from './columns.js';
+import { withParameters } from './extra-columns.js';
 import { type Grid, type GridRow, readGrid } from './grid.js';
-import { isPlainLatency } from './headings.js';
-import { numberReader, totalsIn } from './numbers.js';
-import { settingsIn, textOf } from './row-settings.js';
-import { type Kind, kindNamed, type Total, type TotalsRun, withoutSum } from './run.js';
+import { isPlainLatency, isResult } from './headings.js';
+import { pivoted } from './long-table.js';
+import { fillMergedCells } from './merged-cells.js';
+import { numberReader, roleOf, totalsIn } from './numbers.js';
+import { factName, isToldBaseline, settingsIn, textOf } from './row-settings.js';
+import {
+  addsUp,
+  isSumRedundant,
+  type Kind,
+  kindNamed,
+  type Total,
+  type TotalsRun,
+  withoutSum,
+} from './run.js';
+import { isMarkedFailed, isRun, withoutSumRows } from './run-rows.js';
 
 interface ReadRow {
   row: GridRow;
@@ -20,42 +32,101 @@ interface ReadRow {
   settings: RunSettings;
 }
 
-/** The first cell of a row that a spreadsheet computes from the others. */
-const SUM_ROW = /^(grand total|totals?|sum|average|mean|avg|median|std|stdd?ev)[:.]?$/i;
-
 export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; notes: string[] } {
-  const whole = readGrid(table);
-  const firstCell = ({ fields }: GridRow) => whole.headings.map((one) => fields[one]).find(Boolean) ?? '';
-  const beginsWithKind = whole.rows.every((row) => kindNamed(firstCell(row)));
-  const grid = {
-    ...whole,
-    rows: whole.rows.filter((row) => beginsWithKind || !SUM_ROW.test(firstCell(row))),
+  const whole = pivoted(readGrid(table, told));
+  const ofRuns = withoutSumRows(whole);
+  const found = columnsOf(ofRuns, told);
+  const kept = { ...ofRuns, rows: ofRuns.rows.filter((row) => isRun(row, found)) };
+  const { grid, filled } =
+    table.source.format === 'csv' ? fillMergedCells(kept, found) : { grid: kept, filled: [] };
+  const { columns, parameters } = withParameters(grid, found, told);
+  if (told.values.baseline && !grid.rows.some((row) => isToldBaseline(row, columns, told)))
+    throw new UserError(
+      `--values: no fault or level in ${grid.path} is ${told.values.baseline.join(' or ')}: give the value as the table spells it`,
+    );
+  const measures = usedMeasures(grid, columns);
+  const rows = readRows(grid, { ...columns, measures }, told);
+  if (rows.every(({ totals }) => totals.length === 0))
+    throw new UserError(`${grid.path} has no row with a throughput or a latency`);
+  const trailing = columns.others
+    .filter(({ isAmongResults }) => isAmongResults)
+    .map(({ name }) => factName(name));
+  const extraColumns = {
+    parameters: parameters.map(factName),
+    unused: columns.unused.map(factName),
+    trailing,
   };
-  const columns = columnsOf(grid, told);
-  refuseTimeSeries(grid, columns);
-  const rows = readRows(grid, columns, told);
-  if (rows.length === 0) throw new UserError(`${grid.path} has no row with a throughput or a latency`);
+  for (const { settings } of rows) settings.extraColumns = extraColumns;
   followBaselines(rows, columns);
-  const kept = new Set(rows.map(({ row }) => row));
-  const leftOut = whole.rows.filter((row) => !kept.has(row)).map(({ line }) => line);
-  const notes = columnNotes(columns);
+
+  const runs = runsOf(rows, columns);
+  const overall = columns.described.kind
+    ? []
+    : measures.filter(({ kind, name }) => kind === ANY_REQUEST && isResult(name));
+  const dropsSum =
+    !columns.described.setting &&
+    !overall.some(({ isTold }) => isTold) &&
+    runs.every(({ totals }) => isSumRedundant(totals));
+  if (dropsSum) for (const run of runs) run.totals = withoutSum(run.totals);
+
+  const notes = columnNotes(
+    columns,
+    measures.filter((column) => !(dropsSum && overall.includes(column))),
+  );
+  const lines = new Set(rows.map(({ row }) => row.line));
+  const leftOut = whole.rows.map(({ line }) => line).filter((line) => !lines.has(line));
+  if (filled.length > 0)
+    notes.push(`empty cells are read as merged with the cell above, in ${filled.join(', ')}`);
   if (leftOut.length > 0)
-    notes.push(`left out these lines, which have no numbers or sum up others: ${leftOut.join(', ')}`);
-  return { runs: runsOf(rows, columns), notes };
+    notes.push(
+      `left out these lines, which have no throughput or latency, or sum up others: ${leftOut.join(', ')}`,
+    );
+  return { runs, notes };
 }
 
-function readRows(grid: Grid, columns: Columns, { values }: Told): ReadRow[] {
+/** A count is only needed for a missing rate. It must not contradict a throughput that the user named. */
+function usedMeasures(grid: Grid, columns: Columns): MeasureColumn[] {
+  const read = numberReader(grid);
+  const runs = grid.rows.map((row) => totalsIn(row, columns.measures, ANY_REQUEST, read));
+  // a duration that is far shorter than a request is not that of the run
+  const isTooShort = runs
+    .flat()
+    .some(({ seconds, mean_ms, p50_ms }) => seconds && (mean_ms ?? p50_ms ?? 0) > 10_000 * seconds);
+  const measures = columns.measures.filter(({ name, isTold }) => name !== 'seconds' || isTold || !isTooShort);
+  const hasSeconds = measures.some(({ name }) => name === 'seconds');
+  const isRateTold = measures.some(
+    ({ name, kind, isTold }) => name === 'throughput' && kind === ANY_REQUEST && isTold,
+  );
+  const contradicts = isRateTold && !runs.every(addsUp);
+  const hasRate = (kind: Kind) =>
+    measures.some(
+      (rate) =>
+        rate.name === 'throughput' &&
+        rate.kind === kind &&
+        grid.rows.every(({ fields }) => fields[rate.heading]),
+    );
+  return measures.filter(
+    ({ name, kind, isTold }) =>
+      name !== 'count' || (hasSeconds && !hasRate(kind) && (isTold || !contradicts)),
+  );
+}
+
+function readRows(grid: Grid, columns: Columns, told: Told): ReadRow[] {
+  const { values } = told;
   const read = numberReader(grid);
   const opOf = (row: GridRow) => textOf(row, columns, 'kind').toLowerCase();
   const kindOf = (op: string): Kind =>
     (['read', 'write'] as const).find((kind) => values[kind]?.includes(op)) ?? kindNamed(op) ?? ANY_REQUEST;
   const opsByKind = groupBy([...new Set(grid.rows.map(opOf))], kindOf);
-  return grid.rows.flatMap((row) => {
+  return grid.rows.map((row) => {
     const op = opOf(row);
-    const totals = totalsIn(row, columns.measures, kindOf(op), read);
-    if (totals.length === 0) return [];
+    const measured = totalsIn(row, columns.measures, kindOf(op), read);
+    // a run that served nothing is a result, whatever its status
+    const totals = isMarkedFailed(row, columns)
+      ? measured.filter(({ throughput_per_s }) => throughput_per_s === 0)
+      : measured;
     for (const total of totals) total.note = textOf(row, columns, 'note') || total.note;
-    const settings = settingsIn(row, columns, read);
+    const settings = settingsIn(row, columns, read, told);
     // inserts are no trials of updates, and an unknown operation is no sum of the others
     const isUnknown = kindOf(op) === ANY_REQUEST && !kindNamed(op);
     if (isUnknown || opsByKind.get(kindOf(op))?.length !== 1) settings.facts = { ...settings.facts, op };
@@ -96,48 +167,28 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
       );
     return {
       runName: hasIds ? idOf(first) : `line-${first.row.line}`,
-      totals: columns.described.setting ? totals : withoutSum(totals),
+      totals,
+      ...(totals.length === 0 && {
+        failure: isMarkedFailed(first.row, columns)
+          ? `as its column ${columns.status} says`
+          : 'its row has no throughput or latency',
+      }),
       settings: first.settings,
     };
   });
 }
 
-/** Whether a heading may be that of the time within a run. */
-const CLOCK = /^(t|ts|time|timestamp|sec|seconds?|elapsed|interval)(_(s|secs?|seconds))?$/;
-/** A chosen limit. Runs take longer, or follow each other less evenly. */
-const MAX_STEP_S = 10;
-
-/** The seconds of one run are no trials. */
-function refuseTimeSeries(
-  { path, headings, rows }: Grid,
-  { described, others, unused, measures }: Columns,
-): void {
-  const first = rows.slice(0, 5);
-  const isConstant = (heading: string) => new Set(first.map(({ fields }) => fields[heading])).size === 1;
-  if (first.length < 5 || !Object.values(described).every(isConstant)) return;
-  const candidates = [...others, ...unused, ...measures.map(({ heading }) => heading)];
-  const clock = headings.find((heading) => {
-    if (!candidates.includes(heading) || !CLOCK.test(plainName(heading))) return false;
-    const times = first
-      .map(({ fields }) => fields[heading] ?? '')
-      .map((one) => (/^[\d.]+$/.test(one) ? Number(one) : Date.parse(one) / 1000));
-    const steps = times.slice(1).map((time, i) => Math.round(time - times[i]!));
-    return steps.every((step) => step === steps[0] && step > 0 && step <= MAX_STEP_S);
-  });
-  if (clock)
-    throw new UserError(
-      `${path} has totals for each interval of a run, as its column ${clock} shows: expected a row for each run, or for each request. If its rows are runs, add --columns ignore=${plainName(clock)}`,
-    );
-}
-
-function columnNotes({ measures, described, unused }: Columns): string[] {
+function columnNotes(columns: Columns, measures: readonly MeasureColumn[]): string[] {
+  const { described } = columns;
+  const unused = [
+    ...columns.unused,
+    ...columns.measures.filter((column) => !measures.includes(column)).map(({ heading }) => heading),
+  ];
   const roles = [
     ...Object.entries(described)
       .filter(([role, heading]) => role !== heading)
       .map((pair) => pair.join('=')),
-    ...measures.map(
-      ({ kind, name, heading }) => `${kind === ANY_REQUEST ? '' : `${kind}_`}${name}=${heading}`,
-    ),
+    ...measures.map((column) => `${roleOf(column)}=${column.heading}`),
   ];
   const vague = measures.filter(({ name, heading }) => name === 'mean' && isPlainLatency(heading));
   return [

@@ -2,23 +2,23 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { naturalOrder } from '../../common/natural-order.js';
 import { NOT_KNOWN } from '../../dataset/schema.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSameName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
+import { askForParameters, classifyColumns } from './parameters.js';
 
-type Use = 'setting' | 'fault' | 'result' | 'load' | 'name';
+type Use = 'setting' | 'fault' | 'result' | 'name';
 
 const NOTES: Record<Use, (names: string) => string> = {
   setting: (names) =>
-    `runs that differ in ${names} are different settings. If they are trials of one, add --columns ignore=NAME+NAME`,
+    `runs that differ in ${names} are different configurations. If they are trials of one, add --columns ignore=NAME+NAME. If a column has faults, name its baseline: --values baseline=VALUE`,
   fault: (names) =>
-    `faults that differ in ${names} are different settings. If a column tells how hard they are, add --columns severity=NAME`,
-  load: (names) => `not used, because the workers tell as much: ${names}`,
-  name: (names) => `not used, because they only name what other columns tell: ${names}`,
-  result: (names) =>
-    `not used, because nearly every run has its own value: ${names}. If a column is a setting, add --columns variant=NAME`,
+    `faults that differ in ${names} are different configurations. If a column has their level, add --columns severity=NAME`,
+  name: (names) => `not used, because they only name what other columns say: ${names}`,
+  result: (names) => `not used: ${names}. If a column is a parameter, add --columns parameters=NAME`,
 };
 
 const factOf = (run: RunToIngest, name: string): string => run.told?.facts?.[name] ?? '';
@@ -28,7 +28,9 @@ const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
  * Puts the facts in which runs differ into `client_settings`, which a fault shares with its baseline. Those that only describe a fault go
  * into `scenario`. Returns notes.
  */
-export function tellApart(runs: readonly RunToIngest[], ignored: readonly string[]): string[] {
+export function tellApart(all: readonly RunToIngest[], ignored: readonly string[]): string[] {
+  // the summary of a run that failed may lack its options
+  const runs = all.filter(({ row }) => row.status !== 'failed' || !row.client_version);
   const names = [...new Set(runs.flatMap(({ told }) => Object.keys(told?.facts ?? {})))];
   const systems = [...groupBy(runs, ({ row }) => row.database).values()];
   const differing = names.filter(
@@ -36,8 +38,12 @@ export function tellApart(runs: readonly RunToIngest[], ignored: readonly string
       !ignored.some((one) => isSameName(one, name)) &&
       systems.some((own) => new Set(own.map((run) => factOf(run, name))).size > 1),
   );
-  const byUse = groupBy(differing, (name) => useOf(name, runs, differing));
-  for (const run of runs) {
+  const parameters = parametersAmong(differing, runs);
+  const byUse = groupBy(
+    differing,
+    (name): Use => (parameters.includes(name) ? useOf(name, runs, parameters) : 'result'),
+  );
+  for (const run of all) {
     const { row, told } = run;
     const factsOf = (some: readonly string[] = []) =>
       some.map((name) => [name, factOf(run, name)] as const).filter(([, value]) => value !== '');
@@ -88,33 +94,56 @@ function joinedBaselineNotes(runs: readonly RunToIngest[]): string[] {
   return [...new Set(notes)];
 }
 
-function useOf(name: string, runs: readonly RunToIngest[], allNames: readonly string[]): Use {
-  if (
-    /^(rate|workload|variant|op)$/.test(name) ||
-    runs.some(({ told }) => told?.knownSettings?.includes(name))
-  )
-    return 'setting';
-  const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
-  const values = [...valuesOf(runs)];
-  const byWorkers = [...groupBy(runs, ({ row }) => row.workers).values()];
-  const mayBeLoad = byWorkers.length === values.length || /conn|thread|client/i.test(name);
-  if (mayBeLoad && byWorkers.every((same) => valuesOf(same).size === 1)) return 'load';
-  const splitsRunsAlikeIn = (facts: readonly string[]) => {
-    const alike = groupBy(runs, (run) => {
-      const { database, fault, target_role, severity, workers } = run.row;
-      return [database, fault, target_role, severity, workers, ...facts.map((one) => factOf(run, one))].join(
-        '\n',
-      );
-    });
-    return [...alike.values()].some((same) => valuesOf(same).size > 1);
-  };
-  const splitsTrials = splitsRunsAlikeIn([]);
-  // people choose round numbers
-  const measured = values.filter(
-    (one) => /^\d+[.,]\d*[1-9]0*$/.test(one) && one.replace(/^[0.,]+|\D|0+$/g, '').length >= 3,
+/** Whether a fact describes the load for certain, so that a fault shares it with its baseline. */
+const isOfLoad = (name: string, runs: readonly RunToIngest[]): boolean =>
+  /^(rate|workload|variant|op)$/.test(name) || runs.some(({ told }) => told?.knownSettings?.includes(name));
+
+function curveOf(run: RunToIngest, facts: readonly string[]): string {
+  const { database, fault, target_role, severity } = run.row;
+  return [
+    database,
+    fault,
+    target_role,
+    severity,
+    run.told?.faultDetails,
+    ...facts.map((name) => factOf(run, name)),
+  ].join('\n');
+}
+
+/** Each table has decided on the columns that vary within it. This decides on those that only differ between files. */
+function parametersAmong(names: readonly string[], runs: readonly RunToIngest[]): string[] {
+  const isListed = (list: 'parameters' | 'unused' | 'trailing', name: string) =>
+    runs.some(({ told }) => told?.extraColumns?.[list].includes(name));
+  const known = names.filter((name) => isOfLoad(name, runs) || isListed('parameters', name));
+  const open = names.filter((name) => !known.includes(name) && !isListed('unused', name));
+  const rows = runs
+    .toSorted((a, b) => naturalOrder(a.row.run_id, b.row.run_id))
+    .map((run) => ({
+      curve: curveOf(run, known),
+      load: String(run.row.workers),
+      trial: '',
+      values: run.told?.facts ?? {},
+    }));
+  const { parameters, ambiguous } = classifyColumns(
+    rows,
+    open.map((name) => ({ name, isAmongResults: isListed('trailing', name) })),
   );
-  const isOwnOfEach = values.length > Math.max(2, 0.8 * runs.length);
-  if (isOwnOfEach && (!splitsTrials || measured.length > values.length / 2)) return 'result';
+  // a column that the user added to a mapping is meant as a parameter
+  const doubtful = ambiguous.filter((name) => isListed('trailing', name));
+  const ofTables = known.filter((name) => isListed('parameters', name));
+  if (doubtful.length > 0)
+    throw askForParameters('these tables', { parameters: [...ofTables, ...parameters], ambiguous: doubtful });
+  return [...known, ...parameters, ...ambiguous];
+}
+
+/** Whether a parameter describes the load or the fault, or only repeats the others. */
+function useOf(name: string, runs: readonly RunToIngest[], allNames: readonly string[]): Use {
+  if (isOfLoad(name, runs)) return 'setting';
+  const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
+  const splitsRunsAlikeIn = (facts: readonly string[]) =>
+    [...groupBy(runs, (run) => `${curveOf(run, facts)}\n${run.row.workers}`).values()].some(
+      (same) => valuesOf(same).size > 1,
+    );
   const [ofBaseline, ...others] = valuesOf(runs.filter(isHealthy));
   if (ofBaseline === undefined) return 'setting';
   if (others.length > 0) {

@@ -1,5 +1,6 @@
 // Means and ratios over the rows of `performance`. The table `performance_summary` and every other output take them from here.
 
+import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
@@ -7,7 +8,7 @@ import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { sourceNames } from './names.js';
 import { type BlockValue, pairedBlocks, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
-import { type Setting, settings } from './settings.js';
+import { failedRuns, isTrialOf, type Setting, settings } from './settings.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
 /** The reads, or the writes, of a configuration: a bar, or a point of a curve. `trials` has the run of each of `rows`. */
@@ -32,7 +33,10 @@ export const performanceMeans = cached(async (data): Promise<Mean[]> => {
     const byKind = [...groupBy(rows, ({ kind }) => kind).values()];
     return byKind.map((ofKind) => meanOfRows(setting, ofKind, originOf(setting)));
   });
+  const failed = await failedRuns(data);
   for (const mean of all) {
+    const failures = failed.filter((run) => isTrialOf(run, mean)).length;
+    if (failures > 0) mean.notes.push(`the mean leaves out ${counted(failures, 'failed run')}`);
     const baseline = all.find(
       ({ setting, kind }) => setting === mean.rows[0]?.baseline && kind === mean.kind,
     );

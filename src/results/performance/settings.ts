@@ -68,6 +68,15 @@ export const uncountedRuns = cached(async (data): Promise<Trial[]> => {
   return runs.filter((run) => !counted.has(configurationKey(run)));
 });
 
+export const failedRuns = cached((data) =>
+  queryTrials(data, `status = 'failed' AND ${NOT_REPLACED} AND ${NOT_CALIBRATION}`),
+);
+
+export function isTrialOf(failed: Trial, { trials }: Setting): boolean {
+  const keyOf = (run: Trial) => `${sessionOf(run)} ${configurationKey({ ...run, severity_share: null })}`;
+  return trials.some((run) => keyOf(run) === keyOf(failed));
+}
+
 export function isBelowLimit({ fault, fault_confirmed }: Trial): boolean {
   return isLimit(fault) && fault_confirmed === false;
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { withDataset } from '../../compat/open.js';
@@ -70,4 +70,58 @@ test('a copy of a summary is no second trial', async (context) => {
   await run(cwd, 'ingest logs --fault none --out data');
   assert.match(await run(cwd, 'summary --data data'), /Left out, 1 run \(a copy of another run\): copy/);
   assert.deepEqual(await barsOf(join(cwd, 'data')), ['No fault||2|25|2']);
+});
+
+test.for<[string, string, string, string[]]>([
+  ['a result', 'speed,retries\n10,0\n20,3\n', 'If you measured', ['No fault||2|15|']],
+  [
+    'a parameter',
+    'speed,retries\n10,0\n20,3\n',
+    'If you chose',
+    ['No fault, retries=0||1|10|', 'No fault, retries=3||1|20|'],
+  ],
+  [
+    'a level',
+    'failed_nodes,speed\n0,20\n1,10\n',
+    'level of a fault',
+    ['No fault||1|20|', 'failed_nodes, 1|No fault|1|10|'],
+  ],
+  ['a unit', 'speed,avg\n10,2000\n', 'For microseconds', ['No fault||1|10|2']],
+])('the commands that refusals suggest read %s', async ([, table, choice, bars], context) => {
+  const cwd = writeFiles(context, { 'a.csv': table });
+  const suggestion = (message: string, when: string) =>
+    new RegExp(`${when}.*:\\n  npm run (.*)`).exec(message)?.[1]?.replace(' -- ', ' ');
+  const first = await run(cwd, 'ingest a.csv --out data', 1);
+  const named = table.includes('avg')
+    ? 'ingest a.csv --columns=throughput=speed --out data'
+    : suggestion(first, 'If speed is');
+  await run(cwd, String(suggestion(await run(cwd, String(named), 1), choice)));
+  assert.deepEqual(await barsOf(join(cwd, 'data')), bars);
+});
+
+test('where no option helps, the refusal shows a table that is read', async (context) => {
+  const message = await run(
+    writeFiles(context, { 'a.txt': 'Consensus TPS: 900 tx/s\n' }),
+    'ingest a.txt --out data',
+    1,
+  );
+  assert.doesNotMatch(message, /--columns/);
+  const cwd = writeFiles(context, { 'a.csv': message.split('like this:\n')[1] ?? '' });
+  assert.match(await run(cwd, 'ingest a.csv --out data'), /2 runs: 2 complete/);
+});
+
+test('plots say which runs failed', async (context) => {
+  const rows = [
+    'none,1,9',
+    'none,8,40',
+    'none,64,',
+    'leader_crash,8,',
+    'leader_swap,8,20',
+    'leader_swap,8,OOM',
+  ];
+  const cwd = writeFiles(context, { 'a.csv': `fault,threads,tps\n${rows.join('\n')}\n` });
+  await run(cwd, 'figures --data a.csv --only baseline,leader-throughput --out drawn');
+  const drawn = (name: string) => readFileSync(join(cwd, 'drawn', name), 'utf8');
+  assert.match(drawn('leader-throughput.svg'), /runs failed/);
+  assert.match(drawn('captions.json'), /line-4, which failed.*leaves out 1 failed run/s);
 });

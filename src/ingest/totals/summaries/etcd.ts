@@ -5,10 +5,10 @@ import { numberAt, type Summary, type SummaryTool } from './summary.js';
 export const etcd: SummaryTool = {
   name: 'etcd’s benchmark',
   // the summary of hey is alike, but has no full stops
-  sign: /^\s+Total:\s+[\d.]+ secs\.$/m,
+  sign: /^\s+Total:\s+[\d.]+ secs\.$|^Error distribution:(?<!Summary:[\s\S]*)\n +\[\d+\]\t/m,
   read(text) {
     const runs: Summary[] = [];
-    const parts = text.split(/^ *Summary: *$/m);
+    const parts = withEmptySummaries(text).split(/^ *Summary: *$/m);
     for (const [i, part] of parts.slice(1).entries()) {
       const before = parts[i] ?? '';
       // only txn-mixed and range tell what they sent, unless the command was saved too
@@ -24,8 +24,21 @@ export const etcd: SummaryTool = {
   },
 };
 
+/** Without any success, the report has only its errors. This gives it the heading that it lacks. */
+function withEmptySummaries(text: string): string {
+  let hasSummary = false;
+  return text.replace(/^ *(Summary:|Error distribution:|Total \w+ Ops)/gm, (line, heading) => {
+    const isAlone = heading === 'Error distribution:' && !hasSummary;
+    hasSummary = heading === 'Summary:';
+    return isAlone ? `Summary:\n${line}` : line;
+  });
+}
+
 /** Its rate and its latencies are those of the successes. */
 function totalsIn(text: string, operation: string): Total[] {
+  const kind = kindNamed(operation) ?? NOT_MEASURED.kind;
+  if (/^\s*Error distribution:/.test(text))
+    return [{ ...NOT_MEASURED, kind, throughput_per_s: 0, note: 'all requests failed' }];
   const seconds = numberAt(text, /Total:\s+([\d.]+) secs/);
   const rate = numberAt(text, /Requests\/sec:\s+([\d.e+]+)/);
   if (!seconds || rate === null) return [];
@@ -37,7 +50,7 @@ function totalsIn(text: string, operation: string): Total[] {
   return [
     {
       ...NOT_MEASURED,
-      kind: kindNamed(operation) ?? NOT_MEASURED.kind,
+      kind,
       seconds,
       throughput_per_s: rate,
       failed_per_s: /(Latency|Error) distribution:/.test(text) ? errors / seconds : null,

@@ -1,6 +1,6 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
 import { scale } from '../numbers.js';
-import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
+import { kindNamed, NOT_MEASURED, RATE_TOLERANCE, type Total } from '../run.js';
 import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 /** The properties that change the load. The others have addresses, logins and the length of the run. */
@@ -8,6 +8,7 @@ const OPTIONS = /proportion$|^(requestdistribution|recordcount|fieldcount|fieldl
 
 /** go-ycsb times an operation from its first answer. If that came late, its own rate leaves out the wait. */
 const MAX_LATE_START_S = 1;
+const LATE_START = 'go-ycsb printed a higher rate, which leaves out the wait for the first response';
 
 export const goYcsb: SummaryTool = {
   name: 'go-ycsb',
@@ -49,13 +50,15 @@ function readRun(text: string): Summary {
   const finished = /^Run finished, takes (?:(\d+)h)?(?:(\d+)m)?([\d.]+)(m?)s/m.exec(text);
   const [, hours = 0, minutes = 0, rest, milli] = finished ?? [];
   const wholeS = Number(hours) * 3600 + Number(minutes) * 60 + Number(rest) / (milli ? 1000 : 1);
+  const isTransactions = properties.get('dotransactions');
+  // “Run finished” includes the warm-up, in which nothing is counted. The load phase has none
+  const warmUpS = isTransactions === 'false' ? 0 : (numberOf(properties.get('warmuptime')) ?? 0);
   const lastS = Math.max(...[...lines.values()].map(([line]) => secondsIn(line)));
   const totals = [...lines].map(([name, { 0: line, index }]) => {
-    if (finished && index > finished.index) return totalOf(name, line, wholeS);
+    if (finished && index > finished.index) return totalOf(name, line, wholeS - warmUpS);
     const seconds = name.endsWith('_ERROR') ? lastS : secondsIn(line);
     return { ...totalOf(name, line, seconds), note: `its file is cut off after ${Math.round(seconds)} s` };
   });
-  const isTransactions = properties.get('dotransactions');
   return {
     totals: sumByKind(totals),
     workers: numberOf(properties.get('threadcount')),
@@ -74,9 +77,12 @@ function totalOf(name: string, line: string, seconds: number): Total {
   const rate = numberOf(scale(numberAt(line, /Count: (\d+)/), 1 / seconds));
   if (name.endsWith('_ERROR')) return { ...total, throughput_per_s: 0, failed_per_s: rate };
   const latency = (label: string) => scale(numberAt(line, new RegExp(` ${label}\\(us\\): (\\d+)`)), 0.001);
+  const waitS = seconds - secondsIn(line);
+  const startsLate = waitS > MAX_LATE_START_S;
   return {
     ...total,
-    throughput_per_s: seconds - secondsIn(line) > MAX_LATE_START_S ? rate : numberAt(line, /OPS: ([\d.]+)/),
+    note: startsLate && waitS > RATE_TOLERANCE * seconds ? LATE_START : null,
+    throughput_per_s: startsLate ? rate : numberAt(line, /OPS: ([\d.]+)/),
     failed_per_s: 0,
     mean_ms: latency('Avg'),
     p50_ms: latency('50th'),

@@ -1,8 +1,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
+import { UserError } from '../../../common/errors.js';
 import { readText } from '../../../common/read-text.js';
 import type { Head } from '../../logs/head.js';
-import type { TotalsRun } from '../run.js';
+import { RATE_TOLERANCE, type Total, type TotalsRun } from '../run.js';
 import { etcd } from './etcd.js';
 import { goYcsb } from './go-ycsb.js';
 import { memtier } from './memtier.js';
@@ -29,12 +30,13 @@ export function readSummaries({ path, isGzip, encoding, bytes }: Head): TotalsRu
     .join('\n');
   const tool = TOOLS.find(({ sign }) => sign.test(text));
   if (!tool) return [];
-  return tool.read(text).map(({ totals, workers, options = {}, isLoadPhase }) => {
+  return tool.read(text).map(({ totals, workers, options = {}, printedRate, ...rest }) => {
+    if (printedRate !== undefined) requireAgreement(totals, printedRate, `${path}: ${tool.name}`);
     const facts = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, value ?? '']));
     return {
       tool: tool.name,
       totals,
-      isLoadPhase,
+      ...rest,
       settings: {
         ...(workers && { workers }),
         ...(facts['rate'] && { arrivals: 'open', offered_per_s: Number(facts['rate']) }),
@@ -43,4 +45,17 @@ export function readSummaries({ path, isGzip, encoding, bytes }: Head): TotalsRu
       },
     };
   });
+}
+
+/** @throws UserError if the derived rates differ from the tool's own, and no note explains that */
+function requireAgreement(totals: readonly Total[], printedRate: number, source: string): void {
+  const derived = totals.reduce(
+    (sum, total) => sum + (total.throughput_per_s ?? 0) + (total.failed_per_s ?? 0),
+    0,
+  );
+  if (Math.abs(derived - printedRate) <= RATE_TOLERANCE * printedRate || totals.some(({ note }) => note))
+    return;
+  throw new UserError(
+    `${source} printed ${Math.round(printedRate)} operations/s, but its counts add up to ${Math.round(derived)}. If several processes wrote this file, give each a file of its own. Otherwise copy the totals into a table`,
+  );
 }

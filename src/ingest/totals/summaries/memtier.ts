@@ -71,17 +71,25 @@ function readJson(text: string): Summary {
 
 /** With other commands than GET and SET, only the sum is kept. memtier counts an error as an answer, so failures are not measured. */
 function totalsOf(rows: readonly Fields[], seconds: number | null): Total[] {
+  const meanOf = (row: Fields) =>
+    numberOf(row['Avg. Latency'] ?? row['Average Latency'] ?? row['Latency']) || null;
   const used = rows.filter(
-    (row) => numberOf(row['Ops/sec']) && !/^(Totals|Waits)$/.test(String(row['Type'])),
+    (row) => (numberOf(row['Ops/sec']) || meanOf(row)) && !/^(Totals|Waits)$/.test(String(row['Type'])),
   );
   const hasKinds = used.length > 0 && used.every((row) => /^[GS]ets$/.test(String(row['Type'])));
-  return (hasKinds ? used : rows.filter((row) => row['Type'] === 'Totals')).map((row) => ({
-    ...NOT_MEASURED,
-    kind: kindNamed(String(row['Type'])) ?? NOT_MEASURED.kind,
-    seconds,
-    throughput_per_s: numberOf(row['Ops/sec']),
-    mean_ms: numberOf(row['Avg. Latency'] ?? row['Average Latency'] ?? row['Latency']) || null,
-    p50_ms: numberOf(row['p50 Latency']) || null,
-    p99_ms: numberOf(row['p99 Latency']) || null,
-  }));
+  return (hasKinds ? used : rows.filter((row) => row['Type'] === 'Totals')).map((row) => {
+    const rate = numberOf(row['Ops/sec']);
+    // a bug of memtier: https://github.com/redis/memtier_benchmark/issues/263
+    const isRateLost = rate === 0 && meanOf(row) !== null;
+    return {
+      ...NOT_MEASURED,
+      kind: kindNamed(String(row['Type'])) ?? NOT_MEASURED.kind,
+      seconds,
+      throughput_per_s: isRateLost ? null : rate,
+      mean_ms: meanOf(row),
+      p50_ms: numberOf(row['p50 Latency']) || null,
+      p99_ms: numberOf(row['p99 Latency']) || null,
+      note: isRateLost ? 'memtier printed a rate of 0 although requests were answered' : null,
+    };
+  });
 }

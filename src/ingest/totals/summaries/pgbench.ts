@@ -1,5 +1,5 @@
 import { NOT_MEASURED } from '../run.js';
-import { numberAt, partsFrom, type Summary, type SummaryTool } from './summary.js';
+import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool } from './summary.js';
 
 export const pgbench: SummaryTool = {
   name: 'pgbench',
@@ -8,32 +8,46 @@ export const pgbench: SummaryTool = {
 };
 
 function readRun(text: string): Summary {
-  // up to PostgreSQL 13, a first line has the rate that includes the time to connect
-  const rate = numberAt(text, /^tps = ([\d.]+) \(excluding/m) ?? numberAt(text, /^tps = ([\d.]+) \(/m);
-  if (rate === null) return { totals: [] };
-  const count = numberAt(text, /^number of transactions actually processed: (\d+)/m);
-  const plannedS = numberAt(text, /^duration: (\d+) s/m);
-  const seconds = count && rate ? count / rate : plannedS;
-  const failed = numberAt(text, /^number of failed transactions: (\d+)/m);
-  const skipped = numberAt(text, /^number of transactions skipped: (\d+)/m);
-  const isAborted = text.includes('Run was aborted') || (seconds ?? 0) < 0.9 * (plannedS ?? 0);
   const option = (name: string) => new RegExp(`^${name}: (.+)`, 'm').exec(text)?.[1];
-  const total = {
-    ...NOT_MEASURED,
-    kind: /select only/i.test(option('transaction type') ?? '') ? 'read' : NOT_MEASURED.kind,
-    seconds,
-    throughput_per_s: rate,
-    failed_per_s: seconds && (failed ?? skipped) !== null ? ((failed ?? 0) + (skipped ?? 0)) / seconds : null,
-    mean_ms: numberAt(text, /^latency average ?[=:] ([\d.]+) ms/m) || null,
-    note: isAborted ? 'pgbench gave up early, and the time after that does not count' : null,
-  };
-  return {
-    totals: [total],
-    workers: numberAt(text, /^number of clients: (\d+)/m),
+  const count = (name: string) => numberOf(option(`number of ${name}`));
+  const run = {
+    workers: count('clients'),
     options: {
       script: option('transaction type'),
       scale: option('scaling factor'),
       mode: option('query mode'),
     },
+    lacksRate: option('rate limit schedule lag') !== undefined,
   };
+  const processed = count('transactions actually processed');
+  if (processed === 0) return { ...run, totals: [], failure: 'pgbench completed no transaction' };
+  // up to PostgreSQL 13, a first line has the rate that includes the time to connect
+  const firstRate = numberAt(text, /^tps = ([\d.]+) \(/m);
+  const rate = numberAt(text, /^tps = ([\d.]+) \(excluding/m) ?? firstRate;
+  if (!rate || !firstRate) return { ...run, totals: [] };
+  const [failed, skipped] = [count('failed transactions'), count('transactions skipped')];
+  const unserved = (failed ?? 0) + (skipped ?? 0);
+  const plannedS = numberOf(option('duration'));
+  const planned = numberAt(text, /^number of transactions actually processed: \d+\/(\d+)/m);
+  const connectS = (numberAt(text, /^initial connection time = ([\d.]+) ms/m) ?? 0) / 1000;
+  const isAborted = text.includes('Run was aborted');
+  // pgbench does not reconnect, so it ends with its server, and its rate is that of the time before
+  const minS = (isAborted ? 0.99 : 0.9) * (plannedS ?? 0);
+  if (processed && (processed / firstRate + connectS < minS || processed + unserved < (planned ?? 0)))
+    return {
+      ...run,
+      totals: [],
+      failure: `pgbench aborted after ${Math.round(processed / firstRate)} s, so its rate leaves out the outage`,
+    };
+  const seconds = processed ? processed / rate : plannedS;
+  const total = {
+    ...NOT_MEASURED,
+    kind: /select only/i.test(run.options.script ?? '') ? 'read' : NOT_MEASURED.kind,
+    seconds,
+    throughput_per_s: rate,
+    failed_per_s: seconds && (failed ?? skipped) !== null ? unserved / seconds : null,
+    mean_ms: numberAt(text, /^latency average ?[=:] ([\d.]+) ms/m) || null,
+    note: isAborted ? 'some clients of pgbench aborted' : null,
+  };
+  return { ...run, totals: [total] };
 }

@@ -60,7 +60,7 @@ test('go-ycsb: the last lines count, over the time of the whole run', async (con
   assert.deepEqual(await read(context, files), [
     'a,8,write,50,3,2,,5,',
     'cut,8,write,90,0,2,,5,its file is cut off after 10 s',
-    'late,8,read,10,0,2,,5,',
+    'late,8,read,10,0,2,,5,go-ycsb printed a higher rate, which leaves out the wait for the first response',
   ]);
 });
 
@@ -98,10 +98,15 @@ latency average = 30.000 ms
 tps = 200.000000 (without initial connection time)
 `;
 
-test('pgbench: each summary in a file is a run, and an aborted one says so', async (context) => {
+test('pgbench: each summary in a file is a run, and an aborted one has failed', async (context) => {
   const [whole, aborted = ''] = await read(context, { a: PGBENCH + PGBENCH.replace('2000', '400') });
   assert.equal(whole, 'a/1,6,request,200,2,30,,,');
-  assert.match(aborted, /^a\/2,.*gave up early/);
+  assert.equal(aborted, 'a/2 failed');
+  const counted = (processed: string) => PGBENCH.replace('duration: 10 s\n', '').replace('2000', processed);
+  assert.deepEqual(await read(context, { all: counted('2000/2020'), some: counted('2000/6000') }), [
+    'all,6,request,200,2,30,,,',
+    'some failed',
+  ]);
 });
 
 test('pgbench: a sampled log is refused, and the summary beside it is read', async (context) => {
@@ -174,5 +179,70 @@ test('a copy of a baseline is not called its trial', async (context) => {
   assert.deepEqual(
     notes.map(({ note }) => note),
     ['nofault, sweep have the same totals, and a copy is no second trial'],
+  );
+});
+
+test('go-ycsb: the warm-up is no stall', async (context) => {
+  const a = goRun(`"warmuptime"="30"\nRun finished, takes 1m30.01s\n${goLine('READ', 60, 6000)}`);
+  assert.deepEqual(await read(context, { a }), ['a,8,read,100,0,2,,5,']);
+});
+
+test('YCSB: two histograms count once, return codes show failures, and a target rate has the intended latency', async (context) => {
+  const reads = YCSB_START + ycsbOp('READ', 1000, 700);
+  const files = {
+    both: YCSB_START + ycsbOp('HdrREAD', 1000, 700) + ycsbOp('BucketREAD', 1000, 700),
+    codes: `${reads}[READ], Return=0, 600\n[READ], Return=-1, 300\n[READ], Return=NOT_FOUND, 100\n`,
+    target: `Command line: -target 100 -t\n${reads}${ycsbOp('Intended-READ', 1000, 5000)}`,
+  };
+  assert.deepEqual(await read(context, files), [
+    'both,,read,100,0,0.7,,9,',
+    'codes,,read,60,40,0.7,,9,latency includes the failed requests',
+    'target,,read,100,0,5,,9,',
+  ]);
+});
+
+test('YCSB: counts that contradict its own rate are refused, unless read-modify-writes explain them', async (context) => {
+  const a = YCSB_START + ycsbOp('READ', 1000, 700) + ycsbOp('UPDATE', 500, 700);
+  await assertUserError(read(context, { a }), /printed 100 operations\/s, but its counts add up to 150/);
+  assert.match(
+    (await read(context, { a: a + ycsbOp('READ-MODIFY-WRITE', 500, 1400) })).join(),
+    /read,100,.*read-modify-write/,
+  );
+});
+
+test('memtier: a rate of 0 beside latencies is not measured', async (context) => {
+  const a = 'ALL STATS\nType  Ops/sec  Avg. Latency\nEvals  0.00  0.5\nTotals  0.00  0.5\n';
+  assert.match((await read(context, { a })).join(), /^a,,request,,,0.5,,,memtier printed a rate of 0/);
+});
+
+test('sysbench: the reports at checkpoints are one run', async (context) => {
+  const report = (events: number, rate: number, untilS: number, meanMs: number) =>
+    `SQL statistics:\n transactions: ${events} (${rate} per sec.)\n total time: ${untilS}s\n total number of events: ${events}\n avg: ${meanMs}\n`;
+  const cut = `Number of threads: 2\n[ 2s ] Checkpoint report:\n${report(600, 300, 2, 5)}`;
+  assert.deepEqual(await read(context, { a: cut + report(400, 50, 10, 30), cut }), [
+    'a,2,request,100,,15,,,',
+    'cut failed',
+  ]);
+});
+
+test('etcd: a run without any success has a throughput of 0', async (context) => {
+  const a = '\nError distribution:\n  [900]\tetcdserver: request timed out\n';
+  assert.deepEqual(await read(context, { a }), ['a,,request,0,,,,,all requests failed']);
+});
+
+test('pgbench: runs at different target rates are no trials', async (context) => {
+  const limited = `${PGBENCH}rate limit schedule lag: avg 0.1 (max 2.0) ms\n`;
+  const folder = writeFiles(context, {
+    high: limited,
+    low: limited.replace('2000', '500').replace('200.0', '50.0'),
+  });
+  const [paths, mapping] = [[folder], join(folder, 'mapping.csv')];
+  await assertUserError(discoverRuns({ paths, fault: 'none' }), /different target rates/);
+  await assertUserError(discoverRuns({ paths }), /rate \(the value of -R\)/);
+  writeFileSync(mapping, 'folder,scenario,fault,rate\nhigh,a,none,200\nlow,a,none,50\n');
+  const { runs } = await discoverRuns({ paths, mapping });
+  assert.deepEqual(
+    runs.map(({ row }) => `${row.arrivals} ${row.offered_per_s}`),
+    ['open 200', 'open 50'],
   );
 });

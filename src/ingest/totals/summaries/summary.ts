@@ -6,6 +6,12 @@ import { NOT_MEASURED, type Total } from '../run.js';
 /** One run of a load tool. It has no totals if it was cut off. */
 export interface Summary {
   totals: Total[];
+  /** Why it has no totals, if the tool says so. */
+  failure?: string;
+  /** The tool's own rate of successes and failures together, if `totals` are derived from its counts. */
+  printedRate?: number;
+  /** Whether it had a target rate, which it does not print. */
+  lacksRate?: boolean;
   workers?: number | null;
   /** The options of the tool that change its load. */
   options?: Record<string, string | undefined>;

@@ -1,14 +1,36 @@
+import { scale } from '../numbers.js';
 import { NOT_MEASURED } from '../run.js';
-import { numberAt, partsFrom, type Summary, type SummaryTool } from './summary.js';
+import { numberAt, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 export const sysbench: SummaryTool = {
   name: 'sysbench',
   sign: /^Running the test with following options:|^SQL statistics:|^\[ \d+s \] thds: /m,
   read: (text) =>
-    partsFrom(text, /^Number of threads: /gm).flatMap((part) =>
-      partsFrom(part, /^SQL statistics:/gm).map((run) => readRun(run, part)),
-    ),
+    partsFrom(text, /^Number of threads: /gm).flatMap((part) => {
+      const reports = partsFrom(part, /^SQL statistics:/gm).map((report) => readRun(report, part));
+      const checkpoints = part.match(/Checkpoint report:/g)?.length ?? 0;
+      return checkpoints > 0 ? joinCheckpoints(reports, checkpoints) : reports;
+    }),
 };
+
+/** Each report of --report-checkpoints covers the time since the one before it, but its total time counts from the start. */
+function joinCheckpoints(reports: readonly Summary[], checkpoints: number): Summary {
+  const totals = reports.flatMap((report) => report.totals);
+  const seconds = totals.at(-1)?.seconds;
+  if (!seconds || totals.length <= checkpoints) return { ...reports[0], totals: [] };
+  const weighted = totals.map((total, i) => {
+    const weight = ((total.seconds ?? 0) - (totals[i - 1]?.seconds ?? 0)) / seconds;
+    const kind = totals[0]?.kind ?? total.kind;
+    return {
+      ...total,
+      kind,
+      seconds,
+      throughput_per_s: scale(total.throughput_per_s, weight),
+      failed_per_s: scale(total.failed_per_s, weight),
+    };
+  });
+  return { ...reports[0], totals: sumByKind(weighted) };
+}
 
 /** A request is a transaction, because the latencies are those of transactions. */
 function readRun(text: string, options: string): Summary {

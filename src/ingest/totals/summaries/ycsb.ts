@@ -12,9 +12,13 @@ export const ycsb: SummaryTool = {
   read: (text) =>
     partsFrom(text, /^Command line:/gm).flatMap((part) => {
       const [command = ''] = /^Command line:.*/.exec(part) ?? [];
-      return partsFrom(part, /^\[OVERALL\], RunTime/gm).map((run) => readRun(run, command));
+      return partsFrom(part, /^\[OVERALL\], RunTime/gm).map((run) => readRun(withOneHistogram(run), command));
     }),
 };
+
+/** With hdrhistogram+histogram or hdrhistogram+raw, each operation is reported twice, as in `HdrREAD` and `BucketREAD`. */
+const withOneHistogram = (text: string): string =>
+  text.replace(/^\[(Bucket|Raw)[A-Z].*\n?/gm, '').replace(/^\[Hdr/gm, '[');
 
 function readRun(text: string, command: string): Summary {
   const seconds = scale(numberAt(text, /^\[OVERALL\], RunTime\(ms\), (.+)\n/m), 0.001);
@@ -24,10 +28,22 @@ function readRun(text: string, command: string): Summary {
     .map(([, name = '']) => name)
     .filter((name) => !NO_OPERATION.test(name));
   const operations = [...new Set(names.map((name) => name.replace(/-.*/, '')))].sort();
-  const totals = sumByKind(names.map((name) => totalOf(name, text, seconds)));
+  const rate = /(?:-target |\btarget=)([1-9]\d*)/.exec(command)?.[1];
+  // at a target rate, latency counts from when a request was due
+  const latencyPrefix = rate && text.includes('[Intended-') ? 'Intended-' : '';
+  const totals = sumByKind(names.map((name) => totalOf(name, text, seconds, latencyPrefix)));
   const counted = totals.reduce((sum, one) => sum + (one.throughput_per_s ?? 0) + (one.failed_per_s ?? 0), 0);
   const note = 'its file lacks some operations';
   if (counted < 0.99 * overall) for (const one of totals) Object.assign(one, { failed_per_s: null, note });
+  const readModifyWrites = (numberAt(text, /^\[READ-MODIFY-WRITE\], Operations, (.+)/m) ?? 0) / seconds;
+  for (const total of totals) {
+    if (readModifyWrites > 0)
+      total.note ??= 'a read-modify-write counts as a read and a write, but once in YCSB’s own rate';
+    if (total.kind === ANY_REQUEST && counted > 1.01 * overall)
+      total.note ??= 'YCSB’s own rate leaves out some of these operations';
+    if (rate && !latencyPrefix && !command.includes('interval=intended'))
+      total.note ??= 'latency leaves out the time behind schedule, unless measurement.interval was intended';
+  }
   const ofAll = {
     ...NOT_MEASURED,
     seconds,
@@ -37,13 +53,14 @@ function readRun(text: string, command: string): Summary {
   return {
     // YCSB also prints a throughput of 0 if it could not connect
     totals: totals.length === 0 && overall > 0 ? [ofAll] : totals,
+    printedRate: overall,
     // each thread cleans up once
     workers:
       numberAt(command, /(?:-threads |threadcount=)(\d+)/) ??
       numberAt(text, /^\[CLEANUP\], Operations, (\d+)/m),
     options: {
       workload: /-P (?:\S*\/)?(workload[^\s/]*)(?!\S)/.exec(command)?.[1],
-      rate: /(?:-target |\btarget=)([1-9]\d*)/.exec(command)?.[1],
+      rate,
       operations: operations.join('+').toLowerCase(),
     },
     isLoadPhase: command ? / -load\b/.test(command) : operations.join() === 'INSERT',
@@ -51,18 +68,27 @@ function readRun(text: string, command: string): Summary {
 }
 
 /** `READ` has the successes, and a name such as `READ-FAILED` the others. The overall throughput has both, so it is not used. */
-function totalOf(name: string, text: string, seconds: number): Total {
+function totalOf(name: string, text: string, seconds: number, latencyPrefix: string): Total {
   const [operation = '', failure] = name.split('-');
-  const value = (label: string) => numberAt(text, new RegExp(`^\\[${name}\\], ${label}, (.+)`, 'm'));
+  const value = (label: string, prefix = '') =>
+    numberAt(text, new RegExp(`^\\[${prefix}${name}\\], ${label}, (.+)`, 'm'));
   const rate = (value('Operations') ?? 0) / seconds;
   const total = { ...NOT_MEASURED, kind: kindNamed(operation) ?? ANY_REQUEST, seconds };
   if (failure || rate === 0) return { ...total, throughput_per_s: 0, failed_per_s: rate };
   const latency = (label: string) =>
-    scale(value(`${label}Latency\\(us\\)`), 0.001) ?? value(`${label}Latency\\(ms\\)`);
+    scale(value(`${label}Latency\\(us\\)`, latencyPrefix), 0.001) ??
+    value(`${label}Latency\\(ms\\)`, latencyPrefix);
+  // older versions count failures among the operations, and only their return codes show them
+  const hasFailuresApart = new RegExp(`^\\[${name}-(?!MODIFY)`, 'm').test(text);
+  const returns = [
+    ...text.matchAll(new RegExp(`^\\[${name}\\], Return=(?!(?:0|OK|BATCHED_OK),).*, (\\d+)`, 'gm')),
+  ];
+  const failed = hasFailuresApart ? 0 : returns.reduce((sum, [, count]) => sum + Number(count), 0) / seconds;
   return {
     ...total,
-    throughput_per_s: rate,
-    failed_per_s: 0,
+    throughput_per_s: Math.max(0, rate - failed),
+    failed_per_s: failed,
+    note: failed > 0 ? 'latency includes the failed requests' : null,
     mean_ms: latency('Average'),
     p50_ms: latency('50thPercentile'),
     p99_ms: latency('99thPercentile'),

@@ -1,0 +1,59 @@
+// Says why a file has neither requests nor totals, and what to do.
+
+import { UserError } from '../../common/errors.js';
+import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
+import { unitIn } from '../logs/column-names.js';
+import { readHead } from '../logs/head.js';
+import type { Refusal } from '../logs/layout.js';
+import type { Told } from '../logs/options.js';
+import { descriptionIn, isStatisticOrTime } from './headings.js';
+import { mayHaveRequests, widestTable } from './recognise.js';
+import { readSummaries } from './summaries/index.js';
+
+export const EXAMPLE_TABLE = `Save the totals as a CSV file with a row for each run, like this:
+  fault,role,threads,ops_per_sec,avg_latency_ms
+  none,,8,4400,1.8
+  crash,leader,8,2300,3.4`;
+
+const MAX_SUGGESTIONS = 6;
+
+/** @param refusal why it is no log of requests */
+export function unreadableFile(path: string, { refusal, isOfTool }: Refusal, told: Told): UserError {
+  const head = readHead(path);
+  const [summary] = readSummaries(head);
+  if (summary)
+    return new UserError(
+      `${path} is the output of ${summary.tool}, but ends before its totals: save all that it prints, or repeat the run`,
+    );
+  if (refusal.includes('only totals'))
+    return new UserError(`${path} ${refusal}\n${EXAMPLE_TABLE.replace('Save', 'Or save')}`);
+  const asLog = new UserError(`${path} ${refusal}`);
+  if (isOfTool || !/--columns|JSON|no log of requests/.test(refusal)) return asLog;
+  const isProse = head.lines.slice(0, 3).some((line) => /\p{L}: /u.test(line) && !/[,;\t]/.test(line));
+  if (refusal.startsWith('has no header') && !isProse)
+    return new UserError(
+      `${asLog.message}\nIf each row is a run: --columns workers=1,throughput=2,mean=3:ms`,
+    );
+  const table = widestTable(head, told);
+  if (table && mayHaveRequests(table, told)) return asLog;
+  const numeric = (table?.columns ?? []).filter(
+    ({ name, examples }) =>
+      examples.length > 0 &&
+      examples.every((value) => /^[\d.,e+]+$/.test(value)) &&
+      !descriptionIn(name) &&
+      !isStatisticOrTime(name),
+  );
+  if (numeric.length === 0)
+    return new UserError(`${path} is no log of requests, and no table of runs. ${EXAMPLE_TABLE}`);
+  const names = numeric.map(({ name }) => name);
+  return new AmbiguousColumns(
+    `${path}: no heading names a throughput or a latency. These columns have numbers: ${names.join(', ')}.\nIn --columns, a latency is mean=COLUMN:ms, and single requests have start=COLUMN:s,latency=COLUMN:ms.\n${EXAMPLE_TABLE.replace('Save', 'If the columns are systems or loads, save')}`,
+    names
+      .slice(0, MAX_SUGGESTIONS)
+      .map((name) =>
+        unitIn(name) && unitIn(name) !== 's'
+          ? { when: `If ${name} is the mean latency of a run`, pairs: [`mean=${optionName(name)}`] }
+          : { when: `If ${name} is the throughput of a run`, pairs: [`throughput=${optionName(name)}`] },
+      ),
+  );
+}
