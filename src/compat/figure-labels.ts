@@ -11,3 +11,13 @@ export function formerLabels(rowLabels: readonly string[] = []): string[] {
   });
   return ['2022', ...new Set(ofFaults)];
 }
+
+/** The shipped study of 0.5.0 had other amounts for these limits. The keys are today's. */
+const FORMER_STUDY_LEVELS: Readonly<Record<string, readonly string[]>> = {
+  'memory-leader 60': ['54', '75 % = 54 MB'],
+  'memory-leader 40': ['36', '50 % = 36 MB'],
+  'cpu-limit-follower 0.1': ['0.096', '25 % = 0.096 CPU'],
+};
+
+export const formerStudyLevels = (scenario: string, severity: number): readonly string[] =>
+  FORMER_STUDY_LEVELS[`${scenario} ${severity}`] ?? [];

@@ -68,6 +68,7 @@ const OF_STUDY: readonly string[] = [
   ...MAIN_FIGURES,
   'load-curve',
   'leader-or-follower',
+  'latency-distribution',
   'every-request',
   'outage-anatomy',
   'errors',

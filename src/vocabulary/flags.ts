@@ -1,4 +1,5 @@
 import { usesCpu } from './faults.js';
+import { SLICED_WORKLOAD } from './workloads.js';
 
 /** A run is flagged if its `load_lag_ms` is larger. */
 export const MAX_LOAD_LAG_MS = 100;
@@ -29,8 +30,18 @@ export const MAX_OTHER_CPU_FRACTION = 0.05;
 /** The same for a fault whose tool uses CPU, which looks like another program. A tool can fill one core, and a host has at least two. */
 const MAX_OTHER_CPU_FRACTION_WITH_TOOL = 0.5;
 
+/** The host's CPU time is sampled at each tick, and a study's CPU limit has a period as short. That is off by up to 7 points either way. */
+const MAX_OTHER_CPU_FRACTION_WITH_SHORT_PERIOD = 0.12;
+
 /** Whether other programs used too much CPU during a run. */
-export function isDisturbed(run: { fault: string; other_cpu_fraction: number | null }): boolean {
+export function isDisturbed(run: {
+  fault: string;
+  other_cpu_fraction: number | null;
+  workload?: string;
+  target_role?: string;
+}): boolean {
+  if (run.workload === SLICED_WORKLOAD && run.fault === 'cpu-limit' && run.target_role !== 'follower')
+    return (run.other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION_WITH_SHORT_PERIOD;
   const limit = usesCpu(run.fault) ? MAX_OTHER_CPU_FRACTION_WITH_TOOL : MAX_OTHER_CPU_FRACTION;
   return (run.other_cpu_fraction ?? 0) > limit;
 }

@@ -88,6 +88,11 @@ export function caveats(
       return isComplete ? 'Under reads alone, a follower has nothing to replicate.' : [];
     if (text === NOTES.queued) return `${capitalize(text)}.`;
     const places = [...new Set(same.map(({ where }) => where))];
+    if (text === NOTES.disturbed && !isComplete && places.length > MAX_NAMED) {
+      const rows = means.flatMap((mean) => mean.rows);
+      const countRuns = (some: typeof rows) => new Set(some.map(({ run_id }) => run_id)).size;
+      return `${capitalize(text)} (${countRuns(rows.filter(({ note }) => note?.includes(text)))} of ${countRuns(rows)} runs).`;
+    }
     return `${capitalize(text)} (${isComplete || places.length <= MAX_NAMED ? places.join('; ') : `${places.length} configurations`}).`;
   });
 }

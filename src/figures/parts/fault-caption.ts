@@ -11,6 +11,7 @@ import { bySystem } from '../../results/derived/systems.js';
 import type { Mean } from '../../results/performance/means.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { type CaptionParts, caveats, methodSentences } from './captions.js';
 import { labelFor } from './choices.js';
 import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './fault-choice.js';
@@ -53,6 +54,8 @@ export function faultCaption(
   ];
   if (loss && someLostWords(loss.runs)) findings.reverse();
   const drawn = withBaselines(means);
+  const drawsP99 = [statistic, choices.statistic].some((name) => name?.startsWith('p99'));
+  const isRelevant = (note: string) => drawsP99 || !note.toLowerCase().startsWith(NOTES.fewRequests);
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   return {
     subject: subject.replace('no fault', (usual) => labelFor(choices, NO_FAULT_NAMES) ?? usual),
@@ -62,10 +65,10 @@ export function faultCaption(
     notes: [
       fractionsNote(means),
       loss ? `Outages: ${trialsWordsOf(outages)}.` : '',
-      ...caveats(drawn, nameOf),
+      ...caveats(drawn, nameOf).filter(isRelevant),
     ],
     details: [
-      ...caveats(drawn, nameOf, true),
+      ...caveats(drawn, nameOf, true).filter(isRelevant),
       outages.some(({ runs }) => runs.some(isNotBack))
         ? `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`
         : '',

@@ -2,10 +2,12 @@
 
 import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
 import { commaList, faultVariantWords, faultWords, levelWords } from '../../answers/words.js';
+import { formerStudyLevels } from '../../compat/figure-labels.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { bySystem } from '../../results/derived/systems.js';
 import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, isAmong, labelFor, type Names } from './choices.js';
 
 export const NO_FAULT_NAMES: Names = [faultWords(NO_FAULT), NO_FAULT];
@@ -18,7 +20,8 @@ export function faultNames(one: Configuration): Names {
 /** The names of a fault at its level, or in its scenario. */
 export function levelNames(one: Configuration): string[] {
   const levels = one.severity == null ? [] : [levelWords(one), String(one.severity)];
-  const details = [...levels, one.scenario, commaList(levelWords(one), one.scenario)];
+  const former = one.workload === SLICED_WORKLOAD ? formerStudyLevels(one.scenario, one.severity ?? 0) : [];
+  const details = [...levels, ...former, one.scenario, commaList(levelWords(one), one.scenario)];
   return [
     ...faultNames(one).flatMap((name) => details.map((detail) => `${name}, ${detail}`)),
     ...levels.slice(0, 1),

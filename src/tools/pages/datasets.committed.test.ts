@@ -33,10 +33,9 @@ const writes = (name: string, fault: string, severity: number) =>
     `kind = 'write' AND target_role = 'leader' AND fault = '${fault}' AND severity = ${severity}`,
   );
 
-const cores = async (name: string, column: string, kind = 'read') =>
-  (await studyMean(name, `avg(${column})`, kind)).toFixed(2);
-const pageFaults = async (name: string, kind = 'read') =>
-  Math.round(await studyMean(name, 'avg(major_faults)', kind)).toLocaleString('en-US');
+const cores = async (name: string, column: string) => (await studyMean(name, `avg(${column})`)).toFixed(2);
+const pageFaults = async (name: string) =>
+  Math.round(await studyMean(name, 'avg(major_faults)')).toLocaleString('en-US');
 
 /** The expected numbers, by dataset and by a text that occurs in only one paragraph or list item of its page. */
 const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>> = {
@@ -53,12 +52,6 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       await pageFaults('memory-leader-50pct'),
     ],
     '**Reads do not need': async () => [await cores('no-fault-w09', 'server_cores - leader_cores')],
-    '**Writes are faster': async () => [
-      await cores('no-fault-w09', 'server_cores', 'write'),
-      await cores('cpu-limit-follower', 'server_cores', 'write'),
-      await cores('crash-follower', 'server_cores', 'write'),
-    ],
-    '**A follower with little': async () => [await pageFaults('memory-follower', 'write')],
   },
   'leader-lost': {
     'six ways': async () => [

@@ -45,8 +45,8 @@ test('the study has the values that the guide gives as examples', async (context
 
 test.for([
   { notebook: '02-baseline', figures: ['baseline'], means: 2 * 16 },
-  { notebook: '03-leader', figures: ['leader-throughput', 'leader-latency'], means: 6 },
-  { notebook: '04-follower', figures: ['follower-throughput', 'follower-latency'], means: 4 },
+  { notebook: '03-leader', figures: ['leader-throughput', 'leader-latency'], means: 9 },
+  { notebook: '04-follower', figures: ['follower-throughput', 'follower-latency'], means: 6 },
 ])('the cells of $notebook have the means of $figures', async ({ notebook, figures, means }, context) => {
   const code = readNotebook(packagePath('notebooks', `${notebook}.ipynb`)).cells.filter(
     (cell) => cell.cell_type === 'code',

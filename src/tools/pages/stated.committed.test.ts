@@ -25,7 +25,10 @@ async function meanDisruptions(scenario: string): Promise<string[]> {
 const FINDINGS = passagesOf('README.md', 'Findings').filter((one) => one.startsWith('- '));
 
 testNumbersOnPage('README.md', FINDINGS, {
-  '**A busy machine': async () => [3, await studyShare('slow-cpu-leader-3hogs')],
+  '**A slow leader': async () => [
+    await studyShare('cpu-limit-leader'),
+    await studyShare('cpu-limit-leader', 'write'),
+  ],
   '**A leader crash': () => meanDisruptions('killed'),
   '**Requests need a time-out': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),

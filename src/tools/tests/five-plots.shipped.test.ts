@@ -66,7 +66,7 @@ test('the study has the same settings in each trial, its bars are the means of i
   const trials = await study.query(
     `SELECT DISTINCT count(*)::INTEGER AS runs FROM runs WHERE workload = 'slices' AND status = 'complete' GROUP BY trial`,
   );
-  assert.deepEqual(trials, [{ runs: 16 + 8 }]);
+  assert.deepEqual(trials, [{ runs: 16 + 12 + 11 }]);
   const [reads, writes] = barsIn(await specOf(study, 'follower-throughput'));
   for (const [panel, kind] of [
     [reads, 'read'],
@@ -113,7 +113,7 @@ test('the note tells that the outage is of fewer runs than the bars, and what a 
   await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
   assert.match(
     readFileSync(join(out, 'leader-throughput.svg'), 'utf8'),
-    /18 trials.*fractions of normal use.*mean.* 3 trials/s,
+    /20 trials.*Fractions are of.*normal.*mean.* 3 trials/s,
   );
 });
 
@@ -194,4 +194,21 @@ test('a scenario is found by the former label of its fault', async (t) => {
   ]);
   assert.ok(existsSync(join(out, 'runs.csv')), all);
   assert.match(readFileSync(join(out, 'runs.csv'), 'utf8'), /disk-slow-leader/);
+});
+
+test('the levels of the study of 0.5.0 still choose their bars', async (t) => {
+  const out = temporaryFolder(t);
+  const faults = 'memory-limit:36,cpu-contention:2,cpu-limit:0.096';
+  const { exitCode, all } = await runCli(['figures', '--only', 'overview', '--faults', faults, '--out', out]);
+  assert.equal(exitCode, 0, all);
+  const svg = readFileSync(join(out, 'overview.svg'), 'utf8');
+  assert.match(svg, /Memory limit, 1\/2.*2\sCPU\shogs.*On a follower.*CPU limit/s);
+  assert.doesNotMatch(svg, /Network delay/);
+});
+
+test('only a plot of the p99 warns that it has few requests', async () => {
+  const study = await openCommitted('shipped/study');
+  const warns = async (options: object) =>
+    /fewer.{1,4}than/.test(JSON.stringify(await specOf(study, 'leader-latency', options)));
+  assert.deepEqual([await warns({}), await warns({ statistic: 'p99' })], [false, true]);
 });
