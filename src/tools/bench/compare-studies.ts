@@ -6,15 +6,16 @@ import { STUDY } from '../../vocabulary/shipped-data.js';
 import { judge, type Point } from '../../workflows/compare/judge.js';
 import { commonConditions } from '../../workflows/compare/sides.js';
 
-const TRIALS = 5;
-
 /**
- * Compares pairs of studies, each made of five different random blocks of the shipped study. Returns how often `--fail-if-worse` fails,
+ * Compares pairs of studies, each made of `trials` different random blocks of the shipped study. Returns how often `--fail-if-worse` fails,
  * and how often it passes once B has half the throughput in a random read configuration, both in percent.
  */
-export async function simulateStudies(pairs: number): Promise<{ falseAlarms: number; misses: number }> {
+export async function simulateStudies(
+  pairs: number,
+  trials = 5,
+): Promise<{ falseAlarms: number; misses: number }> {
   const all = await withDataset(packagePath(STUDY), measures);
-  const runs = all.filter(({ configuration }) => configuration.trials.length >= 2 * TRIALS);
+  const runs = all.filter(({ configuration }) => configuration.trials.length >= 2 * trials);
   const points = commonConditions({ name: 'A', runs }, { name: 'B', runs }).flatMap(
     (condition) => condition.points,
   );
@@ -27,7 +28,7 @@ export async function simulateStudies(pairs: number): Promise<{ falseAlarms: num
   let [falseAlarms, misses] = [0, 0];
   for (let i = 0; i < pairs; i++) {
     const order = shuffled(blocks, random);
-    const drawn = { A: order.slice(0, TRIALS), B: order.slice(-TRIALS) };
+    const drawn = { A: order.slice(0, trials), B: order.slice(-trials) };
     const equal = points.filter(({ side, block }) => drawn[side].includes(block));
     const [slow] = shuffled(reads, random);
     const halved = equal.map((point) =>
