@@ -329,3 +329,19 @@ test('a chosen number of requests is not averaged away', async (context) => {
     /differ only in request_count/,
   );
 });
+
+test('nested files beside a plain table are not counted again', async (context) => {
+  const files = { 'all.csv': 'threads,tps\n4,50\n', 'raw.json': '{"threads": 4, "results": {"tps": 50}}' };
+  const { runs } = await discoverRuns({ paths: [writeFiles(context, files)], fault: 'none' });
+  assert.equal(runs.length, 1);
+});
+
+test('a column that only differs between files can be ambiguous too', async (context) => {
+  const paths = [writeFiles(context, { 'a.csv': 'tps,retries\n9,0\n', 'b.csv': 'tps,retries\n8,3\n' })];
+  await assertUserError(discoverRuns({ paths, fault: 'none' }), /differ only in retries/);
+  const { runs } = await discoverRuns({ paths, fault: 'none', columns: 'parameters=retries' });
+  assert.deepEqual(
+    runs.map(({ row }) => row.client_settings),
+    ['{"retries":0}', '{"retries":3}'],
+  );
+});

@@ -246,3 +246,8 @@ test('pgbench: runs at different target rates are no trials', async (context) =>
     ['open 200', 'open 50'],
   );
 });
+
+test('YCSB: a target rate without intended latencies gets a note', async (context) => {
+  const a = `Command line: -target 100 -t\n${YCSB_START}${ycsbOp('READ', 1000, 700)}`;
+  assert.match((await read(context, { a })).join(), /leaves out the time behind schedule/);
+});
