@@ -187,11 +187,17 @@ test('a store that fails without a fault leaves no capture, and one cluster at a
   assert.deepEqual(readdirSync(join(folder, 'captures')), []);
 });
 
-test('a trial that other programs disturbed much is made again', async (context) => {
+test('interleaved runs that other programs disturbed are repeated together', async (context) => {
   const { run, jobs, notes } = studyIn(temporaryFolder(context), { disturbedClusters: 2 });
   await run(1);
   assert.equal(jobs.length, 4);
-  assert.match(notes.join(), /trial 1 again: other programs/);
+  assert.match(notes.join(), /trial 1: repeating a measurement, because other programs/);
+});
+
+test('a disturbed run of writes is repeated alone', async (context) => {
+  const { run, jobs } = studyIn(temporaryFolder(context), { disturbedClusters: 1, hasWrites: true });
+  await run(1);
+  assert.equal(jobs.length, 3);
 });
 
 test('a runtime that allows only one cluster at a time is named', async (context) => {

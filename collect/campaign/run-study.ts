@@ -10,6 +10,7 @@ import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { writeCaptures } from '../study/capture.js';
+import { repeatingIfDisturbed } from '../study/disturbed.js';
 import { countClusters, type Study, settingsOf } from '../study/settings.js';
 import {
   ClusterSlots,
@@ -25,9 +26,6 @@ import { studyColumns } from './study-columns.js';
 
 /** The typical time to start, warm up and save the interleaved clusters, and one for an unbroken run. The time left goes by it until a trial has been made. */
 const OVERHEAD_S = { interleaved: 60, unbroken: 9 };
-/** A trial is made again if other programs took more of the CPU, for they change what a fault costs. A machine that is always so busy would only lose time. */
-const MAX_OTHER_CPU = 0.2;
-const MAX_REPEATS = 2;
 /** For a study of 0.5.0, which did not record what a cluster uses. */
 const UNKNOWN_CLUSTER_MB = 1500;
 
@@ -44,8 +42,6 @@ interface Context extends StudyRunOptions {
   readonly study: Study;
   readonly folder: string;
   readonly slots: ClusterSlots;
-  /** How many more trials may be repeated because they were disturbed. */
-  repeatsLeft: number;
   /** How many clusters of each release are up at a time. */
   readonly jobs: Map<string, number>;
 }
@@ -72,7 +68,6 @@ export async function runStudy(
     study,
     folder,
     slots: new ClusterSlots(options.runtime),
-    repeatsLeft: MAX_REPEATS,
     jobs: new Map<string, number>(),
   };
   const systems = [...new Map(campaign.runs.map((run) => [run.release, run])).values()];
@@ -181,6 +176,7 @@ async function makeAndStore(
       random: createRandom(seed),
       signal,
       onStage,
+      undisturbed: repeatingIfDisturbed((note) => progress.note(`trial ${trial}: ${note}`)),
       logFolder,
       release,
       system: systemOf(system),
@@ -190,20 +186,7 @@ async function makeAndStore(
     study.usual = { ...study.usual, [release]: study.usual?.[release] ?? (await findUsualUse(options)) };
     const jobs = context.jobs.get(release) ?? chooseJobs(system, context);
     context.jobs.set(release, jobs);
-    let outcomes = await makeTrial(jobs, options);
-    if (
-      context.repeatsLeft > 0 &&
-      outcomes.some(
-        ({ setting, otherCpuFraction }) => !setting.fault && (otherCpuFraction ?? 0) > MAX_OTHER_CPU,
-      )
-    ) {
-      context.repeatsLeft--;
-      progress.note(
-        `trying trial ${trial} again: other programs used over ${100 * MAX_OTHER_CPU} % of the host's CPU`,
-      );
-      await rm(ofClusters, { recursive: true });
-      outcomes = await makeTrial(jobs, options);
-    }
+    const outcomes = await makeTrial(jobs, options);
     const rows = await writeCaptures(outcomes, scratch, (one) =>
       studyColumns(one, { ...system, trial }, campaign, provenanceOf(system)),
     );

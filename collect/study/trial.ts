@@ -10,6 +10,7 @@ import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
 import { KeptClusters } from '../run/kept-clusters.js';
+import type { Undisturbed } from './disturbed.js';
 import {
   type ClusterWithSettings,
   type MeasureOptions,
@@ -52,6 +53,7 @@ export interface TrialOptions extends MeasureOptions {
   readonly random: () => number;
   /** Gets the logs of a trial that fails. */
   readonly logFolder: string;
+  readonly undisturbed: Undisturbed;
   readonly onStage: (stage: string) => void;
 }
 
@@ -110,7 +112,7 @@ async function interleavedRuns(
       return slices;
     };
     onStage(`starting ${counted(batch.length, 'cluster')}`);
-    outcomes.push(...(await measure(batch, schedule, options)));
+    outcomes.push(...(await options.undisturbed(() => measure(batch, schedule, options))));
   }
   return outcomes;
 }
@@ -133,7 +135,7 @@ async function unbrokenRuns(all: readonly Setting[], options: TrialOptions): Pro
       return [[run, await (run.fault?.during(load) ?? load())]];
     };
     const cluster = { name: `run${i + 1}`, settings: [{ ...setting, name: `${setting.name}-${kind}s` }] };
-    outcomes.push(...(await measure([cluster], schedule, options)));
+    outcomes.push(...(await options.undisturbed(() => measure([cluster], schedule, options))));
   }
   return outcomes;
 }

@@ -1,0 +1,28 @@
+import { rm } from 'node:fs/promises';
+import { FAULTS } from '../../src/vocabulary/faults.js';
+import type { Outcome } from './measure-clusters.js';
+
+/** More load from other programs changes what a fault costs. */
+const MAX_OTHER_CPU = 0.2;
+/** A machine that is always busy would only lose time. */
+const MAX_REPEATS_PER_TRIAL = 2;
+
+export type Undisturbed = (measure: () => Promise<Outcome[]>) => Promise<Outcome[]>;
+
+/** Returns a wrapper for the measurements of one trial. It repeats one that was disturbed. */
+export function repeatingIfDisturbed(note: (text: string) => void): Undisturbed {
+  let repeatsLeft = MAX_REPEATS_PER_TRIAL;
+  return async (measure) => {
+    const outcomes = await measure();
+    if (!outcomes.some(isDisturbed) || repeatsLeft === 0) return outcomes;
+    repeatsLeft--;
+    note(`repeating a measurement, because other programs used over ${100 * MAX_OTHER_CPU}% of the CPU`);
+    for (const { folder } of outcomes) await rm(folder, { recursive: true, force: true });
+    return measure();
+  };
+}
+
+/** The CPU time of some fault injectors cannot be told from that of other programs. */
+function isDisturbed({ setting: { fault }, otherCpuFraction }: Outcome): boolean {
+  return !(fault && FAULTS[fault.kind].usesCpu) && (otherCpuFraction ?? 0) > MAX_OTHER_CPU;
+}
