@@ -45,11 +45,23 @@ export async function makeFinalReads(
   const timeLeft = () => deadline - performance.now();
   let connection: Promise<Connection | Error> | undefined;
   let workedAt = 0;
-  const reconnect = async () => {
-    workedAt = Infinity;
+  let hasAnswered = false;
+  const reconnect = async (): Promise<Connection | Error> => {
+    [workedAt, hasAnswered] = [Infinity, false];
     const made = await connectUntil(() => connectToVerify(stack), deadline).catch((error: Error) => error);
     workedAt = performance.now();
-    return made;
+    if (made instanceof Error) return made;
+    const watched: Connection = {
+      write: (key, value) => made.write(key, value),
+      async read(key) {
+        const found = await made.read(key);
+        // a pool that connects lazily may only answer after it was replaced, and its successor would need as long
+        if (!hasAnswered)
+          [connection, workedAt, hasAnswered] = [Promise.resolve(watched), performance.now(), true];
+        return found;
+      },
+    };
+    return watched;
   };
   const read = (through: Connection, key: number) =>
     new Promise<Reply>((end) => sender.send(through, { key }, performance.now(), end));
@@ -73,7 +85,8 @@ export async function makeFinalReads(
           continue;
         }
         queue.push(key);
-        if (performance.now() - workedAt >= FINAL_STEP_MS) connection = reconnect();
+        const isInUse = current === (await connection);
+        if (isInUse && performance.now() - workedAt >= FINAL_STEP_MS) connection = reconnect();
         await sleep(PAUSE_AFTER_ERROR_MS);
       }
     };

@@ -262,6 +262,18 @@ test('final reads leave a connection that hangs', async (t) => {
   assert.equal(finalRows.filter(({ outcome }) => outcome === 'ok').length, 100);
 });
 
+test('final reads wait for a pool that needs longer to connect than a read may take', async (t) => {
+  const stack = memoryStack((store, connection) => {
+    const awake = connection > 1 && sleep(4000);
+    return awake ? { read: (key) => awake.then(() => store.get(key)) } : {};
+  });
+  const { finalRows } = await load(t, stack, {
+    ...loadConfig({ settings: VERIFY }),
+    final_timeout_ms: 15_000,
+  });
+  assert.equal(finalRows.filter(({ outcome }) => outcome === 'ok').length, 100);
+});
+
 test('final reads end when their time is up', async (t) => {
   const config = { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 300 };
   const { rows, report } = await load(
