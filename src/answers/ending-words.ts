@@ -7,7 +7,7 @@ import { commaList } from './words.js';
 /** Latency differs much if it has grown by this factor, and by so many ms. */
 const MUCH_SLOWER = { times: 3, ms: 10 };
 
-const percent = (share: number): string => `${Number((100 * share).toPrecision(share < 1 ? 2 : 3))} %`;
+export const percent = (share: number): string => `${Number((100 * share).toPrecision(share < 1 ? 2 : 3))} %`;
 
 /** Returns both shares of the comparison. Empty if the requests do not show them. */
 function sharesWords({ share_before: before, share_after: after }: RunValues): string {

@@ -2,10 +2,12 @@ import { isUsual, type Lateness, latenessFor } from '../results/core/lateness.js
 import type { Queryable } from '../results/core/query.js';
 import { type FaultWindow, faultWindows } from '../results/derived/fault-windows.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
+import { type OutageInterval, outageIntervals } from '../results/derived/outage-intervals.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { runDisruptionWords, windowWords } from './disruption-words.js';
 import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './doubts.js';
 import { returnWords, stillWorseWords } from './ending-words.js';
+import { intervalWords, shortBaselineWords } from './interval-words.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { labelledText, type Reading, runReading } from './readings.js';
 import { withUnit } from './units.js';
@@ -56,13 +58,26 @@ export interface LimitsVerdict {
 export async function judgeLimits(data: Queryable, limits: Limits, run?: string): Promise<LimitsVerdict> {
   if (!hasLimits(limits)) return { passed: true, problems: [], text: '' };
   const windows = await faultWindows(data);
-  const problems = (await limitedRuns(data, run)).flatMap((one) =>
-    [...problemsOf(one, limits, windows.get(one.run_id))].map((problem) => `${one.run_id}: ${problem}`),
-  );
+  const problems: string[] = [];
+  const lines: string[] = [];
+  for (const judged of await limitedRuns(data, run)) {
+    const { run_id, disruption_s, downtime_s, ending } = judged;
+    const mayFail =
+      Math.max(disruption_s ?? 0, downtime_s ?? 0) > shortestLimitS(limits) || ending === 'worse';
+    const intervals = (mayFail && (await outageIntervals(data)).get(run_id)) || [];
+    const found = [...problemsOf(judged, limits, windows.get(run_id), intervals)].map(
+      (problem) => `${run_id}: ${problem}`,
+    );
+    problems.push(...found);
+    lines.push(
+      ...found,
+      ...(found.length > 0 && intervals.length > 0 ? [`  ${intervalWords(intervals)}`] : []),
+    );
+  }
   const passed = problems.length === 0;
   const text = passed
     ? '\nAll runs are within the limits.\n'
-    : `\nNot within the limits:\n${problems.map((line) => `  ${line}\n`).join('')}`;
+    : `\nNot within the limits:\n${lines.map((line) => `  ${line}\n`).join('')}`;
   return { passed, problems, text };
 }
 
@@ -70,6 +85,7 @@ function* problemsOf(
   run: LimitedRun,
   limits: Limits,
   windows: readonly FaultWindow[] = [],
+  intervals: readonly OutageInterval[] = [],
 ): Generator<string> {
   if (run.status === 'failed') return yield cannotTell('the run failed');
   if (run.only_totals) return yield cannotTell('only its totals are known');
@@ -87,6 +103,8 @@ function* problemsOf(
   doubts.push(...listOf(doubtOfLength(run, unseenS)));
   if (maxDisruptionS !== undefined) {
     const told = runDisruptionWords(run, maxDisruptionS);
+    const isTooLong = (run.disruption_s ?? 0) > maxDisruptionS;
+    const shortBaseline = isTooLong && windows.length === 0 && shortBaselineWords(intervals, maxDisruptionS);
     // each of several stated faults has the limit to itself, if service was back between them
     if (
       windows.length > 0 &&
@@ -94,7 +112,8 @@ function* problemsOf(
     )
       for (const one of windows.filter(({ disruption_s }) => disruption_s! > maxDisruptionS))
         yield `${windowWords(one)}: ${runDisruptionWords(one, maxDisruptionS)}, expected at most ${maxDisruptionS} s`;
-    else if (run.disruption_s! > maxDisruptionS) yield `${told}, expected at most ${maxDisruptionS} s`;
+    else if (shortBaseline) return yield cannotTell(shortBaseline);
+    else if (isTooLong) yield `${told}, expected at most ${maxDisruptionS} s`;
     else if (told === undefined) doubts.push(whyMissing('disruption_s', run));
   }
   if (maxDowntimeS !== undefined) {

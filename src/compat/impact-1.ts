@@ -4,6 +4,7 @@ import type { Catalog } from '../dataset/catalog.js';
 import { runId } from '../dataset/schema.js';
 import { DISRUPTION, disruptionOf } from '../results/disruption/disruption.js';
 import type { Cell, Load } from '../results/disruption/load.js';
+import { impact } from '../results/impact.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
@@ -12,6 +13,8 @@ const KEPT = [
   'longest_gap_s',
   ...['lost', 'unverified', 'verified', 'unreadable', 'abandoned'].map((name) => `${name}_writes`),
 ];
+/** From this version on, a row has more than the seconds of its run can show, so a run without requests keeps it whole. */
+const COMPLETE_VERSION = 4;
 const OF_LENGTH = ['disruption_s', 'reads_hit', 'writes_hit', 'requests_hit', 'longest_down_s'];
 const OF_END = ['recovered', 'back_s', 'until_lift'];
 
@@ -41,9 +44,13 @@ export function completedImpactSql(computed: string): string {
         keeps_length AND (is_closed OR s.recovered = d.recovered OR d.ending IN ('unclear', 'too short')) AS keeps_end
       FROM stored_impact s JOIN disruption_of_seconds d USING (run_id)
         JOIN (SELECT run_id, arrivals, ${MET_LOCKS} AS met_locks FROM runs) USING (run_id)
+    ), kept AS (
+      FROM stored_impact SEMI JOIN disruption_of_seconds USING (run_id) WHERE definition >= ${COMPLETE_VERSION}
     )
+    SELECT * REPLACE (${impact.version} AS definition) FROM kept UNION ALL BY NAME
     SELECT c.* REPLACE (${columns.join(', ')}) FROM (${computed}) c LEFT JOIN stored_impact s ON s.run_id = c.run_id
-      LEFT JOIN disruption_of_seconds d ON d.run_id = c.run_id LEFT JOIN judged ON judged.run_id = c.run_id`;
+      LEFT JOIN disruption_of_seconds d ON d.run_id = c.run_id LEFT JOIN judged ON judged.run_id = c.run_id
+    WHERE c.run_id NOT IN (SELECT run_id FROM kept UNION SELECT run_id FROM run_totals)`;
 }
 
 type RunFacts = Omit<Load, 'cells' | 'requests' | 'longestGapS'> & { run_id: string; gap_s: number };

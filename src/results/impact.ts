@@ -11,7 +11,7 @@ const ENDING = { oneOf: Object.keys(ENDINGS) };
 /** How long clients were without service, and what they lost. Where requests are not stored, it does with the other results. */
 export const impact = result({
   name: 'impact',
-  version: 4,
+  version: 5,
   row: 'a run that did not fail. Times count from its first fault, or from its start, and end with its load, or at runs.return_at_s; what cannot be known is null',
   key: [],
   worksWithoutRequests: true,

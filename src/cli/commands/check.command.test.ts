@@ -132,7 +132,7 @@ test('a loss that the database allows is told, and the limits make a gate of it'
   assert.equal(beyond.exitCode, 1);
   assert.match(
     beyond.stdout,
-    /lossy: 50 lost writes, expected at most 0\n {2}lossy: downtime 3\.0 s, expected at most 2\.5 s$/,
+    /lossy: 50 lost writes, expected at most 0\n {2}lossy: downtime 3\.0 s, expected at most 2\.5 s\n.*from 5\.0 to 9\.0 s of the run$/,
   );
 });
 

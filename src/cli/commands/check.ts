@@ -165,9 +165,11 @@ async function checkLimits(options: CheckOptions): Promise<boolean> {
   const { withLateness } = await import('../../compat/open.js');
   const { judgeLimits, latenessNote, latenessOf } = await import('../../answers/limits.js');
   const limits = limitsOf(options);
-  const { passed, text } = await withLateness(options.data, latenessOf(limits), (data) =>
-    judgeLimits(data, limits, options.run),
-  );
+  const { measurementTable } = await import('../../answers/measurement-table.js');
+  const { passed, text } = await withLateness(options.data, latenessOf(limits), async (data) => {
+    print(await measurementTable(data, options.run));
+    return judgeLimits(data, limits, options.run);
+  });
   print(latenessNote(limits) + text);
   return passed;
 }

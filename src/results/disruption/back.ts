@@ -15,7 +15,7 @@ const HARMLESS_RISE = { share: 0.002, times: 0.5 };
 /** Service is only back if the counts exclude a rise by so much, or by so many times the share before the fault, whichever is more. */
 const EXCLUDED_RISE = { share: 0.03, times: 1.5 };
 /** A rise that is as rare as this may be chance, but is no sign that service is back. */
-const DOUBTFUL_CHANCE = 0.02;
+export const DOUBTFUL_CHANCE = 0.02;
 /** A hiccup is this short, or even shorter if only its own answers show its end, and follows so many quiet seconds. */
 const HICCUP = { maxS: 3, maxLastS: 1.5, quietS: 10 };
 /** So short a time is too little of the last seconds to count. */
@@ -134,7 +134,7 @@ function endingOf(baseline: Before, cells: readonly Cell[]): Ending {
   return chanceOfRise(all) <= DOUBTFUL_CHANCE || highestRise(all) > excluded ? 'unclear' : 'back';
 }
 
-function chanceOfRise({ before, after }: Pair): number {
+export function chanceOfRise({ before, after }: Pair): number {
   const harmless = HARMLESS_RISE.share + HARMLESS_RISE.times * shareOf(before);
   return shareOf(after) - shareOf(before) > harmless ? chanceOf(after, before) : 1;
 }

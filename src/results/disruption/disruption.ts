@@ -6,9 +6,11 @@ import { sumOf } from '../core/interval.js';
 import { compareEnd, MAX_STRAYS } from './back.js';
 import { type Before, beforeFault, withUsualErrors } from './before.js';
 import { type Cell, type Load, loadOf } from './load.js';
+import { withoutRoutineStalls } from './routine.js';
 import { isAroundLift, MAX_LATE_SHARE, shareOf, tallyOf } from './rules.js';
 import { lengthOf, type Span, spansOf } from './spans.js';
-import { stretchesOf, withLastingErrors } from './stretches.js';
+import { type Stretch, stretchesOf, withLastingErrors } from './stretches.js';
+import { sustainedErrors } from './sustained.js';
 import { windowOf } from './window.js';
 
 /** The columns of `impact` that tell for how long a run was disrupted, how deeply, and how that ended. */
@@ -34,13 +36,28 @@ export const DISRUPTION: Digest<{ workers: number | null; return_at_s?: number |
   rowsOf(run, [input]) {
     const returnS = input?.return_at_s;
     const ofFault = returnS ? { ...windowOf(run, 0, returnS * 1e9), liftNs: null } : run;
-    const load = loadOf(ofFault, input?.workers ?? null);
+    const load = withoutRoutineStalls(loadOf(ofFault, input?.workers ?? null));
     return load.cells.length === 0 ? [] : [disruptionOf(load)];
   },
 };
 
+/** When each part of the disruption was. It is not stored. */
+export const OUTAGE_INTERVALS: typeof DISRUPTION = {
+  ...DISRUPTION,
+  name: 'digest_outage_intervals',
+  columns: digestColumns({ from_s: 'DOUBLE', to_s: 'DOUBLE', fault_s: 'DOUBLE' }),
+  rowsOf(run, inputs) {
+    const [{ intervals = [] } = {}] = DISRUPTION.rowsOf(run, inputs) as Disruption[];
+    return intervals.map((interval) => ({ ...interval, fault_s: (run.faultNs ?? 0) / 1e9 }));
+  },
+};
+
 /** A row with the columns of `DISRUPTION`. What it lacks is not known. */
-type Disruption = { disruption_s?: number; ending?: Ending } & Record<string, unknown>;
+type Disruption = {
+  disruption_s?: number;
+  ending?: Ending;
+  intervals?: { from_s: number; to_s: number }[];
+} & Record<string, unknown>;
 
 export function disruptionOf(load: Load, before: Before = beforeFault(load)): Disruption {
   if (before.wasDown) return { recovered: false, healthy_before: false };
@@ -55,6 +72,7 @@ export function disruptionOf(load: Load, before: Before = beforeFault(load)): Di
   const end = after.length > 0 ? after : since.filter(({ second }) => second >= load.durationS - BACK_FOR_S);
   return {
     disruption_s: round(lengthS),
+    intervals: spans.map(({ fromS, toS }) => ({ from_s: fromS, to_s: toS })),
     ...depthOf(load, before, spans),
     back_s: recovered ? round(backS) : null,
     recovered,
@@ -72,17 +90,19 @@ export function disruptionOf(load: Load, before: Before = beforeFault(load)): Di
 function judge(load: Load, since: readonly Cell[], before: Before) {
   const hasErrors = since.some(({ kind }) => before.usual(kind).late > 0);
   const stretches = stretchesOf(load, since, before);
-  const spans = spansOf(load, stretches, hasErrors);
-  const { ending, after } = compareEnd(load, since, before, spans);
-  if (ending === 'worse' && after.length > 0)
-    return { ending, after, spans: spansOf(load, withLastingErrors(stretches, since, after), hasErrors) };
-  if (ending === 'back' && before.cells.length > 0 && hasScatteredErrors(after))
-    return {
-      ending,
-      after,
-      spans: spansOf(load, stretchesOf(load, since, withUsualErrors(before, after)), true),
-    };
-  return { ending, after, spans };
+  const firstSpans = spansOf(load, stretches, hasErrors);
+  const { ending, after } = compareEnd(load, since, before, firstSpans);
+  const isScattered = ending === 'back' && before.cells.length > 0 && hasScatteredErrors(after);
+  const lasting = [...sustainedErrors(since, before, stretches), ...(ending === 'worse' ? [after] : [])];
+  let corrected: readonly Stretch[] = isScattered
+    ? stretchesOf(load, since, withUsualErrors(before, after))
+    : stretches;
+  for (const cells of lasting) corrected = withLastingErrors(corrected, since, cells);
+  return {
+    ending,
+    after,
+    spans: corrected === stretches ? firstSpans : spansOf(load, corrected, hasErrors || isScattered),
+  };
 }
 
 /** Whether errors are so rare that a baseline can miss them. Those that only came soon after the fault are the fault's. */

@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { NumberedRows, spanOf } from '../core/digest.js';
 import { isInTime, type Load, type Wait } from './load.js';
-import { HEALTHY, MAX_LATE_SHARE } from './rules.js';
+import { HEALTHY, MAX_LATE_SHARE, normalPauseS, type Pause, pausesBetween } from './rules.js';
 
 interface Worker {
   readonly kinds: Set<string>;
@@ -12,17 +12,27 @@ interface Worker {
 }
 
 /**
- * A tool writes no rows for a worker that hangs for good, or backs off. So a worker that was served in each second before the fault is
+ * A tool writes no rows for a worker that hangs for good, or backs off. So a worker that was served regularly before the fault is
  * missing from the fault, or from a late request, until it is served again, unless a new worker takes its place.
  */
 export function idleWorkers(load: Load): Wait[] {
   if (!load.isOwn || load.faultS === null) return [];
   const faultSecond = Math.floor(load.faultS);
   const workers = workersOf(load);
-  const recent = Array.from({ length: HEALTHY.seconds }, (_, i) => faultSecond - 2 - i);
-  const steady = workers.filter(({ served }) => recent.every((second) => served.has(second)));
+  const normalS = normalPauseS(
+    workers.flatMap(({ served }) => pausesBetween(served)),
+    load.faultS,
+  );
+  const endSecond = Math.floor(load.durationS);
+  const longPausesOf = ({ served }: Worker) =>
+    pausesBetween([-Infinity, ...served, endSecond]).filter(({ fromS, toS }) => toS - fromS > normalS);
+  const isRecent = ({ fromS, toS }: Pause) =>
+    fromS + normalS < faultSecond - 1 && toS > faultSecond - 1 - HEALTHY.seconds;
+  const steady = workers.filter((worker) => !longPausesOf(worker).some(isRecent));
   const added = workers.filter(({ served }) => [...served].every((second) => second >= faultSecond));
-  const idle = steady.flatMap((worker) => idleSeconds(worker, faultSecond, Math.floor(load.durationS)));
+  const idle = steady.flatMap((worker) =>
+    longPausesOf(worker).flatMap((pause) => idleSeconds(worker, pause, faultSecond)),
+  );
   return [...groupBy(idle, ({ second }) => second)].flatMap(([second, all]) => {
     const missing = all.length - added.filter(({ served }) => served.has(second)).length;
     const kinds = new Set(all.flatMap(({ kinds }) => [...kinds]));
@@ -46,12 +56,11 @@ function workersOf({ requests, lateAfterS }: Load): Worker[] {
 }
 
 /** A worker that stops long after the fault, and without a late request, has only finished. */
-function idleSeconds({ kinds, served, late }: Worker, faultSecond: number, endSecond: number) {
+function idleSeconds({ kinds, late }: Worker, { fromS, toS }: Pause, faultSecond: number) {
   const seconds: { second: number; kinds: ReadonlySet<string> }[] = [];
   let isHit = false;
-  for (let second = faultSecond; second < endSecond; second++) {
-    if (served.has(second)) isHit = false;
-    else isHit ||= second <= faultSecond + BACK_FOR_S || late.has(second - 1) || late.has(second);
+  for (let second = Math.max(fromS, faultSecond); second < toS; second++) {
+    isHit ||= second <= faultSecond + BACK_FOR_S || late.has(second - 1) || late.has(second);
     if (isHit) seconds.push({ second, kinds });
   }
   return seconds;

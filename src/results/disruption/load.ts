@@ -54,6 +54,8 @@ export interface Load {
   readonly cells: readonly Cell[];
   /** Empty if they are not stored. */
   readonly requests: readonly RequestArrays[];
+  /** The seconds of stalls that also recur before the fault. `cells` leaves out their late requests. */
+  readonly routineSeconds?: ReadonlySet<number>;
   longestGapS(): number;
 }
 

@@ -3,6 +3,7 @@ import { gapsOf } from '../core/gaps.js';
 import { beforeFault } from './before.js';
 import { disruptionOf } from './disruption.js';
 import { loadOf } from './load.js';
+import { withoutRoutineStalls } from './routine.js';
 
 /** What the return of its node cost a run, against the same baseline as its fault. `fault_gap_s` is the longest gap before the return. */
 export const NODE_RETURN: Digest<{ workers: number | null; return_at_s: number }> = {
@@ -12,9 +13,11 @@ export const NODE_RETURN: Digest<{ workers: number | null; return_at_s: number }
   rowsOf(run, [input]) {
     if (!input) return [];
     const returnNs = input.return_at_s * 1e9;
-    const before = { ...beforeFault(loadOf(run, input.workers)), fromSecond: Math.floor(input.return_at_s) };
+    const load = withoutRoutineStalls(loadOf(run, input.workers));
+    const before = { ...beforeFault(load), fromSecond: Math.floor(input.return_at_s) };
+    const longestGapS = () => gapsOf({ ...run, faultNs: returnNs }).longestNs / 1e9;
     const { disruption_s, ending } = disruptionOf(
-      loadOf({ ...run, faultNs: returnNs }, input.workers),
+      { ...load, faultS: input.return_at_s, longestGapS },
       before,
     );
     const fault_gap_s = gapsOf({ ...run, endNs: returnNs }).longestNs / 1e9;

@@ -1,5 +1,7 @@
 // The rules by which a run is disrupted, healthy and back. docs/method.md tells them, and a test holds them against made-up truths.
 
+import { MIN_HABIT } from '../core/late-seconds.js';
+
 /** A second is bad if more than this share of its reads, or of its writes, is late, above the share before the fault. */
 export const MAX_LATE_SHARE = 0.05;
 /** Service was healthy if at most this share of the reads, and of the writes, was late in so many seconds before the fault. */
@@ -39,4 +41,28 @@ export function usualLate(offered: number, before: Tally, deviations: number): n
 
 export function isTooLate({ offered, late }: Tally, before: Tally, deviations: number): boolean {
   return late > offered * MAX_LATE_SHARE + usualLate(offered, before, deviations) + 1e-9;
+}
+
+/** What recurs before the fault is normal after it too, up to this multiple of its worst case. */
+export const NORMAL_MARGIN = 2;
+
+export interface Pause {
+  readonly fromS: number;
+  readonly toS: number;
+}
+
+/** Returns how long a pause may be without being the fault's. It is 0 unless pauses recur before the fault. */
+export function normalPauseS(pauses: readonly Pause[], faultS: number | null): number {
+  const earlier = pauses.filter(({ fromS, toS }) => toS > fromS && toS <= (faultS ?? 0));
+  if (new Set(earlier.map(({ toS }) => Math.floor(toS))).size < MIN_HABIT) return 0;
+  return NORMAL_MARGIN * earlier.reduce((longest, { fromS, toS }) => Math.max(longest, toS - fromS), 0);
+}
+
+/** The gaps between the seconds in which something happened. */
+export function pausesBetween(seconds: Iterable<number>): Pause[] {
+  const sorted = [...seconds].sort((a, b) => a - b);
+  return sorted.flatMap((second, i) => {
+    const next = sorted[i + 1] ?? second;
+    return next > second + 1 ? { fromS: second + 1, toS: next } : [];
+  });
 }

@@ -4,7 +4,7 @@ import type { Cell } from './load.js';
 import { MAX_CHANCE, NONE, type Tally, tallyOf } from './rules.js';
 
 /** Twice the log-likelihood ratio from which two times differ. Chance gives that about once in 15,000 cuts. */
-const MIN_EVIDENCE = 16;
+export const MIN_EVIDENCE = 16;
 
 /** Returns the chance that so many of the late requests fall to `worse`, if it only differs from `other` by chance. */
 export function chanceOf(worse: Tally, other: Tally): number {
@@ -19,7 +19,7 @@ export function steadyEnd(cells: readonly Cell[], minS: number): readonly Cell[]
   const best = { evidence: MIN_EVIDENCE, cut: -1 };
   let earlier = NONE;
   for (const [second, ofSecond] of groupBy(cells, (cell) => cell.second)) {
-    const evidence = 2 * (fitOf(earlier) + fitOf(without(all, earlier)) - fitOf(all));
+    const evidence = evidenceOf(earlier, all);
     if (evidence > best.evidence) Object.assign(best, { evidence, cut: second });
     if (second >= lastCut) break;
     earlier = tallyOf([earlier, ...ofSecond]);
@@ -39,6 +39,10 @@ export function withoutBurst(cells: readonly Cell[]): readonly Cell[] {
   const isBurst = chanceOf(tallyOf(burst), without(tallyOf(cells), tallyOf(burst))) <= MAX_CHANCE;
   return isBurst ? cells.filter((cell) => !burst.includes(cell)) : cells;
 }
+
+/** Twice the log-likelihood ratio for a part having another share than the rest. */
+export const evidenceOf = (part: Tally, all: Tally): number =>
+  2 * (fitOf(part) + fitOf(without(all, part)) - fitOf(all));
 
 const without = (all: Tally, part: Tally): Tally => ({
   offered: all.offered - part.offered,

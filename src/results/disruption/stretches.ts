@@ -17,7 +17,7 @@ export interface Stretch {
 }
 
 /** Fewer late requests than this are stray errors, and tell of no depth that could go on unseen. */
-const MIN_LATE_FOR_DEPTH = 5;
+export const MIN_LATE_FOR_DEPTH = 5;
 
 /** Finds the bad seconds from the fault on. They join across one good second, and across good seconds that prove nothing. */
 export function stretchesOf(load: Load, since: readonly Cell[], before: Before): Stretch[] {
@@ -71,7 +71,9 @@ export function withLastingErrors(
   const errors = after.filter(({ late }) => late > 0);
   const [first, last] = [errors[0], errors.at(-1)];
   if (!first || !last) return stretches;
-  const joined = stretches.filter(({ lastSecond }) => lastSecond >= first.second - 2);
+  const joined = stretches.filter(
+    (other) => other.lastSecond >= first.second - 2 && other.firstSecond <= (after.at(-1)?.second ?? 0) + 2,
+  );
   const firstSecond = Math.min(first.second, joined[0]?.firstSecond ?? Infinity);
   const lastSecond = Math.max(last.second, joined.at(-1)?.lastSecond ?? 0);
   const lasting: Stretch = {
@@ -82,7 +84,9 @@ export function withLastingErrors(
     waits: joined.flatMap(({ waits }) => waits),
     isOver: false,
   };
-  return [...stretches.slice(0, stretches.length - joined.length), lasting];
+  return [...stretches.filter((other) => !joined.includes(other)), lasting].sort(
+    (a, b) => a.firstSecond - b.firstSecond,
+  );
 }
 
 /** Among errors that also came before the fault, a few bad seconds are chance. */

@@ -8,6 +8,7 @@ import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
 import { type Lateness, lateAfterNsOf, USUAL_LATENESS } from '../core/lateness.js';
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
+import { OUTAGE_INTERVALS } from '../disruption/disruption.js';
 import { EACH_FAULT } from '../disruption/each-fault.js';
 import { RESULT_TABLES } from './tables.js';
 
@@ -17,7 +18,8 @@ const DIGESTS: readonly Digest<object>[] = [...new Set(RESULT_TABLES.flatMap(({ 
 export function declareDigests(catalog: Catalog, lateness = USUAL_LATENESS): void {
   const createAll = untilSuccess(() => createDigests(catalog, DIGESTS, lateness));
   for (const { name } of DIGESTS) catalog.declareHelper(name, createAll);
-  catalog.declareHelper(EACH_FAULT.name, () => createDigests(catalog, [EACH_FAULT], lateness));
+  for (const digest of [EACH_FAULT, OUTAGE_INTERVALS])
+    catalog.declareHelper(digest.name, () => createDigests(catalog, [digest], lateness));
   catalog.declareHelper('digest_writes', createWriteCounts);
   catalog.declareHelper('digest_leaders', (earlier) =>
     earlier.query(`CREATE TABLE digest_leaders AS ${LEADER_CHANGES_SQL}`),

@@ -196,7 +196,10 @@ test('a loss that the system allows passes, unless it exceeds a limit', async (c
   assert.equal((await gate(context, loads, { maxDowntimeS: 2, maxLost: 10 })).passed, true);
   const { passed, text } = await gate(context, loads, { maxDowntimeS: 0.5, maxLost: 9 });
   assert.equal(passed, false);
-  assert.match(text, /10 lost writes, expected at most 9\n.*downtime 1\.1 s, expected at most 0\.5 s\n$/);
+  assert.match(
+    text,
+    /10 lost writes, expected at most 9\n.*downtime 1\.1 s, expected at most 0\.5 s\n.*from 2\.0 to 4\.0 s.*\n$/,
+  );
 });
 
 test('a broken promise fails without limits, and so does a system without a usable run', async (context) => {
@@ -230,7 +233,7 @@ test('a campaign that has stopped does not pass, although all its runs do', asyn
   assert.doesNotMatch(stopped.text, /within the limits/);
   assert.match(
     (await answerOf(data, { maxDowntimeS: 1 }, '', stop)).text,
-    /at most 1 s\n+Stopped at trial 2\n$/,
+    /at most 1 s\n.*\n+Stopped at trial 2\n$/,
   );
 });
 
