@@ -14,9 +14,10 @@ import {
 import { groupBy } from '../../common/group.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../compat/open.js';
+import { holm } from '../../results/core/holm.js';
 import { type Estimate, meanOf } from '../../results/core/interval.js';
 import { performanceMeans } from '../../results/performance/means.js';
-import { pairedRatio } from '../../results/performance/ratio.js';
+import { pairedRatio, pValue, quotient, type RatioEstimate } from '../../results/performance/ratio.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
@@ -79,18 +80,20 @@ export async function measureWholeRuns(folder: string, campaign: string, trials 
   });
 }
 
-/** Prints the share of each fault in slices, beside that in whole runs. */
-export async function printBesideWholeRuns(ofSlices: string, ofWholeRuns: string): Promise<void> {
-  const [sliced, whole] = [await sharesIn(ofSlices), await sharesIn(ofWholeRuns)];
-  const rows = [...whole].map(([setting, share]) => ({
-    setting,
-    slices: formatShare(sliced.get(setting)),
-    'whole runs': formatShare(share),
-  }));
-  console.log(textTable(['setting', 'slices', 'whole runs'], rows));
+/** Prints each fault's throughput ratio in a study and in whole runs, and whether they differ after Holm's correction. */
+export async function printBesideWholeRuns(study: string, wholeRuns: string): Promise<void> {
+  const ofStudy = await ratiosIn(study);
+  const rows = [...(await ratiosIn(wholeRuns))].map(([configuration, whole]) => {
+    const short = ofStudy.get(configuration);
+    const p = short && whole ? pValue(quotient(short, whole), 1) : null;
+    return { configuration, study: formatShare(short), 'whole runs': formatShare(whole), p };
+  });
+  const differs = holm(rows.map(({ p }) => p));
+  const judged = rows.map((row, i) => ({ ...row, differs: differs[i] ? 'yes' : 'no' }));
+  console.log(textTable(['configuration', 'study', 'whole runs', 'p', 'differs'], judged, 3));
 }
 
-async function sharesIn(dataset: string): Promise<Map<string, Estimate | null>> {
+async function ratiosIn(dataset: string): Promise<Map<string, RatioEstimate | null>> {
   const means = await withDataset(dataset, performanceMeans);
   const nameOf = ({ fault, target_role, severity, severity_share, kind }: (typeof means)[number]) =>
     [fault, target_role, severity_share ?? severity, `${kind}s`].filter(Boolean).join(', ');
