@@ -48,3 +48,10 @@ test('a query that names one fault rightly gets no hint', async () => {
   for (const where of ["fault = 'pause'", "fault = 'crash' and node_address = 'goes'", "fault <> 'none'"])
     assert.equal(await faultHint(data, `from runs where ${where}`), undefined, where);
 });
+
+test('the arguments after a comparison are not taken for faults', async () => {
+  assert.equal(
+    await faultHint(stalled, "select if(fault = 'disk-slow', 'during', 'all') from runs"),
+    undefined,
+  );
+});

@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { kindLabelled, typedName } from '../../vocabulary/fault-labels.js';
 import type { Queryable } from '../core/query.js';
 
-const COMPARES_FAULT = /\b(fault|fault_label)"?\s*(?:==?|in\s*\()\s*('[^']*'(?:\s*,\s*'[^']*')*)/gi;
+const COMPARES_FAULT = /\b(fault|fault_label)"?\s*(==?\s*'[^']*'|in\s*\(\s*'[^']*'(?:\s*,\s*'[^']*')*)/gi;
 const GROUPS_BY_FAULT = /\bgroup\s+by\s+(\w+\.)?fault\b/i;
 /** A query with one of these can tell the variants of a fault apart. */
 const TELLS_APART = /\b(fault_label|node_address|scenario|configuration)\b/i;
