@@ -30,7 +30,7 @@ function prefixOf(run: PlannedRun): string {
 
 function describeLoad({ client, workers }: PlannedRun): string {
   if (client?.arrivals !== 'open') return counted(workers, 'worker');
-  return typeof client.rate === 'number' ? `${client.rate} requests a second` : `${client.rate} of capacity`;
+  return typeof client.rate === 'number' ? `${client.rate} requests/s` : `${client.rate} of capacity`;
 }
 
 /** `nodes` has each node that was hit only once, so it tells the node of a fault only if there is just one node. */

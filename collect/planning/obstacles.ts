@@ -128,7 +128,7 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
     'data-folder': `its file does not say where a node keeps its data. Add a field such as data: '/data', or ${leaveOut}`,
     peers: `it has only one node. List more services in its field nodes, or ${leaveOut}`,
     'three-nodes': `it has fewer than three nodes. List more services in its field nodes, or ${leaveOut}`,
-    'short-timeouts': `its time-outs are in its own files. Shorten them in a second stack, and leave out ${feature}`,
+    'short-timeouts': `its timeouts are in its own files. Shorten them in a second stack, and leave out ${feature}`,
     'go-client': stack?.load
       ? forOwnLoad
       : `that is a setting of the Go client. Set the options of your own client in connect(), and leave out ${feature}`,

@@ -8,7 +8,7 @@ import { loadScenario, parseScenario } from './read-scenario.js';
 import { KNOWN_NAMES } from './scenario.js';
 
 test('the page about scenarios explains every field, and no other', () => {
-  const parts = readFileSync(packagePath('docs/scenarios.md'), 'utf8').split('\n## ');
+  const parts = readFileSync(packagePath('docs/reference/scenarios.md'), 'utf8').split('\n## ');
   const own = parts.find((part) => part.startsWith('The fields of a scenario'))!;
   const named = parts.flatMap((part) => {
     const field = /^`(\w+)`/.exec(part)?.[1];

@@ -132,7 +132,7 @@ export function lateStartOf(
   if (!FAULTS[kind].hitsAll || liftAtS === null || liftAtS >= plan.durationS) return undefined;
   const lateS = (at - beganAt!) / 1000 - liftAtS;
   if (lateS <= MAX_LATE_START_S) return undefined;
-  return `the nodes were started ${Math.round(lateS)} s later than planned, which would count as their disruption: if this repeats, use a quieter machine, or give their health checks a short timeout`;
+  return `the nodes were started ${Math.round(lateS)} s later than planned, which would count as their outage: if this repeats, use a quieter machine, or give their health checks a short timeout`;
 }
 
 type FaultCommand = Extract<Command, { fault: number }>;

@@ -21,7 +21,7 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
   for (const run of await allRuns(data)) {
     const impact = impacts.get(run.run_id);
     if (!impact) continue;
-    const since = run.inject_at_s === null ? '' : `, from the fault at ${run.inject_at_s} s on (as stated)`;
+    const since = run.inject_at_s === null ? '' : `, after the fault at ${run.inject_at_s} s (as stated)`;
     const [whole, ...others] = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
     const ofWindows = (windows.get(run.run_id) ?? []).map(
       (one) =>
@@ -36,7 +36,7 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
   }
   if (await hasTotals(data))
     answers.push(
-      `${capitalize(NOT_MEASURED)}, because only totals are known: disruption, failover time, lost writes, consistency.\n`,
+      `${capitalize(NOT_MEASURED)}, because only totals are known: outage, failover time, lost writes, consistency.\n`,
     );
   return answers.join('');
 }

@@ -17,17 +17,17 @@ import { rounded, SECONDS } from './units.js';
 
 /** The first answer, in parts that are short enough for a picture. */
 export interface ShortOutage {
-  /** `5.3 s` or `not back`. */
+  /** `5.3 s` or `not recovered`. */
   mean: string;
   /** `3.7–5.8`; empty if there is nothing to tell. */
   range: string;
-  /** What else the whole phrase says: `a third failed`, `only writes`, `until lifted`, `not back in 1 of 10`. */
+  /** What else the whole phrase says: `a third failed`, `only writes`, `until lifted`, `not recovered in 1 of 10`. */
   remarks: string[];
 }
 
 const NOT_HEALTHY = 'down before';
 
-/** Returns `5.3 s` or `not back`. Empty if it is not measured. */
+/** Returns `5.3 s` or `not recovered`. Empty if it is not measured. */
 export function shortRunOutage(run: RunValues): string {
   if (wasDownBefore(run)) return NOT_HEALTHY;
   const length = costReading(run, outageMeasureOf([run]));
@@ -61,6 +61,15 @@ export function shortOutage(one: Impact): ShortOutage {
   };
 }
 
+export const STILL_DOWN = 'still down';
+
+/** A cell of a matrix has no room for “not recovered”. */
+export function matrixOutage(one: Impact): ShortOutage {
+  const { mean, range, remarks } = shortOutage(one);
+  const shorten = (remark: string) => remark.replace(new RegExp(`${NOT_BACK} in (.*)`), `$1 ${STILL_DOWN}`);
+  return { mean: mean === NOT_BACK ? STILL_DOWN : mean, range, remarks: remarks.map(shorten) };
+}
+
 /** The same for a table: `40 s (39 to 40), a third failed`. */
 export function outageCell(one: Impact): string {
   const { mean, range, remarks } = shortOutage(one);
@@ -74,7 +83,7 @@ function depthRemark(runs: readonly RunValues[]): string | false {
 }
 
 /**
- * Returns a time of a configuration for a table: `4.9 s (3.7 to 5.8), in 7 of 10 trials`. If no trial came back, it is `not back`, or the
+ * Returns a time of a configuration for a table: `4.9 s (3.7 to 5.8), in 7 of 10 trials`. If no trial came back, it is `not recovered`, or the
  * lower bound of the only run. Undefined if it is not measured.
  */
 export function timeCell(

@@ -38,7 +38,7 @@ const of = (name: string) => all.find(({ scenario }) => scenario === name)!;
 test('the phrase and the cell tell the length and the depth apart', () => {
   const told = (name: string) => [meanDisruptionWords(of(name)), outageCell(of(name))];
   assert.deepEqual(told('cut-off'), ['writes down for 10 s', '10 s, only writes']);
-  assert.deepEqual(told('cut-off-from-peers'), ['no disruption', '0.0 s']);
+  assert.deepEqual(told('cut-off-from-peers'), ['no outage', '0.0 s']);
   assert.match(
     told('frozen').join('; '),
     /^a third of the requests were slow for 12 s.*; 12 s, a third slow/,
@@ -50,18 +50,18 @@ test('a trial that was not back is counted, and is in no mean of any time', () =
   const one = of('killed');
   assert.equal(
     meanDisruptionWords(one, { withRange: true }),
-    'not back in 1 of 3 trials, otherwise down for 4.0 s (3.0 to 5.0)',
+    'not recovered in 1 of 3 trials, otherwise down for 4.0 s (3.0 to 5.0)',
   );
-  assert.equal(meanTrialsWords([one]), ' (mean of the trials that came back)');
-  assert.equal(outageCell(one), '4.0 s (3.0 to 5.0), not back in 1 of 3');
+  assert.equal(meanTrialsWords([one]), ' (mean of the trials that recovered)');
+  assert.equal(outageCell(one), '4.0 s (3.0 to 5.0), not recovered in 1 of 3');
   for (const time of ['downtime_s', 'longest_gap_s'] as const)
     assert.equal(timeCell(one, time), '4.0 s (3.0 to 5.0), in 2 of 3 trials');
 });
 
 test('if no trial was back, no time is told, but the depth is', () => {
   const one = of('never');
-  assert.equal(meanDisruptionWords(one), 'not back in 2 of 2 trials: a third of the requests were slow');
-  assert.deepEqual([timeCell(one, 'downtime_s'), meanTrialsWords([one])], ['not back', '']);
+  assert.equal(meanDisruptionWords(one), 'not recovered in 2 of 2 trials: a third of the requests were slow');
+  assert.deepEqual([timeCell(one, 'downtime_s'), meanTrialsWords([one])], ['not recovered', '']);
 });
 
 test('over trials, a long disruption counts for more of the depth than a short one', () => {
@@ -72,8 +72,8 @@ test('over trials, a long disruption counts for more of the depth than a short o
 
 test('a run of the oldest datasets has its longest gap', () => {
   const old = { disruption_s: null, longest_gap_s: 5.5 };
-  assert.equal(runOutageWords({ ...old, recovered: true }), 'no answer for 5.5 s');
-  assert.equal(runOutageWords({ ...old, recovered: false }), 'not back: no answer for ≥ 5.5 s');
+  assert.equal(runOutageWords({ ...old, recovered: true }), 'no response for 5.5 s');
+  assert.equal(runOutageWords({ ...old, recovered: false }), 'not recovered: no response for ≥ 5.5 s');
 });
 
 test('the answers of a run lead with the phrase, and name the most common error', async () => {

@@ -12,9 +12,9 @@ import {
 } from './readings.js';
 import { commaList } from './words.js';
 
-export const NO_DISRUPTION = 'no disruption';
-export const NOT_BACK = 'not back';
-const NOT_SHOWN_BACK = 'not shown to be back';
+export const NO_DISRUPTION = 'no outage';
+export const NOT_BACK = 'not recovered';
+const NOT_SHOWN_BACK = 'recovery unclear';
 export const DOWN_BEFORE = 'already down before the fault';
 export const NOT_HEALTHY = 'requests failed even before the fault';
 const UNTIL_LIFT = 'until the fault was lifted';
@@ -85,7 +85,7 @@ export function depthWords(runs: readonly RunValues[]): string {
 }
 
 /**
- * The first answer for one run: `down for 5.3 s`, `a third of the requests failed for 40 s` or `not back: writes down for ≥ 30 s`.
+ * The first answer for one run: `down for 5.3 s`, `a third of the requests failed for 40 s` or `not recovered: writes down for ≥ 30 s`.
  * Undefined if it is not measured.
  * @param limit a length above it gets the decimals that show that
  */
@@ -106,7 +106,7 @@ export const sicknessWords = (run: RunValues): string | undefined =>
 export const disruptedRuns = (runs: readonly RunValues[]): RunValues[] =>
   runs.filter((run) => run.recovered && run.disruption_s);
 
-/** Tells the trials that no mean includes: `not back in 3 of 10 trials`. Empty if there are none. */
+/** Tells the trials that no mean includes: `not recovered in 3 of 10 trials`. Empty if there are none. */
 function unfinishedWords(runs: readonly RunValues[], isShort: boolean): string {
   const inTrials = (words: string, { length }: readonly RunValues[]) =>
     length > 0 && `${words} in ${length} of ${runs.length}${isShort ? '' : ' trials'}`;
@@ -123,7 +123,7 @@ export function runOutageWords(run: RunValues): string | undefined {
 }
 
 /**
- * The same over the trials of a configuration: `down for 5.3 s`, or `not back in 3 of 10 trials, otherwise down for 5.3 s`. The length is the
+ * The same over the trials of a configuration: `down for 5.3 s`, or `not recovered in 3 of 10 trials, otherwise down for 5.3 s`. The length is the
  * mean of the trials that came back: say so with `meanTrialsWords`. `isShort` is for the row of a plot.
  */
 export function meanDisruptionWords(

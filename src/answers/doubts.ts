@@ -9,7 +9,7 @@ import { whyNotShownBack } from './ending-words.js';
 import { MEASURES } from './measures.js';
 import { SHORT_SECONDS, withUnit } from './units.js';
 
-export const CANNOT_TELL = 'cannot tell';
+export const CANNOT_TELL = 'inconclusive';
 
 /** Returns what a run lacks for a pass, or nothing. Each text follows “because”. */
 type Condition = (run: LimitedRun) => string | false;
@@ -56,11 +56,11 @@ export function doubtOfLength(run: LimitedRun, unseenS = LATE_AFTER_S): string |
   const [count] = [
     exceeds(run.least_by_gap_s) && `no ${counted_kind} succeeded in time for ${time(counted_gap_s)}`,
     exceeds(run.least_by_downtime_s) && `its downtime is ${time(downtime_s)}`,
-    exceeds((run.least_by_silence_s ?? 0) - unseenS) && `nothing was answered for ${time(longest_gap_s)}`,
+    exceeds((run.least_by_silence_s ?? 0) - unseenS) && `no response came for ${time(longest_gap_s)}`,
     exceeds((run.thin_s ?? 0) - EDGES_S) && `its file lacks many requests for ${time(run.thin_s)}`,
   ].filter(Boolean);
   return count
-    ? `${count}, which a disruption of ${time(lengthS)} does not explain: look at its requests with npm run explore`
+    ? `${count}, which an outage of ${time(lengthS)} does not explain: look at its requests with npm run explore`
     : undefined;
 }
 

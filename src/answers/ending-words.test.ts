@@ -10,7 +10,7 @@ test('an unclear end is told with both shares, and with what to change', () => {
 
 test('an end that is too short asks for a longer load', () => {
   assert.match(whyNotShownBack({ ending: 'too short' }), /^the run ended .*: let the load go on for 5 s/);
-  assert.match(whyNotShownBack({}), /^the run ended before service was back$/);
+  assert.match(whyNotShownBack({}), /^the run ended before service recovered$/);
   assert.match(
     whyNotShownBack({ ending: 'unclear' }),
     /^requests still failed at the end, which may be chance/,
@@ -30,8 +30,8 @@ test.for<[number | null, string | null, string | undefined]>([
   [null, null, undefined],
   [0, 'back', undefined],
   [2.1, 'back', 'disrupted for 2.1 s'],
-  [2.19, 'worse', 'disrupted for ≥ 2.1 s, not back'],
-  [0, 'unclear', 'not shown to be back'],
+  [2.19, 'worse', 'disrupted for ≥ 2.1 s, not recovered'],
+  [0, 'unclear', 'recovery unclear'],
 ])('a return that cost %s s and is %s', ([return_disruption_s, return_ending, words]) => {
   assert.equal(returnWords({ return_disruption_s, return_ending })?.replace(/\s/g, ' '), words);
 });
@@ -59,7 +59,7 @@ test('the cell of a return has the mean of the trials that came back', () => {
     [run(9, 'too short')],
     [{}],
   ];
-  assert.deepEqual(cells.map(returnCell), ['none', '2.0 s, not back in 1 of 3', 'not back', '–']);
+  assert.deepEqual(cells.map(returnCell), ['none', '2.0 s, not recovered in 1 of 3', 'not recovered', '–']);
 });
 
 test('requests that all succeeded are slow, unless nothing was answered for most of the time', () => {

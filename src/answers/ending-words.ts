@@ -12,7 +12,7 @@ export const percent = (share: number): string => `${Number((100 * share).toPrec
 /** Returns both shares of the comparison. Empty if the requests do not show them. */
 function sharesWords({ share_before: before, share_after: after }: RunValues): string {
   if (before == null || after == null || after <= before) return '';
-  return `${percent(after)} of the requests failed or were late at the end, and ${percent(before)} before the fault`;
+  return `${percent(after)} of the requests failed or were too slow at the end, and ${percent(before)} before the fault`;
 }
 
 /** Undefined unless a run is known to have ended worse than it began. */
@@ -48,7 +48,7 @@ export function returnWords(run: RunValues, limit?: number): string | undefined 
   const { return_disruption_s: lengthS, return_ending: ending } = run;
   if (lengthS == null || (lengthS === 0 && ending === 'back')) return undefined;
   const length = lengthS > 0 && `disrupted for ${seconds(lengthS, ending !== 'back', limit)}`;
-  return commaList(length, ending !== 'back' && (ending === 'worse' ? 'not back' : 'not shown to be back'));
+  return commaList(length, ending !== 'back' && (ending === 'worse' ? 'not recovered' : 'recovery unclear'));
 }
 
 /** The same over trials, for a table: `none`, `2.1 s` or `2.1 s, not back in 1 of 3`. */
@@ -58,11 +58,11 @@ export function returnCell(all: readonly RunValues[]): string {
   const lengths = runs.flatMap((run) =>
     run.return_ending === 'back' ? (run.return_disruption_s ?? []) : [],
   );
-  if (lengths.length === 0) return 'not back';
+  if (lengths.length === 0) return 'not recovered';
   const meanS = meanOf(lengths);
   const notBack = runs.length - lengths.length;
   return commaList(
     meanS > 0 ? seconds(meanS, false) : 'none',
-    notBack > 0 && `not back in ${notBack} of ${runs.length}`,
+    notBack > 0 && `not recovered in ${notBack} of ${runs.length}`,
   );
 }

@@ -34,7 +34,7 @@ export function meanTrialsWords(all: readonly Impact[]): string {
   const withNumber = all.filter((one) => one.runs.length === 1 || meanOutage(one));
   if (withNumber.length === 0) return '';
   const hasOthers = withNumber.some((one) => (meanOutage(one)?.trials ?? 1) < one.trials.length);
-  if (hasOthers) return ' (mean of the trials that came back)';
+  if (hasOthers) return ' (mean of the trials that recovered)';
   return ` (${trialsWordsOf(withNumber)}${withNumber.length > 1 ? ' each' : ''})`;
 }
 

@@ -20,18 +20,18 @@ import { capitalize, commaList, faultVariantWords, levelWords, number, uncapital
 /** Formats the value of each setting that labels can name; other settings are left out. The nodes' settings have the prefix `nodes.`. */
 const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
   arrivals: (value) => (value === 'closed' ? 'closed loop' : ''),
-  attempt_timeout_s: (value) => `time-out ${value} s`,
+  attempt_timeout_s: (value) => `timeout ${value} s`,
   policy: (value) => (value === 'one-writer' ? '' : value),
-  rate: (value) => (value.endsWith('%') ? value.replace('%', ' %') : `${value} a second`),
+  rate: (value) => (value.endsWith('%') ? value.replace('%', ' %') : `${value}/s`),
   operation_timeout_s: (value) => (value === 'none' ? 'no deadline' : `deadline ${value} s`),
   tcp_user_timeout_s: (value) => `TCP_USER_TIMEOUT ${value} s`,
-  'nodes.busy_timeout_ms': (value) => `busy time-out ${value} ms`,
+  'nodes.busy_timeout_ms': (value) => `busy timeout ${value} ms`,
   'nodes.count': (value) => `${value} nodes`,
   'nodes.network_latency_ms': (value) => `latency ${value} ms`,
   'nodes.snapshot_threshold': (value) => `threshold ${value}`,
   'nodes.snapshot_trailing': (value) => `trailing ${value}`,
   'nodes.tcp_retries2': (value) => `TCP retries ${value}`,
-  'nodes.timeouts': (value) => (value === 'short' ? 'short time-outs' : ''),
+  'nodes.timeouts': (value) => (value === 'short' ? 'short timeouts' : ''),
   tcp_retries2: (value) => `client’s TCP retries ${value}`,
   workers: (value) => `${value} workers`,
   campaign: (value) => `campaign ${value}`,
@@ -167,7 +167,7 @@ export function systemAndLoadWords(
   );
   const amount =
     arrivals === 'open'
-      ? rangeOf(rates, 'requests a second')
+      ? rangeOf(rates, 'requests/s')
       : rangeOf(
           all.map(({ workers }) => workers),
           'workers',

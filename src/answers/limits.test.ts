@@ -38,8 +38,8 @@ test('a run passes a limit only if it shows that it keeps it', async () => {
   for (const run of ['calm', 'down']) assert.equal((await judged(run)).passed, true, run);
   for (const [run, why] of Object.entries({
     endless: /still worse when the load ended: 80 % .* 0 % before the fault/,
-    unread: /cannot tell.* 7 acknowledged writes are unreadable.*read: timeout/,
-    closed: /cannot tell.*no read could verify/,
+    unread: /inconclusive.* 7 acknowledged writes are unreadable.*read: timeout/,
+    closed: /inconclusive.*no read could verify/,
   })) {
     const { passed, text } = await judged(run);
     assert.equal(passed, false, run);
@@ -91,7 +91,7 @@ test('a repeated run only counts if it lost writes, and a calibration does not c
 });
 
 test('a run that failed, or whose fault was not confirmed, keeps no limit', async () => {
-  await assertJudged('failed', { maxDowntimeS: 60, maxLost: 0 }, /cannot tell.*failed/);
+  await assertJudged('failed', { maxDowntimeS: 60, maxLost: 0 }, /inconclusive.*failed/);
   await assertJudged('missed', { maxDowntimeS: 60, maxLost: 0 }, /not confirmed/);
 });
 
@@ -104,7 +104,7 @@ test('a campaign that stopped at a failed run does not pass, until that run is m
   const judged = async (loads: Parameters<typeof openDatasetOfLoads>[1]) =>
     (await judgeLimits(await openDatasetOfLoads(context, loads), { maxLost: 0 })).problems;
   assert.deepEqual(await judged({ 'a-t1': good, 'a-t2-a1': tried }), [
-    'a-t2-a1: cannot tell, because the run failed',
+    'a-t2-a1: inconclusive, because the run failed',
   ]);
   assert.deepEqual(await judged({ 'a-t2': good, 'a-t2-a1': tried }), []);
 });
@@ -126,14 +126,14 @@ const calmWith = (measures: Partial<LimitedRun>): Queryable => ({
 test('what was not measured keeps no limit, and neither do writes that were not all read back', async () => {
   const limits = { maxDowntimeS: 60, maxLost: 0 };
   const cannotTell = (why: RegExp, measures: Partial<LimitedRun>, of: Limits = limits) =>
-    assertJudged('calm', of, new RegExp(`cannot tell.*${why.source}`), calmWith(measures));
+    assertJudged('calm', of, new RegExp(`inconclusive.*${why.source}`), calmWith(measures));
   await cannotTell(/due/, { downtime_s: null, longest_gap_s: null, longest_down_s: null });
   await cannotTell(/no requests/, { disruption_s: null }, { maxDisruptionS: 60 });
   await cannotTell(/no keys/, { lost_writes: null });
   await cannotTell(/verify 1 acknowledged write/, { verified_writes: 999, unverified_writes: 1 });
   await cannotTell(/no write was acknowledged/, { verified_writes: 0 });
   await cannotTell(/after the deadline/, { lost_writes: 7, abandoned_writes: 5 }, { maxLost: 10 });
-  await cannotTell(/back/, { recovered: false }, { maxLost: 0 });
+  await cannotTell(/recovered/, { recovered: false }, { maxLost: 0 });
   // a load that overwrites its keys, or has none, can still keep a limit of time
   await assertJudged('calm', { maxDisruptionS: 1 }, 'passes', calmWith({ unverified_writes: 999 }));
 });
@@ -143,7 +143,7 @@ const NO_TIMES = { disruption_s: null, downtime_s: null, longest_gap_s: null, lo
 const PAUSED = { fault: 'pause', fault_confirmed: true, healthy_before: true };
 
 test.for<[string, Partial<LimitedRun>, Limits]>([
-  ['its disruption is just the limit', { disruption_s: 3 }, { maxDisruptionS: 3 }],
+  ['its outage is just the limit', { disruption_s: 3 }, { maxDisruptionS: 3 }],
   ['it only lacks what has no limit', NO_TIMES, NO_LOSS],
   ['its imported fault has no evidence', { ...PAUSED, fault_confirmed: null, source: 'imported' }, NO_LOSS],
   ['it gave writes up, but lost none', { abandoned_writes: 5 }, NO_LOSS],
@@ -160,8 +160,8 @@ test.for<[RegExp, Partial<LimitedRun>]>([
   [/not confirmed$/, { ...PAUSED, fault_confirmed: false }],
   [/no second before/, { ...PAUSED, healthy_before: null }],
   [/failed even before/, { ...PAUSED, healthy_before: false, recovered: null, disruption_s: null }],
-  [/back/, { ...PAUSED, recovered: null, disruption_s: null }],
-  [/back/, { healthy_before: false, recovered: false }],
+  [/recovered/, { ...PAUSED, recovered: null, disruption_s: null }],
+  [/recovered/, { healthy_before: false, recovered: false }],
   [
     / 3 acknowledged writes are unreadable/,
     { verified_writes: 3, unverified_writes: 3, unreadable_writes: 3 },
@@ -190,9 +190,9 @@ test('the return of a node has each limit of time to itself', async () => {
 });
 
 test.for<[string, RegExp]>([
-  ['worse', /return of its node: not back$/],
-  ['too short', /return of its node: not shown to be back$/],
-  ['unclear', /return of its node: not shown to be back, because .* higher rate/],
+  ['worse', /return of its node: not recovered$/],
+  ['too short', /return of its node: recovery unclear$/],
+  ['unclear', /return of its node: recovery unclear, because .* higher rate/],
 ])('a return whose ending is “%s” keeps no limit', async ([ending, why]) => {
   const measures = { return_disruption_s: 0, return_ending: ending } as Partial<LimitedRun>;
   await assertJudged('calm', { maxLost: 0 }, why, calmWith(measures));

@@ -40,7 +40,7 @@ export function latenessNote(limits: Limits): string {
     beyondUsualS === undefined
       ? ''
       : `, or if it takes ${beyondUsualS} s longer than usual, since a limit is shorter than that`;
-  return `\nHere, a request is late after ${afterS} s${sooner}. The dataset and its figures count by ${LATE_AFTER_S} s.\n`;
+  return `\nHere, a request counts as failed after ${afterS} s${sooner}. The dataset and its figures count by ${LATE_AFTER_S} s.\n`;
 }
 
 export interface LimitsVerdict {
@@ -96,7 +96,7 @@ function* problemsOf(
   if (run.repeated) return;
   if (run.failed === null && !isUsual(latenessOf(limits)))
     return yield cannotTell(
-      `its requests are not stored, and its results only tell which were late after ${LATE_AFTER_S} s`,
+      `its requests are not stored, and its results only show which took over ${LATE_AFTER_S} s`,
     );
   const doubts = doubtsOf(run);
   const unseenS = Math.min(limits.lateAfterS ?? LATE_AFTER_S, shortestLimitS(limits));

@@ -57,7 +57,7 @@ type Qualifier =
 
 const UNTIL_BACK = {
   holdsFor: ({ recovered }: RunValues) => recovered === false,
-  why: 'ended before service was back',
+  why: 'ended before service recovered',
 };
 
 const withoutRequests = (): Missing => ({
@@ -73,23 +73,23 @@ const withoutKeys = (run: Circumstances): Missing => ({
 });
 
 const DECLARED = {
-  disruption_s: { label: 'disruption', unit: SHORT_SECONDS, bound: UNTIL_BACK, missing: withoutRequests },
+  disruption_s: { label: 'outage', unit: SHORT_SECONDS, bound: UNTIL_BACK, missing: withoutRequests },
   downtime_s: {
     label: 'downtime',
     unit: SECONDS,
     bound: UNTIL_BACK,
     missing: (run) => ({
       text: NOT_MEASURED,
-      why: 'the dataset does not tell when the requests of this run were due',
+      why: 'the dataset does not record when the requests of this run were due',
       advice: 'if your load keeps a schedule, say when requests were due: --columns due=NAME',
       isUsual: !isOwnLoad(run),
     }),
   },
   longest_gap_s: {
-    label: 'longest time without an answer',
-    heading: 'longest without an answer',
+    label: 'longest time without a response',
+    heading: 'longest without a response',
     unit: SHORT_SECONDS,
-    phrase: (text) => `no answer for ${text}`,
+    phrase: (text) => `no response for ${text}`,
     bound: UNTIL_BACK,
     missing: withoutRequests,
   },

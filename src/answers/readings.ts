@@ -87,7 +87,7 @@ export function labelledText(reading: Reading, limit?: number): string {
   return unit === COUNT ? `${text} ${reading.value === 1 ? singular : label}` : `${label} ${text}`;
 }
 
-/** Returns `downtime 4.9 s`, `no answer for 5.5 s` or `3 writes lost`. */
+/** Returns `downtime 4.9 s`, `no response for 5.5 s` or `3 writes lost`. */
 export function phraseOf(reading: Reading): string {
   return reading.measure.phrase?.(valueText(reading), reading.value) ?? labelledText(reading);
 }

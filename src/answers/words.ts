@@ -88,7 +88,7 @@ export const LATENCY_LABELS = {
 /** Returns a load in words: `1 worker` or `60 % of the capacity`. */
 export function loadWords(load: string): string {
   if (load.endsWith('%')) return `${load.replace('%', ' %')} of the capacity`;
-  if (load.endsWith('/s')) return `${load.replace('/s', '')} requests a second`;
+  if (load.endsWith('/s')) return `${load.replace('/s', '')} requests/s`;
   return `${load} ${load === '1' ? 'worker' : 'workers'}`;
 }
 

@@ -10,15 +10,20 @@ import { addLogOptions, logOptions } from './log-options.js';
 import { DATABASE_OPTION } from './options.js';
 import { printAside } from './terminal.js';
 
+export const FILE_HEADING = 'If --data is a results file:';
+
 /** Adds `--data`, which takes a dataset or a log of requests, and the options that go with each. */
 export function addDataOptions(command: Command, defaultHelp = DEFAULT_DATA_HELP): Command {
-  command
+  return addLogOptions(addDataOption(command, defaultHelp), FILE_HEADING);
+}
+
+export function addDataOption(command: Command, defaultHelp: string): Command {
+  return command
     .option(
       '--data <dir>',
       `folder of the dataset, or what ingest takes: a file with a row for each request or each run, or a folder of results; ${defaultHelp}`,
     )
     .option(DATABASE_OPTION[0], `${DATABASE_OPTION[1]}. For a file: the name of the system`);
-  return addLogOptions(command, 'If --data is no dataset:');
 }
 
 export interface DataOptions {

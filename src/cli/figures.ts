@@ -216,7 +216,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     if (answers === undefined) print(describeLeftOut(told, loadErrors));
     else if (leftOut.length > 0)
       print(
-        `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} tells why\n`,
+        `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} explains why\n`,
       );
     if (!options.check) print(`${describeFolder(job, outcomes)}${isBrief ? '' : `figures are in ${out}\n`}`);
     else if (broken.length === 0) print('all figures match the dataset\n');
@@ -225,7 +225,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
         `The five plots, in one picture: ${join(out, 'overview.pdf')}. All figures: ${join(out, 'index.html')}\n`,
       );
     const picture = drawn.flatMap((one) => one.files).find((file) => file.endsWith('.png'));
-    if (answers !== undefined) print(`\n${answers}${picture ? `The picture: ${join(out, picture)}\n` : ''}`);
+    if (answers !== undefined) print(`\n${answers}${picture ? `Main figure: ${join(out, picture)}\n` : ''}`);
     reportBroken(broken);
   } finally {
     printAside((await warning).join(''));

@@ -65,13 +65,13 @@ export const MAX_DISRUPTION = [
 
 export const MAX_DOWNTIME = [
   '--max-downtime <time>',
-  'end with 1 if a run has more downtime: the length of its disruption, times the share of requests that failed. In a closed loop, the longest time without reads or without writes counts',
+  'end with 1 if a run has more downtime: the length of its outage, times the fraction of requests that failed. In a closed loop, the longest time without reads or without writes counts',
   seconds,
 ] as const;
 
 export const LATE_AFTER = [
   '--late-after <time>',
-  'a request that has not succeeded this long after it was due counts as late, such as 250ms; default: 1s',
+  'latency threshold, such as 250ms: a slower request counts as failed; default: 1s',
   (text: string): number => {
     if (seconds(text) > 0) return seconds(text);
     throw new InvalidArgumentError('expected a time above 0, such as 250ms.');

@@ -18,6 +18,14 @@ test('the help leads with what most people need', () => {
   assert.deepEqual(firstGroup(helpOf('collect'), 'Options:'), [
     ...['--list', '--databases', '--stack', '--trials', '--out', '--dry-run'],
   ]);
+  assert.deepEqual(firstGroup(helpOf('figures'), 'Options:').slice(0, 6), [
+    '--data',
+    '--database',
+    '--out',
+    '--only',
+    '--list',
+    '--paper',
+  ]);
   assert.deepEqual(firstGroup(helpOf('dataset'), 'Commands:'), ['info', 'describe', 'pack', 'unpack']);
 });
 

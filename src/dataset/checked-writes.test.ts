@@ -133,7 +133,7 @@ const CASES: Record<string, Case> = {
     [write(1), read(null, { ...AFTER_LOAD, node: 'c' })],
     ['lost'],
   ],
-  'a read without an answer proves nothing': [
+  'a read without a response proves nothing': [
     [write(1), read(null, { ...AFTER_LOAD, outcome: 'unknown' })],
     ['unverified'],
   ],

@@ -24,7 +24,7 @@ test('the system that is back soonest after a crash comes first, and “not back
   assert.deepEqual(faults, ['Crash', 'Host failure', 'Network cut', 'Freeze', 'Cut off from its peers']);
   assert.deepEqual(systems, ['etcd', 'PostgreSQL', 'Valkey with Sentinel']);
   assert.deepEqual(rowOf('etcd'), ['2.0 s', '3.0 s', '4.0 s', '5.0 s', '6.0 s']);
-  assert.deepEqual(rowOf('Valkey with Sentinel').slice(-2), ['not back', 'not back']);
+  assert.deepEqual(rowOf('Valkey with Sentinel').slice(-2), ['still down', 'still down']);
 });
 
 test('lost writes are seconds of writes in the worst fault, and “none” needs every write to be read back', async (t) => {
@@ -33,7 +33,7 @@ test('lost writes are seconds of writes in the worst fault, and “none” needs
   // the writes of 20 s are acknowledged, if late, and those of 1 s are lost
   assert.deepEqual(
     shown.systems.map((system) => lostOf(shown, system).lost),
-    ['none', '1.0 s', 'cannot tell'],
+    ['none', '1.0 s', 'unclear'],
   );
 });
 
@@ -47,7 +47,7 @@ test('a cell has the mean of the trials that came back, unless most did not', as
   const { cells } = await glance(t, Object.fromEntries(loads));
   assert.deepEqual(
     cells.map(({ text, marks }) => text + marks),
-    ['3.0 s+', 'not back'],
+    ['3.0 s+', 'still down'],
   );
 });
 
@@ -58,7 +58,7 @@ test('no cell leads with 0.0 s if a trial never came back', async (t) => {
     { ...load, outage: { fromS: 2, toS }, run: { ...load.run, trial: i + 1 } },
   ]);
   const { cells } = await glance(t, Object.fromEntries(trials));
-  assert.equal(cells[0]!.text, 'not back');
+  assert.equal(cells[0]!.text, 'still down');
 });
 
 test('a row names its client, and how PostgreSQL is run', async (t) => {
@@ -100,7 +100,9 @@ test('the notes say how much of a power cut’s time is the fault’s own', asyn
 
 test('the notes say for how long a system was not back', async (t) => {
   assert.ok(
-    glanceNotes(await glance(t)).includes('not back: still failing when trials ended, 18 s after the fault'),
+    glanceNotes(await glance(t)).includes(
+      'still down: still failing when trials ended, 18 s after the fault',
+    ),
   );
 });
 

@@ -17,7 +17,7 @@ export default figure<Glance>({
   name: 'at-a-glance',
   order: 53,
   title: 'Each system at a glance',
-  question: 'Which system is back soonest after a fault, and which loses writes?',
+  question: 'Which system recovers soonest after a fault, and which loses writes?',
   query: glanceOf,
   isWide: ({ faults }) => faults.length > MAX_FAULTS_IN_COLUMN,
   spec: (glance, widthPx = COLUMN_PX) =>
@@ -43,7 +43,7 @@ function soonestSentence({ systems, faults: [fault], cells }: Glance): string {
   );
   const words = (one: GlanceCell) => `${one.text} with ${one.system}`;
   const told = [...new Set([ofFault[0]!, ofFault.at(-1)!])];
-  return `The disruption after “${uncapitalize(fault!)}”: ${told.map(words).join(', and ')}.`;
+  return `The outage after “${uncapitalize(fault!)}”: ${told.map(words).join(', and ')}.`;
 }
 
 function lossSentence({ systems, cells }: Glance): string {

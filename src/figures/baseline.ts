@@ -30,7 +30,7 @@ export default figure<LoadPlot>({
   name: 'baseline',
   order: 2,
   title: 'Throughput and latency without a fault',
-  question: 'How many requests are answered at each load without a fault, and how long do they take?',
+  question: 'What are the throughput and latency at each load, without a fault?',
   query: (data, options) => loadPlot(data, choicesIn(options)),
   namesDatabase: true,
   spec: (plot, widthPx = COLUMN_PX) => {

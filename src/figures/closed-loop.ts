@@ -18,14 +18,14 @@ export default figure<LoopPair[]>({
   name: 'closed-loop',
   order: 230,
   title: 'What a closed loop hides of a fault',
-  question: 'How much of a fault goes unseen if clients wait for each answer before they send again?',
+  question: 'How much of a fault goes unseen if clients wait for each response before they send again?',
   query: loopPairs,
   spec,
   caption: ([pair]) => {
     const { open, closed } = pair!;
     const firstWithRequests = open.findIndex(({ points }) => points.length > 0);
     const i = Math.max(0, firstWithRequests);
-    return `${faultOnRole(open[i]!)}: one ${open[i]!.kind} in a hundred takes over ${p99Words(open[i]!.points)}. If clients wait for each answer before they send again, one in a hundred takes over ${p99Words(closed[i]!.points)}.`;
+    return `${faultOnRole(open[i]!)}: one ${open[i]!.kind} in a hundred takes over ${p99Words(open[i]!.points)}. If clients wait for each response before they send again, one in a hundred takes over ${p99Words(closed[i]!.points)}.`;
   },
 });
 
@@ -62,7 +62,7 @@ function spec(pairs: LoopPair[]): Spec {
         y: {
           field: 'share',
           type: 'quantitative',
-          title: i === 0 ? 'Share of requests that took at most this long' : null,
+          title: i === 0 ? 'Fraction of requests that took at most this long' : null,
           axis: { tickCount: 2, labelExpr: PERCENT_LABEL },
         },
         order: { field: 'share' },

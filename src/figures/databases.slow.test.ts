@@ -24,13 +24,13 @@ const matrixOf = async (context: TestContext) => downtimeMatrix(await openDatase
 const textsOf = ({ cells }: MatrixRow) => cells.map((one) => (isCell(one) ? one.words.mean : one.missing));
 
 test('the heading names the leader, unless a fault hits all nodes', async (context) => {
-  assert.equal(matrixHeading(await matrixOf(context)), 'Disruption after a fault on the leader');
+  assert.equal(matrixHeading(await matrixOf(context)), 'Outage after a fault on the leader');
   const cuts = ['dqlite', 'valkey'].map((name) => {
     const load = SYSTEMS[`killed-${name}-t1`]!;
     return [name, { ...load, run: { ...load.run, scenario: 'power-cut', fault: 'power-cut' } }];
   });
   const matrix = await downtimeMatrix(await openDatasetOfLoads(context, Object.fromEntries(cuts)));
-  assert.equal(matrixHeading(matrix), 'Disruption after a fault');
+  assert.equal(matrixHeading(matrix), 'Outage after a fault');
 });
 
 test('the handover and the five faults stand in a fixed order, though each system has settings of its own', async (context) => {
@@ -104,7 +104,7 @@ test('13 systems keep all six faults: side by side on a page, which is no higher
   const bottomOf = (heading: string) => page.texts.find(({ text }) => text === heading)!.bottom;
   assert.equal(new Set(matrix.columns.map(({ heading }) => Math.round(bottomOf(heading)))).size, 1);
   assert.ok(page.height <= page.width, `${page.height} px high`);
-  for (const text of ['go-dqlite 3.0.4', 'no leader', 'not back', '10 lost in 1 of 2'])
+  for (const text of ['go-dqlite 3.0.4', 'no leader', 'still down', '10 lost in 1 of 2'])
     assert.ok(
       page.texts.some((one) => one.text === text),
       text,
@@ -132,7 +132,7 @@ test('the caption tells the worst fault, the crash, who lost writes, and where s
     /^Network cut.* peers\. PostgreSQL: 10 writes lost in 1 run, down for 17 s; Valkey with failoverDetector: down for 2\.5 s.* 2 trials/,
     /Crash.* Valkey with Sentinel: down for 6\.0 s; Valkey with failoverDetector: down for 1\.7 s/,
     /1 of 5 systems lost.* PostgreSQL/,
-    /2 of 30 .*before service was back/,
+    /2 of 30 .*before service recovered/,
   ])
     assert.match(caption, facts);
 });

@@ -11,8 +11,8 @@ const MAX_IN_COLUMN = 4;
 export default figure<Matrix>({
   name: 'databases',
   order: 54,
-  title: 'Disruption and lost writes of each system',
-  question: 'How long is each database, release or setting down after a fault, and what does it lose?',
+  title: 'Outage and lost writes of each system',
+  question: 'How long is each database, release or configuration down after a fault, and what does it lose?',
   query: downtimeMatrix,
   isWide: (matrix) =>
     Math.min(new Set(cellsOf(matrix).map(databaseKey)).size, matrix.columns.length) > MAX_IN_COLUMN,

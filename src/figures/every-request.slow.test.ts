@@ -65,10 +65,10 @@ test('a worse run is drawn even if it has a closed loop, or else the caption tel
     const loads = { open: crash('leader', 8, 'open'), closed: crash('leader', durationS, 'closed') };
     return everyRequest.caption(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
   };
-  assert.match(await captionWith(20), /^Crash.* not back: down for ≥ 18 s.* one run/);
+  assert.match(await captionWith(20), /^Crash.* not recovered: down for ≥ 18 s.* one run/);
   assert.match(
     await captionWith(10),
-    /: not back: down for ≥ 8\.\d s in the worst run; not back: down for ≥ 6\.\d s in the one run/,
+    /: not recovered: down for ≥ 8\.\d s in the worst run; not recovered: down for ≥ 6\.\d s in the one run/,
   );
 });
 

@@ -140,7 +140,7 @@ function costWords(one: RunRequests): string[] {
   ];
 }
 
-/** Breaks a long answer after `not back:`, after a comma, or else before its length. */
+/** Breaks a long answer after `not recovered:`, after a comma, or else before its length. */
 function headingLines(answer: string): string[] {
   if (answer.length <= MAX_ANSWER_LENGTH) return [answer];
   const at = [/(?<=[:,]) /, / (?=for )/].map((place) => answer.search(place)).find((index) => index > 0);

@@ -139,7 +139,14 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
       plot('cpu', 'CPU used (cores)', { format: '.6~r' }, false),
       // the plot of throttling would be empty without a CPU limit
       ...(use.some(({ throttled }) => throttled)
-        ? [plot('throttled', 'Held back by a CPU limit (share of time)', { labelExpr: PERCENT_LABEL }, false)]
+        ? [
+            plot(
+              'throttled',
+              'Held back by a CPU limit (fraction of time)',
+              { labelExpr: PERCENT_LABEL },
+              false,
+            ),
+          ]
         : []),
       plot('memory', 'Memory (MB)', { format: ',.6~r' }, true),
     ],

@@ -223,7 +223,7 @@ async function queryFaults(
   const plot = plotOf(all, definition, choices);
   if (!plot) throw noBarError(usual, choices);
   if (options.shares && !plot.means.some(({ baseline }) => baseline))
-    throw new UnmetChoice('shares need runs without a fault, which the data lacks');
+    throw new UnmetChoice('ratios need runs without a fault, which the data lacks');
   requireFewRows(plot);
   return plot;
 }
@@ -246,7 +246,7 @@ async function whyMissing(data: Queryable, { role, measures, faults }: Definitio
   const advice = await campaignAdvice(
     data,
     'the campaign needs such a fault, and the scenario “baseline”',
-    'a mapping tells the fault and the target_role of each file',
+    'a mapping gives the fault and the target_role of each file',
   );
   return `no usable run with a fault ${onRole(role)}, or no run of the same load without a fault${advice}`;
 }

@@ -51,7 +51,7 @@ type Row = LeaderOutage & { onlyRelease?: string | null; notes?: string[] };
 export default figure<Row[]>({
   name: 'outage-anatomy',
   order: 55,
-  title: 'Failover time and disruption when the leader is lost',
+  title: 'Failover time and outage when the leader is lost',
   question: 'How long do clients wait when the leader is lost, and for what?',
   query: async (data) => {
     const isFelt = (trial: TrialRecovery) =>

@@ -10,12 +10,12 @@ export default figure<Witness>({
   name: 'witness',
   order: 250,
   title: 'Operations that contradict each other',
-  question: 'Which answers of the database contradict each other?',
+  question: 'Which responses of the database contradict each other?',
   ofRun: true,
   query: (data, { run }) => witnessOf(data, run),
   spec,
   caption: ({ run, reason }) =>
-    `${capitalize(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that contradict each other. The bar begins when the operation was sent, and ends with its answer.`,
+    `${capitalize(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that contradict each other. The bar begins when the operation was sent, and ends with its response.`,
 });
 
 function spec({ run, operations }: Witness): Spec {

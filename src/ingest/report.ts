@@ -32,7 +32,7 @@ export function describeIngest(
   );
   if (totalsCount > 0)
     lines.push(
-      `only the totals of ${counted(totalsCount, 'run')} are known, so disruption and lost writes are not measured`,
+      `only the totals of ${counted(totalsCount, 'run')} are known, so outage and lost writes are not measured`,
     );
   if (totalsCount < runs.length)
     lines.push(

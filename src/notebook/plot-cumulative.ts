@@ -5,6 +5,7 @@ import type { DrawnRows } from './drawn-rows.js';
 import { channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, toVegaRow } from './rows.js';
 
+/** A column of the saved CSV file. */
 const SHARE = 'Cumulative share';
 
 /** A step may combine this share of all rows, and this share of the rows in the nearer tail. More steps would bloat the notebook file. */
@@ -38,7 +39,7 @@ export function cumulativeRows(columns: Columns, options: PlotOptions<DataRow>):
     values: steps.map(({ row, share }) => toVegaRow({ ...cellsOf(row), [SHARE]: share })),
     groups: steps.map(({ row }) => [row]),
     x: { title: columnTitle(field) ?? field, ...x, field },
-    y: { title: SHARE, ...y, field: SHARE, isShare: true },
+    y: { title: 'CDF', ...y, field: SHARE, isShare: true },
     color: color.field
       ? { title: columnTitle(color.field) ?? color.field, scale: 'nominal', ...color, field: color.field }
       : undefined,

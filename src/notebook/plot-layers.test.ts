@@ -284,10 +284,7 @@ test('a histogram has its bins within its domain', async () => {
 
 test('a column of performance has a title with its unit', async () => {
   const runs = [{ fault_label: 'Freeze', p99_ms: 3 }];
-  assert.match(
-    await draw(runs, { x: 'p99_ms', y: 'fault_label', interval: true }),
-    />99th percentile \(ms\)</,
-  );
+  assert.match(await draw(runs, { x: 'p99_ms', y: 'fault_label', interval: true }), />p99 latency \(ms\)</);
   assert.match(
     await draw(runs, { x: { field: 'p99_ms', aggregate: 'max' }, y: 'fault_label' }),
     />max of p99_ms</,

@@ -58,7 +58,7 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
       const divisor = baseline ? meanOf(numbersOf(baseline)) : 1;
       if (!(divisor > 0))
         throw new UserError(
-          `the baseline ${options.baseline} has no ${field} above 0, so there are no shares`,
+          `the baseline ${options.baseline} has no ${field} above 0, so there are no ratios`,
         );
       if (options.points)
         row[fields.singles] = own.map(({ value }) => (Number.isFinite(value) ? value / divisor : null));
@@ -73,7 +73,7 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
     }
     if (options.baseline === undefined) continue;
     const withoutUnit = columnTitle(source)?.replace(/ \(.*/, '') ?? source;
-    const shareTitle = title === undefined ? `${withoutUnit}, as a share of ${options.baseline}` : title;
+    const shareTitle = title === undefined ? `${withoutUnit}, relative to ${options.baseline}` : title;
     result[axis] = { ...rows[axis], title: shareTitle, reference, isShare: true };
   }
   return result;

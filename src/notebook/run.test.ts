@@ -40,10 +40,10 @@ test('texts in the notebooks contain no numbers from the data', async () => {
   const typed: string[] = [];
   for (const path of chooseNotebooks([])) {
     for (const cell of readNotebook(path).cells.filter((one) => one.cell_type === 'markdown')) {
-      // 2022 is a name, and backquotes contain code
+      // 2022, p99 and 95% are no results, and backquotes contain code
       const text = sourceOf(cell)
         .replace(/`[^`]*`/g, '')
-        .replaceAll('2022', '');
+        .replace(/2022|p99|95% confidence/g, '');
       typed.push(...(text.match(/.*\d.*/g) ?? []));
     }
   }

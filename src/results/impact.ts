@@ -19,12 +19,12 @@ export const impact = result({
     amount(
       'downtime_s?',
       's',
-      'For each second, the share of the requests due in it that did not succeed within 1 s; summed. Ten seconds in which a third fails are 3.3 s. Null for a closed loop, which sends nothing while it waits',
+      'For each second, the fraction of the requests due in it that did not succeed within 1 s; summed. Ten seconds in which a third fails are 3.3 s. Null for a closed loop, which sends nothing while it waits',
     ),
     amount(
       'longest_gap_s?',
       's',
-      'Longest time without a successful answer; the measure of an outage for a closed loop',
+      'Longest time without a successful response; the measure of an outage for a closed loop',
     ),
     amount(
       'failover_s?',
@@ -46,25 +46,25 @@ export const impact = result({
     amount(
       'disruption_s?',
       's',
-      'For how long reads or writes failed. A second is bad if over 5 % of its reads, or of its writes, did not succeed within 1 s, above the share before the fault. Bad seconds join across one good one',
+      'For how long reads or writes failed. A second is bad if over 5 % of its reads, or of its writes, did not succeed within 1 s, above the fraction before the fault. Bad seconds join across one good one',
     ),
     double(
       'reads_hit?',
-      'The share of the reads that were late or failed during the disruption; null without one',
+      'The fraction of the reads that were late or failed during the outage; null without one',
     ),
     double('writes_hit?', 'The same for the writes'),
     double('requests_hit?', 'The same for all requests'),
     amount(
       'longest_down_s?',
       's',
-      'The longest part of the disruption in which most reads, or most writes, failed',
+      'The longest part of the outage in which most reads, or most writes, failed',
     ),
     amount(
       'back_s?',
       's',
-      'Until the disruption was over for good; 0 without one, and null if service did not come back',
+      'Until the outage was over for good; 0 without one, and null if service did not recover',
     ),
-    boolean('until_lift?', 'Whether the disruption lasted until the fault was lifted, and ended then'),
+    boolean('until_lift?', 'Whether the outage lasted until the fault was lifted, and ended then'),
     boolean(
       'healthy_before?',
       'Whether 90 % of the reads, and of the writes, succeeded within 1 s in the last seconds before the fault; null if the load has no such second',
@@ -82,7 +82,7 @@ export const impact = result({
       `The time after the outage, beside the time before the fault. ${legendOf(ENDINGS)}`,
       ENDING,
     ),
-    double('share_before?', 'The share of the requests that were late or failed before the fault'),
+    double('share_before?', 'The fraction of the requests that were late or failed before the fault'),
     double('share_after?', 'The same after the outage, or in the last 5 s if it left no time'),
     amount(
       'latency_before_ms?',
@@ -93,7 +93,7 @@ export const impact = result({
     amount(
       'return_disruption_s?',
       's',
-      'The disruption from runs.return_at_s on: what the return of the node cost',
+      'The outage from runs.return_at_s on: what the return of the node cost',
     ),
     amount('return_downtime_s?', 's', 'The downtime of the same time'),
     varchar('return_ending?', 'Like ending, for the same time', ENDING),

@@ -43,7 +43,7 @@ export const latencies = result({
       { oneOf: ['all', 'before', 'during', 'after'] },
     ),
     kind,
-    double('share', 'Share of the requests up to this percentile, such as 0.99 (nearest rank)', {
+    double('share', 'Fraction of the requests up to this percentile, such as 0.99 (nearest rank)', {
       minimum: 0,
     }),
     nanoseconds('since_due_ns?', 'Latency from when a request was due'),

@@ -65,5 +65,5 @@ test('the same without requests', () =>
     );
     assert.equal(rows.length, 3);
     for (const { longest_wait_s: wait, longest_gap_s: gap } of rows)
-      assert.ok(Math.abs(wait - gap) < 0.1, `${wait} s, and no answer for ${gap} s`);
+      assert.ok(Math.abs(wait - gap) < 0.1, `${wait} s, and no response for ${gap} s`);
   }));

@@ -34,12 +34,12 @@ export const recovery = result({
     ),
     boolean(
       'recovered?',
-      'Whether the outage ended during the workload. For the rule by which service is back, see impact.recovered',
+      'Whether the outage ended during the workload. For the rule by which service has recovered, see impact.recovered',
     ),
     duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
     duration(
       'back_s',
-      'From then on, in every second 90 % of the requests succeeded within 1 s. 0 if that was always so. Null if it never was, and for a closed loop. Outputs do not use it: impact.back_s has the rule by which service is back',
+      'From then on, in every second 90 % of the requests succeeded within 1 s. 0 if that was always so. Null if it never was, and for a closed loop. Outputs do not use it: impact.back_s has the rule by which service has recovered',
     ),
     duration('degraded_s', 'Number of seconds in which less than 90 % of the requests succeeded within 1 s'),
     duration('without_service_s', 'Number of seconds in which no request succeeded within 1 s'),

@@ -86,7 +86,7 @@ export async function requireEngineForStacks(host: Host): Promise<void> {
   if (!why) return;
   throw new UserError(
     `this Docker engine ${why}, so it cannot run an isolated copy of your Compose file
-Start the system yourself, and give the stack its faults as functions: see “A cluster of your own” in docs/stacks.md. That needs no Docker
+Start the system yourself, and give the stack its faults as functions: see “A cluster of your own” in docs/reference/recipes.md. That needs no Docker
 On Linux, you can also ${OTHER_ENGINE}`,
   );
 }

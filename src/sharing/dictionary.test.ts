@@ -24,7 +24,10 @@ test('the dictionary has every column', () => {
   for (const { name, columns } of Object.values(TABLES)) {
     assert.ok(text.includes(`## ${name}\n`));
     for (const column of columns)
-      assert.ok(text.includes(`| \`${column.name}\` | ${column.type} |`), column.name);
+      assert.ok(
+        text.includes(`| \`${column.name}\` | ${column.type}${column.optional ? '?' : ''} |`),
+        column.name,
+      );
   }
   assert.ok(text.replace(/\s+/g, ' ').includes(`The classes are ${ERROR_CLASSES.join(', ')}.`));
 });

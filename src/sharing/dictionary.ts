@@ -50,7 +50,7 @@ performance = pd.read_csv("performance.csv")
 print(performance.groupby(["setting", "kind"])[["throughput_per_s", "mean_ms", "p99_ms"]].mean().to_string())
 \`\`\``;
 
-const RECIPES = `The mean over the rows of a setting in \`performance.csv\` is its bar in the plots. \`performance_summary.csv\` has these means and their
+const RECIPES = `The mean over the rows of a configuration in \`performance.csv\` is its bar in the plots. \`performance_summary.csv\` has these means and their
 ratios to the baseline, with 95% confidence intervals. Do not take these from the table \`requests\`: it may have only some runs, and has them from start to end.
 
 In pandas:
@@ -109,11 +109,10 @@ function columnRow(column: Column): string {
   const notes = [
     column.oneOf ? `One of ${codeList(column.oneOf)}.` : '',
     column.references ? `Refers to \`${column.references}\`.` : '',
-    column.optional ? 'May be missing.' : '',
   ];
   const about = column.about.endsWith('.') ? column.about : `${column.about}.`;
   const meaning = [about, ...notes].filter(Boolean).join(' ').replaceAll('|', '\\|');
-  return `| \`${column.name}\` | ${column.type} | ${column.unit ?? ''} | ${meaning} |`;
+  return `| \`${column.name}\` | ${column.type}${column.optional ? '?' : ''} | ${column.unit ?? ''} | ${meaning} |`;
 }
 
 function codeList(words: readonly string[]): string {

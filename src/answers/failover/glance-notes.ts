@@ -1,6 +1,5 @@
 import { capitalize } from '../../common/capitalize.js';
-import { FLAGGED, flagWords } from '../cell-words.js';
-import { NOT_BACK } from '../disruption-words.js';
+import { FLAGGED, flagWords, STILL_DOWN } from '../cell-words.js';
 import { trialsWords } from '../impact-words.js';
 import { ALL_LOST, commonFlags, type Glance, type GlanceCell, MARKS } from './glance.js';
 
@@ -32,10 +31,10 @@ function trialsNote(cells: readonly GlanceCell[]): string {
 }
 
 function notBackNote(cells: readonly GlanceCell[]): string | false {
-  const waitedS = cells.flatMap((one) => (one.text === NOT_BACK ? one.waitedS : []));
+  const waitedS = cells.flatMap((one) => (one.text === STILL_DOWN ? one.waitedS : []));
   if (waitedS.length === 0) return false;
   const range = new Set([Math.min(...waitedS), Math.max(...waitedS)].map(Math.round));
-  return `${NOT_BACK}: still failing when trials ended, ${[...range].join(' to ')} s after the fault`;
+  return `${STILL_DOWN}: still failing when trials ended, ${[...range].join(' to ')} s after the fault`;
 }
 
 function allNodesNote({ fault, allDownS }: GlanceCell): string {

@@ -8,9 +8,8 @@ import { faultDurationS, watchedS } from '../../results/derived/trials.js';
 import { writeRates } from '../../results/derived/writes.js';
 import { faultDescription, NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
-import { FLAGGED, leadsWithNotBack, shortOutage } from '../cell-words.js';
+import { FLAGGED, leadsWithNotBack, matrixOutage } from '../cell-words.js';
 import { depthOf, disruptedRuns, NOT_BACK } from '../disruption-words.js';
-import { CANNOT_TELL } from '../doubts.js';
 import { totalWrites } from '../impact-words.js';
 import { shortDatabaseLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
@@ -39,7 +38,7 @@ export interface GlanceCell {
   target: string;
   /** For how long the fault itself kept all nodes down, which is a part of the disruption. */
   allDownS: number | null;
-  /** `5.3 s` or `not back`. */
+  /** `5.3 s` or `still down`. */
   text: string;
   /** The mean disruption of the trials that came back. Null if most did not. */
   seconds: number | null;
@@ -153,7 +152,7 @@ function outageOf(one: Impact, runs: readonly SystemRun[]) {
     one.trials.some(isStated) && '?',
   ];
   return {
-    text: shortOutage(one).mean,
+    text: matrixOutage(one).mean,
     seconds: mean?.value ?? null,
     waitedS: runs.filter(isNotBack).map(watchedS),
     marks: marks.filter(Boolean).join(''),
@@ -167,7 +166,7 @@ function writesOf(one: Impact, rates: ReadonlyMap<string, number>): Pick<GlanceC
   const { lost, verified, acknowledged } = totalWrites(runs);
   if (lost === 0) {
     if (acknowledged === 0) return { lost: NOT_MEASURED, lostS: 0 };
-    return { lost: verified === acknowledged ? NONE_LOST : CANNOT_TELL, lostS: 0 };
+    return { lost: verified === acknowledged ? NONE_LOST : 'unclear', lostS: 0 };
   }
   const lostS = lost / sumOf(runs.map(({ run_id }) => rates.get(run_id) ?? 0));
   const hitsAll = faultDescription(one.fault)?.hitsAll;

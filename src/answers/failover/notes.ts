@@ -30,7 +30,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
     ...shown
       .filter((run) => run.unreadable_writes && run.consistency !== 'unknown')
       .map((run) => `In ${run.run_id}, ${EVIDENCE['writes read back'](run)}`),
-    ...(lost.isBound ? [`More writes may be lost: a run ${lost.measure.bound?.why}.`] : []),
+    ...(lost.isBound ? [`“≥” is a lower bound, because a run ${lost.measure.bound?.why}.`] : []),
     ...withVerdict('invalid', runs).map(
       (run) => `PROMISE BROKEN in ${run.run_id}: ${firstLine(run.consistency_reason).split('; ')[0]}`,
     ),
@@ -45,7 +45,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
       const { length } = shown.filter((run) => hasFlag(run, flag as Flag));
       return length === 0
         ? []
-        : `Flagged, ${length} of ${counted(shown.length, 'run')}: ${meaning.split(';')[0]}`;
+        : `Warning for ${length} of ${counted(shown.length, 'run')}: ${meaning.split(';')[0]}`;
     }),
   ];
 }
@@ -53,9 +53,9 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
 function notBackNote({ return_at_s }: SystemRun): string {
   const why =
     return_at_s === null
-      ? `the run ${MEASURES.disruption_s.bound?.why}, so it cannot tell`
-      : 'the fault was lifted before service was back, so the run cannot tell';
-  return `“${NOT_BACK}”: ${why} how long that takes.`;
+      ? `the run ${MEASURES.disruption_s.bound?.why}`
+      : 'the fault was lifted before service recovered';
+  return `“${NOT_BACK}”: ${why}, so the recovery time is unknown.`;
 }
 
 /** A run that was down until its end needs no shares. */

@@ -95,20 +95,20 @@ function systemTables(
     return impact ? backByItselfText(impact, returns) : NOT_MEASURED;
   };
   const rate =
-    run.offered_per_s === null ? '' : `${counted(Math.round(run.offered_per_s), 'request')} a second. `;
+    run.offered_per_s === null ? '' : `${counted(Math.round(run.offered_per_s), 'request')} per second. `;
   const load = isOwnLoad && rate ? `It was asked for ${rate}` : rate;
   const lines = [
     `${systemWords(run)}, through ${clientWords(run)}`,
     hasKeys
       ? promiseWords(run, runs)
       : 'This load records no keys, so the system’s promises are not checked.',
-    `${load}${hasTrials ? 'Times are the mean of the trials that came back, with their range. Writes are of all trials.' : 'One run for each fault.'}`,
+    `${load}${hasTrials ? 'Times are the mean and range of the trials that recovered. Writes are totals over all trials.' : 'One run for each fault.'}`,
     ...(isAttached
       ? tableOf('fault', [...labels.keys()], failoverCell)
       : [
-          ...tableOf(hasLeader ? 'the leader' : 'the first node', LEADER_LOSSES, failoverCell),
+          ...tableOf(hasLeader ? 'leader fault' : 'node fault', LEADER_LOSSES, failoverCell),
           ...tableOf('all nodes', ALL_NODES, (loss, impact) => ({
-            'back by itself': backCell(loss, impact),
+            'recovered by itself': backCell(loss, impact),
           })),
         ]),
   ];
@@ -140,7 +140,7 @@ function promiseWords(
   const allowing = runs.filter(({ may_lose_writes }) => may_lose_writes);
   const labels = [...faultRowsOf(allowing).values()];
   const exceptions = labels.length > 0 ? `, except in: ${labels.join(', ')}` : '';
-  return `Its promise: ${reads}acknowledged writes ${allowing.length === runs.length ? 'may be lost' : `stay${exceptions}`}.`;
+  return `Guarantees: ${reads}acknowledged writes ${allowing.length === runs.length ? 'may be lost' : `stay${exceptions}`}.`;
 }
 
 function timeText(impact: Impact | undefined, name: MeasureName, run: Circumstances): string {
@@ -154,7 +154,7 @@ function lostCell(impact: Impact | undefined, hitsAll: boolean): string {
   if (!impact || lost + verified === 0)
     return (unreadable && hitsAll ? CANNOT_TELL : unreadable) || NOT_MEASURED;
   const mean = meanReading(impact, 'lost_writes');
-  const spread = mean && mean.trials > 1 && lost > 0 ? `; a trial: ${meanAndRangeText(mean)}` : '';
+  const spread = mean && mean.trials > 1 && lost > 0 ? `; per trial: ${meanAndRangeText(mean)}` : '';
   return `${lostOfAllText(impact.runs)}${spread}`;
 }
 

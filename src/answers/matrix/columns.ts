@@ -17,7 +17,7 @@ import { databaseKey, databaseLabel, isStack } from '../../vocabulary/databases.
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { hasFlag } from '../../vocabulary/flags.js';
 import { isSpecialCaseOf, lossPosition } from '../../vocabulary/node-losses.js';
-import { FLAGGED, type ShortOutage, shortOutage } from '../cell-words.js';
+import { FLAGGED, matrixOutage, type ShortOutage } from '../cell-words.js';
 import { lostInTrialsText } from '../impact-words.js';
 import { faultLabels, settingLabels, shortDatabaseLabels } from '../labels.js';
 import { faultVariantWords } from '../words.js';
@@ -70,7 +70,7 @@ export async function comparedColumns(data: Queryable): Promise<Cell[][]> {
 async function cellOf(data: Queryable, one: Place): Promise<Cell> {
   const ids = new Set(one.trials.map(({ run_id }) => run_id));
   const isFlagged = (await allRuns(data)).some((run) => ids.has(run.run_id) && hasFlag(run, 'load_behind'));
-  const outage = shortOutage(one);
+  const outage = matrixOutage(one);
   const mean = `${outage.mean}${isFlagged ? FLAGGED : ''}`;
   const words = { ...outage, mean, lost: lostInTrialsText(one.runs) };
   return { ...one, isFlagged, words, curve: await downtimeCurve(data, one) };

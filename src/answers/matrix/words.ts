@@ -2,8 +2,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { isNotBack, lostWrites, worstFirst } from '../../results/derived/impacts.js';
 import { faultDescription } from '../../vocabulary/faults.js';
 import { isHandover, lossPosition } from '../../vocabulary/node-losses.js';
-import { FLAGGED, flagWords } from '../cell-words.js';
-import { NOT_BACK } from '../disruption-words.js';
+import { FLAGGED, flagWords, STILL_DOWN } from '../cell-words.js';
 import { meanOutcomeWords, meanTrialsWords, trialsWordsOf } from '../impact-words.js';
 import { MEASURES } from '../measures.js';
 import { outageMeasureOf, sumReading } from '../readings.js';
@@ -28,7 +27,7 @@ export function systemText({ system, leaderless }: MatrixRow): string {
   return `${system}${leaderless ? NO_LEADER_MARK : ''}`;
 }
 
-/** Such as `Disruption after a fault on the leader`. */
+/** Such as `Outage after a fault on the leader`. */
 export function matrixHeading(matrix: Pick<Matrix, 'rows'>): string {
   const withLeader = cellsOf(matrix).filter(({ leaderless }) => !leaderless);
   const [role = 'node', ...otherRoles] = new Set(withLeader.map(({ target_role }) => target_role));
@@ -58,7 +57,7 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
       ? 'Area: requests not served within 1 s (0 to 100 %), over time'
       : 'Area: trials in which it lasted so long (0 to 100 %)',
     withoutEnd(cells).length > 0 &&
-      `${NOT_BACK}: the run ${MEASURES.disruption_s.bound?.why}, and is in no mean`,
+      `${STILL_DOWN}: the run ${MEASURES.disruption_s.bound?.why}, and is in no mean`,
     lossy.length > 0 && `lost: acknowledged writes that are gone${inTrials}`,
     lost && `${BOUND_SIGN}: a run ${lost.measure.bound?.why}`,
     cells.some(({ words }) => words.lost.endsWith('unreadable')) &&

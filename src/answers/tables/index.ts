@@ -24,7 +24,7 @@ export const FINDINGS_TABLES = {
   severities: {
     title: 'How hard a fault must be to hurt',
     about:
-      'A request is late if it did not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads late” and “writes late” have the share that was late during the fault. The last two columns have the share that was late between the lift and the end of the run.',
+      'A request is late if it did not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads late” and “writes late” have the fraction that was late during the fault. The last two columns have the fraction that was late between the lift and the end of the run.',
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
@@ -53,9 +53,9 @@ export const FINDINGS_TABLES = {
     },
   },
   consistency: {
-    title: 'Whether the answers to clients were consistent',
+    title: 'Consistency',
     about:
-      'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. Failed: the run could not be completed. `npm run check` judges the runs again, and shows the requests that make a run invalid.',
+      'Each run is judged by the requests of its clients and their responses. Valid: the responses fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. Failed: the run could not be completed. `npm run check` judges the runs again, and shows the requests that make a run invalid.',
     rows: async (data) => {
       // Leave out failed runs that a rerun replaced. Keep runs that were replaced because other programs disturbed them: such a run is
       // complete, and may show an inconsistency.

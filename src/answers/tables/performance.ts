@@ -16,8 +16,8 @@ const LATENCY_NOTE =
   'Mean latency is of the requests that succeeded. A percentile counts the others as the slowest, and says “failed” if it falls on one of them. Imported totals are as their load tool counted them.';
 
 export const meansTable: FindingsTable = {
-  title: 'Throughput and latency of each setting',
-  about: `Each value is the mean over the rows of a setting in the table \`performance\`: while the fault lasted, and without the phase that fills the store. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
+  title: 'Throughput and latency of each configuration',
+  about: `Each value is the mean over the rows of a configuration in the table \`performance\`: while the fault lasted, and without the phase that fills the store. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
   rows: async (data) =>
     (await performanceMeans(data))
       .toSorted(byRoleAndFault)

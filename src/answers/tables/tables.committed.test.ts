@@ -25,7 +25,7 @@ test.for(['reference', 'shipped/2022'])(
       (row) => row['on the'] === 'leader' && String(row['fault']).includes('3 CPU hogs'),
     );
     assert.deepEqual(
-      claims.filter(({ share }) => share === '3 CPU hogs').map(({ here }) => here),
+      claims.filter(({ ratio }) => ratio === '3 CPU hogs').map(({ here }) => here),
       [hogs?.['throughput'], hogs?.['mean latency']],
     );
   },
@@ -33,7 +33,7 @@ test.for(['reference', 'shipped/2022'])(
 
 test('a claim compares within a session, because the machine was twice as fast in some', async () => {
   const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.claims.rows);
-  const row = rows.find(({ share }) => share === '16 workers, compared with the usual number');
+  const row = rows.find(({ ratio }) => ratio === '16 workers, compared with the usual number');
   const percent = Number.parseInt(String(row?.['here']), 10);
   assert.ok(percent > 85 && percent < 115, `${percent} %`);
 });

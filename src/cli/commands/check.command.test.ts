@@ -147,7 +147,7 @@ test('the last line tells of an invalid run, although all runs are within the li
     '250ms',
   );
   assert.equal(exitCode, 1);
-  assert.match(stdout, /late after 0\.25 s\..*within the limits\.\n\nNot passed: 1 run is invalid\.$/s);
+  assert.match(stdout, /failed after 0\.25 s\..*within the limits\.\n\nNot passed: 1 run is invalid\.$/s);
   assert.match((await check('--data', folder, '--late-after', '2s')).stderr, /only matters to a limit/);
 });
 

@@ -8,6 +8,7 @@ import type { CheckedRun } from '../../consistency/check-dataset.js';
 import { datasetToRead } from '../../dataset/places.js';
 import { findModel, MODELS } from '../../vocabulary/models.js';
 import type { HistoryOptions } from '../check-histories.js';
+import { examples } from '../examples.js';
 import {
   BUILD,
   choice,
@@ -38,6 +39,7 @@ export const check: DefineCommand = (program) => {
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
     .option(...LATE_AFTER)
+    .optionsGroup('Consistency:')
     .addOption(
       choice(
         '--view <view>',
@@ -77,24 +79,26 @@ export const check: DefineCommand = (program) => {
       '[paths...]',
       'Jepsen histories of registers or lists, such as history.edn. With --export or --reduce: the folder to write to',
     )
+    .configureHelp(
+      examples(
+        'npm run check -- store/latest/history.edn --expect serializability',
+        'npm run check -- --data data/my-dataset --max-disruption 15s --max-lost 0',
+        'npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1',
+        'npm run check -- --data data/my-dataset --export elle histories',
+        'npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced',
+      ),
+    )
     .addHelpText(
       'after',
       `
-Prints a line for each run or history: its name, the strongest consistency model that fits the answers, and a verdict:
-  valid     the answers are as consistent as expected
-  invalid   the answers are less consistent than expected; up to ten requests are printed as proof
+Prints a line for each run or history: its name, the strongest consistency model that fits the responses, and a verdict:
+  valid     the responses are as consistent as expected
+  invalid   the responses are less consistent than expected; up to ten requests are printed as proof
   unknown   the check could not decide, no request succeeded, or the final reads failed
 
-For a dataset, lost writes are told with any verdict, and a table counts the verdicts. For an invalid history, the proof is also drawn.
+For a dataset, lost writes are reported with any verdict, and a table counts the verdicts. For an invalid history, the proof is also drawn.
 The exit status is 1 if any run or history is invalid, or if a run exceeds a limit or cannot show that it keeps it.
-See docs/method.md for how runs are judged.
-
-Examples:
-  npm run check -- store/latest/history.edn --expect serializability
-  npm run check -- --data data/my-dataset --max-disruption 15s --max-lost 0
-  npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1
-  npm run check -- --data data/my-dataset --export elle histories
-  npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced`,
+See docs/reference/check.md for how runs are judged.`,
     )
     .action(async (paths: string[], given: Partial<CheckOptions> & HistoryOptions, command: Command) => {
       if (given.data === undefined) return checkFiles(paths, given, command);

@@ -11,6 +11,7 @@ import { DATABASES } from '../../vocabulary/databases.js';
 import { DEFAULT_RELEASE, RELEASES } from '../../vocabulary/releases.js';
 import { DEFAULT_RUNTIME, STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import { isClientWorkload, WORKLOAD_NAMES, type WorkloadName } from '../../vocabulary/workloads.js';
+import { examples } from '../examples.js';
 import {
   BUILD,
   choice,
@@ -107,7 +108,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--client <settings>',
-      'change settings of the client, such as policy=lxd,tcp_user_timeout_s=30; docs/scenarios.md lists them',
+      'change settings of the client, such as policy=lxd,tcp_user_timeout_s=30; docs/reference/scenarios.md lists them',
       parser(parseSettings, 'names and values, such as policy=lxd,tcp_user_timeout_s=30'),
     )
     .option(
@@ -145,6 +146,16 @@ export const collect: DefineCommand = (program) => {
     .option('--retries <n>', 'how many times to retry a run that failed', wholeNumber, 2)
     .option('--repeat-disturbed', 'also retry a run during which other programs used over 5% of the CPU')
     .helpOption('-h, --help')
+    .configureHelp(
+      examples(
+        'npm run collect -- lost-leader/killed --databases dqlite,etcd,postgres --out data/killed',
+        'npm run collect -- crash-leader pause-leader --trials 5 --out data/outages',
+        'npm run collect -- crash-leader pause-leader --runtime process --out data/no-docker',
+        'npm run collect -- lost-leader/frozen --stack mine/valkey.ts --databases etcd --out data/mine',
+        'npm run collect -- --every-fault --workloads registers,lists --dry-run',
+        'npm run collect -- baseline cpu-limit-leader --until 10% --max-trials 15 --out data/precise',
+      ),
+    )
     .addHelpText(
       'after',
       `
@@ -159,15 +170,7 @@ In the scenarios of the 2022 evaluation, the 2022 benchmark makes the load. Thes
 --until needs at least two scenarios: one with a fault, and one without (such as baseline). The precision is first checked after
 3 trials, or after --trials if that is more, and then after every further trial.
 
-The exit status is 1 if every run of the campaign failed. With --resume, the earlier runs count too.
-
-Examples:
-  npm run collect -- lost-leader/killed --databases dqlite,etcd,postgres --out data/killed
-  npm run collect -- crash-leader pause-leader --trials 5 --out data/outages
-  npm run collect -- crash-leader pause-leader --runtime process --out data/no-docker
-  npm run collect -- lost-leader/frozen --stack mine/valkey.ts --databases etcd --out data/mine
-  npm run collect -- --every-fault --workloads registers,lists --dry-run
-  npm run collect -- baseline cpu-limit-leader --until 10% --max-trials 15 --out data/precise`,
+The exit status is 1 if every run of the campaign failed. With --resume, the earlier runs count too.`,
     )
     .action(async (scenarios: string[], options) => {
       if (options.list) return printScenarios(options.all);

@@ -3,6 +3,7 @@ import { UserError } from '../../common/errors.js';
 import { RELEASES } from '../../vocabulary/releases.js';
 import type { CompareOptions } from '../../workflows/compare/compare.js';
 import { chooseData, isLog } from '../data-or-log.js';
+import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
 import { addLogOptions, logOptions } from '../log-options.js';
 import { type DefineCommand, percentage } from '../options.js';
@@ -34,6 +35,14 @@ export const compare: DefineCommand = (program) => {
       'exit with status 1 if any row says that B is worse, or if nothing could be tested',
     );
   addLogOptions(command, 'If A or B is a file:')
+    .configureHelp(
+      examples(
+        'npm run compare -- before.csv after.csv',
+        'npm run compare -- trixie mine=../dqlite',
+        'npm run compare -- bookworm trixie --data data/releases',
+        'npm run compare -- data/before data/after --fail-if-worse',
+      ),
+    )
     .addHelpText(
       'after',
       `
@@ -41,13 +50,7 @@ Answers whether B is slower than A, whether a fault hurts B more, and whether it
 The ratios and the values behind them are also written to figures/compare/<A>-<B>/comparison.csv.
 
 Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to an hour.
-If you stop the command, run it again to continue. With two datasets, or with --data, nothing is measured.
-
-Examples:
-  npm run compare -- before.csv after.csv
-  npm run compare -- trixie mine=../dqlite
-  npm run compare -- bookworm trixie --data data/releases
-  npm run compare -- data/before data/after --fail-if-worse`,
+If you stop the command, run it again to continue. With two datasets, or with --data, nothing is measured.`,
     )
     .action(async (a: string, b: string, options: CompareOptions & { failIfWorse?: true }) => {
       const { compare } = await import('../../workflows/compare/compare.js');

@@ -5,6 +5,7 @@ import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import { datasetToChange, datasetToRead } from '../../dataset/places.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
+import { examples } from '../examples.js';
 import {
   choice,
   commaList,
@@ -25,9 +26,9 @@ export const dataset: DefineCommand = (program) => {
   const group = program
     .command('dataset')
     .description('share a dataset, or describe, merge, subset, upgrade or verify one')
-    .addHelpText('after', '\nExample:\n  npm run dataset -- info data/reference');
+    .configureHelp(examples('npm run dataset -- info data/reference'));
   const command = (name: string, example: string): Command =>
-    group.command(name).addHelpText('after', `\nExample:\n  npm run dataset -- ${example}`);
+    group.command(name).configureHelp(examples(`npm run dataset -- ${example}`));
   const commandOnDataset = (name: string, example: string): Command =>
     command(name, example).argument('<dir>', 'folder of the dataset');
 

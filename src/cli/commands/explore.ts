@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { addDataOptions, chooseData, type DataOptions } from '../data-or-log.js';
+import { examples } from '../examples.js';
 import type { DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
 
@@ -10,7 +11,7 @@ export const explore: DefineCommand = (program) => {
   addDataOptions(command)
     .option('--port <n>', 'port on 127.0.0.1; default: a free port', parsePort)
     .option('--no-open', 'print the address, without opening a browser')
-    .addHelpText('after', '\nExample:\n  npm run explore -- --data data/quick')
+    .configureHelp(examples('npm run explore -- --data data/quick'))
     .action(async (options: DataOptions & { port?: number; open: boolean }) => {
       using chosen = await chooseData(options);
       const { data, database, answers = '' } = chosen;

@@ -4,6 +4,7 @@ import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import type { Answer } from '../../workflows/failover/answer.js';
 import type { FailoverOptions } from '../../workflows/failover/failover.js';
+import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
 import {
   commaList,
@@ -25,7 +26,7 @@ export const failover: DefineCommand = (program) => {
   program
     .command('failover')
     .description(
-      'make a system lose its leader, its power or its nodes in turn; print disruption, failover time and lost writes',
+      'make a system lose its leader, its power or its nodes in turn; print outage, failover time and lost writes',
     )
     .argument(
       '<system...>',
@@ -57,10 +58,12 @@ export const failover: DefineCommand = (program) => {
       'number of runs side by side; default: as many as the machine holds',
       positiveInteger,
     )
+    .optionsGroup('Limits, for CI:')
     .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
     .option(...LATE_AFTER)
+    .optionsGroup('More options:')
     .option('--dry-run', 'print the planned runs and how long they take, without starting them')
     .option(
       '--name <name>',
@@ -68,24 +71,26 @@ export const failover: DefineCommand = (program) => {
       'failover',
     )
     .option(...NETWORK)
+    .configureHelp(
+      examples(
+        'npm run failover -- mine/valkey.ts',
+        'npm run failover -- mine/valkey.ts mine/valkey-detector.ts etcd --trials 3',
+        'npm run failover -- mine/valkey.ts --faults power-cut,rolling-restart',
+        'npm run failover -- mine/valkey.ts --max-disruption 15s --max-lost 0',
+        'npm run failover -- mine/kubernetes.ts --hit staging',
+      ),
+    )
     .addHelpText(
       'after',
       `
-The faults hit an isolated copy of your Compose file, or with --hit a cluster that you run. docs/stacks.md tells how to write the
+The faults hit an isolated copy of your Compose file, or with --hit a cluster that you run. docs/stacks.md explains how to write the
 TypeScript file, and how to read the table.
 
 If you stop the command, type it again to continue. After it has finished, or if files or options have changed, it measures anew, and moves
 the earlier results to earlier/ in its folder.
 
 The exit status is 1 if a run breaks what its system promises, exceeds a limit or cannot show that it keeps one, or if a system has no
-usable run.
-
-Examples:
-  npm run failover -- mine/valkey.ts
-  npm run failover -- mine/valkey.ts mine/valkey-detector.ts etcd --trials 3
-  npm run failover -- mine/valkey.ts --faults power-cut,rolling-restart
-  npm run failover -- mine/valkey.ts --max-disruption 15s --max-lost 0
-  npm run failover -- mine/kubernetes.ts --hit staging`,
+usable run.`,
     )
     .action(async (systems: string[], given: Options) => {
       const { failover, planFailover } = await import('../../workflows/failover/failover.js');

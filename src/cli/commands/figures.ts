@@ -3,8 +3,10 @@ import { REFERENCE } from '../../dataset/places.js';
 import { CHOICE_NAMES } from '../../figures/parts/choices.js';
 import { CHOICE_OPTIONS, FIGURE_OPTIONS, flagOf } from '../../figures/parts/options.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
-import { addDataOptions } from '../data-or-log.js';
+import { addDataOption, FILE_HEADING } from '../data-or-log.js';
+import { examples } from '../examples.js';
 import type { FiguresOptions } from '../figures.js';
+import { addLogOptions } from '../log-options.js';
 import { commaList, type DefineCommand } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
@@ -12,7 +14,7 @@ export const figures: DefineCommand = (program) => {
     .command('figures')
     .description('draw figures for a paper, or plot your own results, as PDF, SVG and PNG')
     .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones');
-  addDataOptions(
+  addDataOption(
     command,
     `default: ${STUDY}, and ${REFERENCE} for --run and for the figures that the study has no runs for`,
   )
@@ -21,6 +23,8 @@ export const figures: DefineCommand = (program) => {
       'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. Without --data, and for data/reference: figures/. With --database, a folder of that name in it',
     )
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
+    .option('--list', 'list the figures and the question that each answers')
+    .optionsGroup('More options:')
     .addOption(
       new Option(
         '--spec <file>',
@@ -29,16 +33,21 @@ export const figures: DefineCommand = (program) => {
     )
     .option('--check', 'draw nothing, but fail if a .vl.json file in --out does not match the dataset')
     .option('--watch', 'redraw whenever the dataset or the code of a figure changes')
-    .option('--list', 'list the figures and the question that each answers')
-    .addHelpText(
-      'after',
-      '\nExamples:\n  npm run figures -- --only baseline,leader-latency --width full\n  npm run figures -- --only leader-latency --statistic p99 --labels "No fault=Healthy"\n  npm run figures -- --paper paper.yml\n  npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40\n  npm run figures -- ./my-figure.ts --watch',
+    .configureHelp(
+      examples(
+        'npm run figures -- --only baseline,leader-latency --width full',
+        'npm run figures -- --only leader-latency --statistic p99 --labels "No fault=Healthy"',
+        'npm run figures -- --paper paper.yml',
+        'npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40',
+        'npm run figures -- ./my-figure.ts --watch',
+      ),
     )
     .action(async (files: string[], options: FiguresOptions) => {
       const { runFigures } = await import('../figures.js');
       await runFigures(files, options);
     });
   addFigureOptions(command);
+  addLogOptions(command, FILE_HEADING);
   const inFile = command.options
     .map((one) => one.attributeName())
     .filter((name) => name !== 'out' && name !== 'check');
@@ -46,7 +55,9 @@ export const figures: DefineCommand = (program) => {
     new Option(
       '--paper <file>',
       'draw the figures that a YAML file lists, each with its name, data and options',
-    ).conflicts(inFile),
+    )
+      .conflicts(inFile)
+      .helpGroup('Options:'),
   );
 };
 
@@ -67,7 +78,9 @@ function addFigureOptions(command: Command): void {
         return value;
       });
     command.addOption(
-      name in CHOICE_OPTIONS ? option.helpGroup('For the five plots, overview and the levels:') : option,
+      option.helpGroup(
+        name in CHOICE_OPTIONS ? 'For the five plots, overview and the levels:' : 'For all figures:',
+      ),
     );
   }
 }

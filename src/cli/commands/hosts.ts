@@ -1,6 +1,7 @@
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { say } from '../../common/say.js';
 import { isClientWorkload, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import { examples } from '../examples.js';
 import { commaList, type DefineCommand } from '../options.js';
 import { print } from '../terminal.js';
 
@@ -11,7 +12,7 @@ export const hosts: DefineCommand = (program) => {
     .description('check each host’s Docker, image, kernel, cores, disk, clock and network')
     .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
     .option('--release <name>', 'look for the Docker image of this Debian release', 'trixie')
-    .addHelpText('after', '\nExample:\n  npm run hosts -- check hosts.yml')
+    .configureHelp(examples('npm run hosts -- check hosts.yml'))
     .action(async (file: string, { release }: { release: string }) => {
       const { checkHosts } = await import('../../../collect/runtimes/hosts/check.js');
       const { requireUsableHosts } = await import('../../../collect/runtimes/hosts/tunnel.js');
@@ -34,7 +35,7 @@ export const hosts: DefineCommand = (program) => {
       commaList,
     )
     .option('--releases <list>', 'releases of dqlite, such as bookworm,trixie; default: trixie', commaList)
-    .addHelpText('after', '\nExample:\n  npm run hosts -- prepare hosts.yml --releases bookworm,trixie')
+    .configureHelp(examples('npm run hosts -- prepare hosts.yml --releases bookworm,trixie'))
     .action(async (file: string, options: { databases?: string[]; releases?: string[] }) => {
       const { RUNTIME_KINDS } = await import('../../../collect/runtimes/index.js');
       const { setUpCampaign } = await import('../../setup/setup.js');

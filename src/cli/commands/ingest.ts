@@ -1,4 +1,5 @@
 import type { IngestOptions } from '../../ingest/ingest.js';
+import { examples } from '../examples.js';
 import { addLogOptions } from '../log-options.js';
 import { type DefineCommand, LICENSE_OPTION, seconds } from '../options.js';
 import { print } from '../terminal.js';
@@ -24,9 +25,11 @@ export const ingest: DefineCommand = (program) => {
     .option('--title <title>', 'title to cite the dataset by; default: one with the names of the systems')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
     .option(...LICENSE_OPTION)
-    .addHelpText(
-      'after',
-      '\nExamples:\n  npm run ingest -- data/mine/captures --out data/my-dataset\n  npm run ingest -- requests.csv --fault crash --inject-at 20 --lift-at 40 --out data/my-test\n',
+    .configureHelp(
+      examples(
+        'npm run ingest -- data/mine/captures --out data/my-dataset',
+        'npm run ingest -- requests.csv --fault crash --inject-at 20 --lift-at 40 --out data/my-test',
+      ),
     )
     .action(async (paths: string[], options: Omit<IngestOptions, 'paths'> & { by?: string[] }) => {
       const { ingest } = await import('../../ingest/ingest.js');

@@ -1,3 +1,4 @@
+import { examples } from '../examples.js';
 import type { DefineCommand } from '../options.js';
 import { Exit, printAside } from '../terminal.js';
 import { notebookDataset } from './notebooks.js';
@@ -11,7 +12,7 @@ export const jupyter: DefineCommand = (program) => {
     .option('--data <dir>', 'dataset to use; default: $DATASET if set, else each notebook’s own default')
     .option('--port <number>', 'port for Jupyter')
     .option('--no-browser', 'only print the address, to connect from VS Code or another machine')
-    .addHelpText('after', '\nExample:\n  npm run jupyter -- --data data/reference')
+    .configureHelp(examples('npm run jupyter -- --data data/reference'))
     .action(async (options: { data?: string; port?: string; browser: boolean }) => {
       const { execa } = await import('execa');
       const { interruptible } = await import('../../common/interrupt.js');

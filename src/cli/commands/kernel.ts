@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { Interrupted } from '../../common/interrupt.js';
 import { packageRoot } from '../../common/paths.js';
+import { examples } from '../examples.js';
 import type { DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
 
@@ -9,7 +10,7 @@ export const kernel: DefineCommand = (program) => {
   const group = program
     .command('kernel')
     .description('add the TypeScript kernel to your own Jupyter or VS Code')
-    .addHelpText('after', '\nExample:\n  npm run kernel -- install');
+    .configureHelp(examples('npm run kernel -- install'));
   const command = (name: string) =>
     group
       .command(name)
@@ -17,7 +18,7 @@ export const kernel: DefineCommand = (program) => {
         '--to <dir>',
         'Jupyter’s data folder, such as .venv/share/jupyter; default: what “jupyter --data-dir” prints',
       )
-      .addHelpText('after', `\nExample:\n  npm run kernel -- ${name}`);
+      .configureHelp(examples(`npm run kernel -- ${name}`));
   command('install')
     .description(
       'install the kernel, and print its folder; without --to, also install Jupyter if it is missing',

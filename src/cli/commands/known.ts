@@ -1,4 +1,5 @@
 import type { KnownOptions } from '../../workflows/known/known.js';
+import { examples } from '../examples.js';
 import { type DefineCommand, positiveInteger } from '../options.js';
 import { Exit, print } from '../terminal.js';
 
@@ -8,15 +9,14 @@ export const known: DefineCommand = (program) => {
     .description('try to trigger known bugs of dqlite, to see which releases have them')
     .option('--trials <n>', 'number of runs for each bug on each release', positiveInteger, 3)
     .option('--out <dir>', 'folder for the dataset. The recorded runs go to <dir>-campaign', 'data/known')
+    .configureHelp(
+      examples('npm run check:known', 'npm run check:known -- --trials 1 --out data/known-again'),
+    )
     .addHelpText(
       'after',
       `
 Prints a Markdown table with a row for each bug. The exit status is 1 if a release unexpectedly has a bug, or unexpectedly lacks one.
-If you stop the command, run it again to continue. Once all runs exist, it just prints the table; to measure again, choose another --out.
-
-Examples:
-  npm run check:known
-  npm run check:known -- --trials 1 --out data/known-again`,
+If you stop the command, run it again to continue. Once all runs exist, it just prints the table; to measure again, choose another --out.`,
     )
     .action(async (options: KnownOptions) => {
       const { known } = await import('../../workflows/known/known.js');

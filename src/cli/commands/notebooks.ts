@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { UserError } from '../../common/errors.js';
+import { examples } from '../examples.js';
 import type { DefineCommand } from '../options.js';
 import { print } from '../terminal.js';
 
@@ -14,9 +15,8 @@ export const notebooks: DefineCommand = (program) => {
     .option('--data <dir>', 'dataset to use; default: $DATASET if set, else each notebook’s own default')
     .option('--write', 'save the outputs in the notebooks')
     .option('--check', 'fail if new outputs differ from the saved outputs')
-    .addHelpText(
-      'after',
-      '\nExamples:\n  npm run notebooks -- --data data/reference 02 03\n  npm run notebooks -- mine.ipynb',
+    .configureHelp(
+      examples('npm run notebooks -- --data data/reference 02 03', 'npm run notebooks -- mine.ipynb'),
     )
     .action(async (names: string[], options: { data?: string; write?: boolean; check?: boolean }) => {
       const { chooseNotebooks, runNotebook } = await import('../../notebook/run.js');

@@ -1,4 +1,5 @@
 import { addDataOptions, chooseData, type DataOptions } from '../data-or-log.js';
+import { examples } from '../examples.js';
 import type { DefineCommand } from '../options.js';
 import { Exit, print } from '../terminal.js';
 
@@ -8,7 +9,7 @@ export const report: DefineCommand = (program) => {
     .description('write a report on a dataset: one HTML file that works offline');
   addDataOptions(command)
     .option('--out <file>', 'file to write', 'report.html')
-    .addHelpText('after', '\nExample:\n  npm run report -- --data data/reference --out report.html')
+    .configureHelp(examples('npm run report -- --data data/reference --out report.html'))
     .action(async (options: DataOptions & { out: string }) => {
       using chosen = await chooseData(options);
       const { data: folder, database, answers = '' } = chosen;

@@ -4,6 +4,7 @@ import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import type { ReproduceOptions } from '../../workflows/reproduce/reproduce.js';
+import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
 import { choice, commaList, type DefineCommand, NETWORK, parser, positiveInteger } from '../options.js';
 import { print } from '../terminal.js';
@@ -16,11 +17,11 @@ export const reproduce: DefineCommand = (program) => {
     )
     .argument(
       '[system...]',
-      `the TypeScript file of a stack, or a built-in database: ${Object.keys(DATABASES).join(', ')}; default: dqlite`,
+      `the TypeScript driver of your system, or a built-in database: ${Object.keys(DATABASES).join(', ')}; default: dqlite`,
     )
     .option(
       '--trials <n>',
-      'number of new clusters for each setting; four times as many halve the intervals; default: 3',
+      'trials of each configuration; four times as many halve the confidence intervals; default: 3',
       positiveInteger,
     )
     .option(
@@ -46,6 +47,7 @@ export const reproduce: DefineCommand = (program) => {
       '--out <dir>',
       'folder for campaign/, dataset/ and figures/; default: data/quick and figures/quick',
     )
+    .optionsGroup('More options:')
     .option(
       '--full',
       'repeat 2022 with its own benchmark: 3 whole runs of 60 s for each fault and load (about 90 minutes)',
@@ -63,6 +65,14 @@ export const reproduce: DefineCommand = (program) => {
       ),
     )
     .option(...NETWORK)
+    .configureHelp(
+      examples(
+        'npm run reproduce',
+        'npm run reproduce -- --faults network-delay:1,network-delay:100 --out delay',
+        'npm run reproduce -- etcd postgres',
+        'npm run reproduce -- mine/valkey.ts --trials 10',
+      ),
+    )
     .addHelpText(
       'after',
       `
@@ -70,13 +80,7 @@ The load has 1 to 16 workers, which only read or only write stored keys. The lea
 control shows the noise. Reads are interleaved in short slices. Each run of writes, and each crash of the leader, has a new cluster to itself.
 --full and --today make whole runs of everything, and only work with dqlite.
 
-If you stop the command, type it again to continue. With a larger --trials, it adds trials to those that it has.
-
-Examples:
-  npm run reproduce
-  npm run reproduce -- --faults network-delay:1,network-delay:100 --out delay
-  npm run reproduce -- etcd postgres
-  npm run reproduce -- mine/valkey.ts --trials 10`,
+If you stop the command, type it again to continue. With a larger --trials, it adds trials to those that it has.`,
     )
     .action(async (systems: string[], options: ReproduceOptions) => {
       const { reproduce, sayPhase } = await import('../../workflows/reproduce/reproduce.js');
@@ -89,7 +93,7 @@ Examples:
       const first = ['overview', 'baseline', 'every-request'].find(isDrawn);
       say(`All numbers: npm run summary -- --data ${datasetFolder}`);
       print(
-        `figures are in ${figuresFolder}\n${first ? `The picture: ${figuresFolder}/${first}.png\n` : ''}`,
+        `figures are in ${figuresFolder}\n${first ? `Main figure: ${figuresFolder}/${first}.png\n` : ''}`,
       );
       reportBroken(figures);
     });

@@ -1,3 +1,4 @@
+import { examples } from '../examples.js';
 import { type DefineCommand, positiveInteger } from '../options.js';
 import { print } from '../terminal.js';
 
@@ -17,6 +18,13 @@ export const setup: DefineCommand = (program) => {
       positiveInteger,
     )
     .option('--no-swap', 'instead of installing programs, remove the swap file that --swap created')
+    .configureHelp(
+      examples(
+        'npm run setup',
+        'npm run setup -- --release bookworm trixie sid',
+        'npm run setup -- --swap 2048',
+      ),
+    )
     .addHelpText(
       'after',
       `
@@ -29,12 +37,7 @@ Purposes:
   chromium  the tests that use a browser
   pandas    the tests that compare frames with pandas
   test      npm run test:all
-  long      npm run test:long
-
-Examples:
-  npm run setup
-  npm run setup -- --release bookworm trixie sid
-  npm run setup -- --swap 2048`,
+  long      npm run test:long`,
     )
     .action(async (options: { for: string; release: string[]; swap?: number | false }) => {
       const { setUp, setUpSwap } = await import('../../setup/setup.js');

@@ -1,5 +1,6 @@
 import type { TableFormat } from '../../answers/tables/formats.js';
 import { chooseData, type DataOptions } from '../data-or-log.js';
+import { examples } from '../examples.js';
 import { addLogOptions } from '../log-options.js';
 import { choice, type DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
@@ -13,6 +14,12 @@ export const summary: DefineCommand = (program) => {
       choice('--format <format>', 'output format', ['table', 'latex', 'markdown', 'csv', 'json'], 'table'),
     );
   addLogOptions(command, 'If --data is no dataset:')
+    .configureHelp(
+      examples(
+        'npm run summary -- --data data/shipped/study',
+        'npm run summary -- --data data/shipped/study --format latex',
+      ),
+    )
     .addHelpText(
       'after',
       `
@@ -26,12 +33,7 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
   n_dropped         requests that were never sent
   throughput_per_s  successful requests per second, over the planned length of the whole run
   mean_ms, max_ms   latency of successful requests, measured from when they should have been sent
-  p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)
-
-Examples:
-  npm run summary -- --data data/shipped/study
-  npm run summary -- --data data/shipped/study --format latex
-`,
+  p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)`,
     )
     .action(async ({ format, ...options }: DataOptions & { format: TableFormat | 'csv' | 'json' }) => {
       const { withDataset } = await import('../../compat/open.js');

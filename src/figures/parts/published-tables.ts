@@ -39,7 +39,7 @@ export function publishedTex(rows: readonly Comparison[]): string {
     const rule = i > 0 && cells[0] !== '' ? '\\midrule\n' : '';
     return `${rule}${cells.map(escapeLatex).join(' & ')} \\\\`;
   });
-  return `% Needs booktabs. Ratios of 2022 are relative to the baseline of 2022, and ratios measured here to the baseline measured here. Brackets have 95 % intervals over trials.
+  return `% Needs booktabs. Ratios of 2022 are relative to the baseline of 2022, and ratios measured here to the baseline measured here. Brackets have 95% confidence intervals over trials.
 {\\scriptsize\\setlength{\\tabcolsep}{4pt}%
 \\begin{tabular}{lllrrrl}
 \\toprule

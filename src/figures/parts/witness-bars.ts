@@ -7,7 +7,7 @@ import { layersWithRows } from './layers.js';
 const BAR_STYLES = {
   read: { name: 'reads', colour: '$ok' },
   write: { name: 'changes', colour: '$strong' },
-  unanswered: { name: 'without an answer', colour: '$unknown' },
+  unanswered: { name: 'without a response', colour: '$unknown' },
 };
 export const ROW_PX = 20;
 /** The room for text on each side of the bars, as a share of the time that all bars cover. */

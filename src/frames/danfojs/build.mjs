@@ -1,4 +1,4 @@
-// What the build changes in danfojs: its imports, its reads of two getters, and its types. See .github/CONTRIBUTING.md.
+// What the build changes in danfojs: its imports, its reads of two getters, and its types. See docs/reference/development.md.
 import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { importPath, pathsBelow } from '../../portable.mjs';

@@ -60,7 +60,7 @@ test('a write that no final read has checked passes no gate', async (t) => {
   const { out, row } = await resultOf(t, table((i) => `v${i}`).replace(/.*read,order-7,.*\n/, ''));
   assert.deepEqual([row!['lost'], row!['unverified']], [0, 1]);
   const { all, exitCode } = await runCli(['check', '--data', out, '--max-lost', '0']);
-  assertTells(all, 'cannot tell', '1 acknowledged write');
+  assertTells(all, 'inconclusive', '1 acknowledged write');
   assert.equal(exitCode, 1);
 });
 

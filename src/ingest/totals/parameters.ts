@@ -1,4 +1,4 @@
-// Decides which of a table's extra columns are parameters. docs/measurements.md states the rule.
+// Decides which of a table's extra columns are parameters. docs/reference/import.md states the rule.
 
 import { groupBy } from '../../common/group.js';
 import { wasTakenForResult } from '../../compat/result-names.js';

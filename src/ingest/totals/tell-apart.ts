@@ -1,4 +1,4 @@
-// Keeps runs that differ in a further column, or in an option of their load tool, from becoming trials of one setting.
+// Keeps runs that differ in a further column, or in an option of their load tool, from becoming trials of one configuration.
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';

@@ -43,7 +43,7 @@ async function tooltips(type: string, options: Options): Promise<string> {
 
 test('a bar, its error bar and a band tell the mean and its interval', async () => {
   // 10 ± 4.303 / √3
-  const expected = /^Workers \| 1 \| Latency \| 10 \(95 % interval: 7\.516 to 12\.48\)/m;
+  const expected = /^Workers \| 1 \| Latency \| 10 \(95% confidence interval: 7\.516 to 12\.48\)/m;
   const options = { x: 'workers', y: mean, color: 'op', interval: true } as const;
   assert.match(await tooltips('rect', { mark: 'bar', ...options }), expected);
   assert.match(await tooltips('rule', { mark: 'bar', ...options }), expected);
@@ -64,7 +64,7 @@ test.for<[string, string, Options, string]>([
     'op | read | Time (s) | 1 | ms | 9',
   ],
   ['a shade', 'rect', { mark: 'line', x: 'second', y: mean, shade: { from: 1.5 } }, 'Time (s) | 1.5 to 2'],
-  ['a share', 'symbol', { mark: 'ecdf', x: 'ms' }, 'ms | 10 | Cumulative share | 33.33 %'],
+  ['a share', 'symbol', { mark: 'ecdf', x: 'ms' }, 'ms | 10 | CDF | 33.33 %'],
   [
     'the top of a stack',
     'rect',

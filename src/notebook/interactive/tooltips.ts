@@ -117,7 +117,7 @@ function intervalOf({ interval }: Meaning, scale: Scale): string {
   // on a logarithmic axis, the lower end may have been raised to the start of the axis
   const cut = scale.type === 'log' ? `(${low} == domain('${scale.name}')[0] ? '≤ ' : '') + ` : '';
   const range = `${cut}${formatted(low, scale)} + ' to ' + ${formatted(datum(interval.high), scale)}`;
-  return ` + (isValid(${low}) ? ' (95 % interval: ' + ${range} + ')' : '')`;
+  return ` + (isValid(${low}) ? ' (95% confidence interval: ' + ${range} + ')' : '')`;
 }
 
 /** Returns the field that a channel shows, or the two that it spans. */

@@ -132,7 +132,7 @@ test('an SQL query gives rows, a CSV file and a figure with its spec', async () 
   await page.waitForSelector('#drawn svg');
   const spec = JSON.parse(await downloaded(page.locator('main'), 'Save the figure’s spec (.vl.json)'));
   assert.match(spec.$schema ?? '', /vega-lite/);
-  assert.equal(await page.title(), 'dqlite under faults: synthetic');
+  assert.equal(await page.title(), 'A made-up dataset');
   assert.deepEqual(troubles, []);
 });
 

@@ -132,7 +132,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         release: releaseOf(run),
         'what clients saw': impact && runOutageWords(impact),
         ...cells(TIMES),
-        'service back': impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
+        recovered: impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
         ...cells(COUNTS),
         ...performanceCells(performance.get(run.run_id) ?? []),
         status: joinOrNull(run.status, run.status_reason, run.repeated && 'repeated'),
@@ -162,7 +162,7 @@ function performanceCells(rows: readonly PerformanceRow[]): object {
   const cells = KINDS.flatMap((kind) => {
     const row = rows.find((one) => one.kind === kind);
     return [
-      [`${kind}s a second`, shown(row?.throughput_per_s)],
+      [`${kind}s/s`, shown(row?.throughput_per_s)],
       [`${kind}s: ${LATENCY_LABELS.mean_ms}, ms`, shown(row?.mean_ms)],
       [
         `${kind}s: ${LATENCY_LABELS.p99_ms}, ms`,

@@ -17,7 +17,7 @@ export function matrixTable(matrix: Matrix): Html {
   const cells = cellsOf(matrix);
   const endS = Math.ceil(axisEndS(cells));
   const notes = [
-    'A row is a system with its client and its settings: another client or other time-outs give other numbers',
+    'A row is a system with its client and its settings: another client or other timeouts give other numbers',
     `Each picture lasts from the fault until ${endS}\u00a0s after it`,
     ...matrixNotes(matrix).map(capitalize),
     ...(absent.length > 0 ? [`Not compared: ${absent.join(', ')}`] : []),

@@ -4,11 +4,11 @@ import { widthInPx } from '../../figures/render/width.js';
 import { orEmpty } from '../../results/core/query.js';
 import { findRunRows, type Tabular, toTabular } from './tabular.js';
 
-export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> {
+export interface PageFigure extends Pick<Figure, 'name' | 'title'> {
   /** Whether it has the width of a page, and not that of a column. */
   readonly isWide: boolean;
   readonly caption: string;
-  /** The same spec that `npm run figures` writes. */
+  /** The spec that `npm run figures -- --without-title` writes. */
   readonly spec: Spec;
   /** A row for each run, for the table “Data” below the figure. With fewer than two runs, the page makes the table from the spec. */
   readonly rows?: Tabular;
@@ -16,14 +16,14 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> 
 
 /** Returns a list with the prepared figure, or an empty list if the dataset has no data for it. `run` is for figures of a single run. */
 export async function prepareFigure(data: Queryable, figure: Figure, run?: string): Promise<PageFigure[]> {
-  const { name, title, question } = figure;
+  const { name, title } = figure;
   const prepare = async (queryResult: unknown) => {
     const { spec, isWide } = await drawForPage(figure, queryResult);
-    const texts = { name, title, question, caption: captionsOf(figure, queryResult).long };
+    const texts = { name, title, caption: captionsOf(figure, queryResult).long };
     const runs = findRunRows(queryResult);
     return [{ ...texts, spec, isWide, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
   };
-  return orEmpty(figure.query(data, run ? { run } : {}).then(prepare));
+  return orEmpty(figure.query(data, { withoutTitle: true, ...(run && { run }) }).then(prepare));
 }
 
 /** Draws a figure at the width of a column, or of a page if it needs that. */

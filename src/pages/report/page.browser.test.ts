@@ -64,7 +64,7 @@ test('the page of several databases opens with their matrix, even without JavaSc
   // the two dropped requests at the end of etcd's freeze are stray errors
   assert.equal(etcd, 'etcd 2.5 s 2.0–3.0 3.1 s');
   assert.equal(mine, `${EVIL} my-driver 1.2 4.0 s not measured`);
-  assert.match(postgres!, /^PostgreSQL 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 not back$/);
+  assert.match(postgres!, /^PostgreSQL 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 still down$/);
   assert.equal(await page.locator('img').count(), 0);
   assert.deepEqual(troubles, []);
 });
@@ -233,11 +233,11 @@ test('on a phone, all cells are in sight, and buttons zoom', async () => {
   await shows(page, ['pause-postgres-t1'], 'from 0 to 6 s');
 });
 
-test('on a phone, “not back” stays within a cell as narrow as one of six', async () => {
+test('on a phone, “still down” stays within a cell as narrow as one of six', async () => {
   const { page } = await made.open({ viewport: { width: 400, height: 800 } });
   await page.locator('.matrix table').evaluate((table) => table.setAttribute('style', '--columns: 6'));
   const cell = page.getByRole('link', { name: /^PostgreSQL, Freeze/ });
-  const [outer, inner] = [(await cell.boundingBox())!, (await cell.getByText('not back').boundingBox())!];
+  const [outer, inner] = [(await cell.boundingBox())!, (await cell.getByText('still down').boundingBox())!];
   assert.ok(inner.x + inner.width <= outer.x + outer.width);
 });
 

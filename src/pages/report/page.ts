@@ -1,9 +1,11 @@
+import { basename } from 'node:path';
 import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { Html, html, htmlPage } from '../../common/html.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
+import { defaultTitle, isDefaultTitle, titleInFolder } from '../../dataset/title.js';
 import everyRequest from '../../figures/every-request.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -17,7 +19,7 @@ import { isAboutSpeed } from '../subject.js';
 import { matrixTable } from './matrix.js';
 import { type RunGroup, runGroups } from './run-groups.js';
 import { PAGE_STYLE } from './style.js';
-import { reportTitle, summaryOfDataset } from './summary.js';
+import { summaryOfDataset } from './summary.js';
 
 /** What the page's script needs at once. It loads the runs and the sections later. */
 export interface PageIndex {
@@ -56,7 +58,11 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
   const opening = (examples.length > 0 ? examples : runs.slice(0, 1)).map(({ run_id }) => run_id);
   const index: PageIndex = { groups: await runGroups(data, cells), opening };
   const dataPackage = await readDataPackage(data.folder);
-  const title = (opensWithMatrix && questionOf(cells)) || reportTitle(runs, data.folder);
+  const usualTitle =
+    (opensWithMatrix && questionOf(cells)) || titleInFolder(defaultTitle(runs), basename(data.folder));
+  const title = isDefaultTitle(dataPackage.title, runs, basename(data.folder))
+    ? usualTitle
+    : dataPackage.title;
   const matrix = comparison ? matrixTable(comparison) : html``;
   const summary = html`<p class="note">${await summaryOfDataset(data)}</p>`;
   const hidden = (await hasOnlyTotals(data)) ? html` hidden` : '';

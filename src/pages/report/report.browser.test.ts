@@ -43,9 +43,15 @@ test('the page of a study of speed begins with the five plots, above its single 
   ]);
 });
 
+test('a plot has one heading', async () => {
+  const plot = page.locator('#figures article').nth(1);
+  assert.equal(await plot.locator('> h3, > p').count(), 1);
+  assert.doesNotMatch((await plot.locator('.drawing').textContent()) ?? '', /on the leader/i);
+});
+
 test('text from the data stays text', async () => {
   assert.ok((await page.locator('#runs').textContent())!.includes(EVIL));
-  assert.equal(await page.title(), 'dqlite under faults: synthetic');
+  assert.equal(await page.title(), 'A made-up dataset');
 });
 
 test('hovering over a mark shows its values', async () => {
@@ -82,7 +88,7 @@ test('each figure can be saved as SVG, and its data as CSV with the run of each 
   // an offline browser refuses downloads, even of data that the page itself holds
   const { page } = await made.open({ viewport: DESK, offline: false });
   const recovery = page.locator('article', {
-    has: page.getByText('Failover time and disruption when the leader is lost'),
+    has: page.getByText('Failover time and outage when the leader is lost'),
   });
   // a click can miss, because the figures around are drawn as they come into sight, and move the page
   await recovery.getByText('Data', { exact: true }).press('Enter');

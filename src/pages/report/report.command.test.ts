@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
+import { html } from '../../common/html.js';
+import { packagePath } from '../../common/paths.js';
+import { withDataset } from '../../compat/open.js';
 import everyRequest from '../../figures/every-request.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { reportSections } from './content.js';
+import { renderPage } from './page.js';
 import { renderReport } from './report.js';
-import { reportTitle, summaryOfRuns } from './summary.js';
+import { summaryOfRuns } from './summary.js';
 
 const sections = await reportSections(await openClientDataset(afterFile));
 
@@ -49,7 +53,7 @@ test('the table of all runs has throughput and verdicts', () => {
   const { names, rows } = sections.find(({ id }) => id === 'runs')!.table!;
   const column = (name: string) => rows.map((row) => row[names.indexOf(name)]);
   assert.ok(column('run').length > 3);
-  assert.ok(column('reads a second').some((reads) => Number(reads) > 0));
+  assert.ok(column('reads/s').some((reads) => Number(reads) > 0));
   assert.ok(column('consistency').every((verdict) => /^(valid|invalid|unknown)/.test(String(verdict))));
 });
 
@@ -72,14 +76,14 @@ test('the table of all runs tells what happened in each, with reads and writes a
     workers: 8,
     'what clients saw': 'writes down for 2.0 s',
     'downtime, s': 1,
-    'longest without an answer, s': 0.1,
+    'longest without a response, s': 0.1,
     'failover time, s': 2,
-    'service back': 'yes',
+    recovered: 'yes',
     'lost writes': 10,
     // the fault lasts from 3.01 s to the end
-    'reads a second': 169 / 16.99,
+    'reads/s': 169 / 16.99,
     'reads: 99th percentile, ms': 4,
-    'writes a second': 150 / 16.99,
+    'writes/s': 150 / 16.99,
     'writes: mean latency, ms': 20,
     'writes: 99th percentile, ms': 'failed',
     'acknowledged writes': 180,
@@ -90,13 +94,11 @@ test('the table of all runs tells what happened in each, with reads and writes a
   assert.deepEqual(Object.fromEntries(cells), expected);
 });
 
-test('a report has the name of its campaigns, or of its folder', () => {
-  assert.equal(
-    reportTitle([{ campaign: 'b' }, { campaign: 'a' }], '/data/mine'),
-    'dqlite under faults: a, b',
+test('a report has the title that its dataset was given', async () => {
+  const page = await withDataset(packagePath('data/shipped/study'), (data) =>
+    renderPage(data, { footer: '', scripts: html`` }),
   );
-  assert.equal(reportTitle([{ campaign: 'campaign' }], '/data/mine'), 'dqlite under faults: mine');
-  assert.equal(reportTitle([{ campaign: 'a', database: 'etcd' }], '/data/mine'), 'etcd under faults: a');
+  assert.match(page, /<h1>The five plots of dqlite<\/h1>/);
 });
 
 test('a report warns if other programs used the CPU during most runs', () => {

@@ -16,7 +16,7 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 /* Vega places a selection beside the pointer if its chart is scaled */
 #overview svg { width: auto; max-width: 100%; }
 #faults td:not(:first-child, :last-child), #claims td:nth-child(n + 3) { white-space: nowrap; }
-#runs td:first-child { min-width: 14rem; }
+@media screen { #runs td { white-space: nowrap; max-width: none; } }
 
 .matrix { overflow-x: auto; }
 .matrix table { width: 100%; min-width: calc(9rem + var(--columns) * 5rem); max-width: calc(18rem + var(--columns) * 14rem); table-layout: fixed; height: 1px; }

@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { TOTALS_NOTE } from '../../answers/answers-of-configurations.js';
 import { lostWritesWords } from '../../answers/impact-words.js';
 import { isDisturbed } from '../../answers/tables/setting.js';
@@ -11,19 +10,8 @@ import { impactByRun, type RunImpact } from '../../results/derived/impacts.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { allRuns } from '../../results/runs/run.js';
-import { databaseLabels, isStack } from '../../vocabulary/databases.js';
+import { isStack } from '../../vocabulary/databases.js';
 import { hasFlag } from '../../vocabulary/flags.js';
-
-/** Names the databases and the campaigns, or the dataset's folder if all campaigns have a default name. */
-export function reportTitle(
-  runs: readonly (Pick<Row<'runs'>, 'campaign'> & Partial<Row<'runs'>>)[],
-  folder: string,
-): string {
-  const campaigns = new Set(
-    runs.map(({ campaign }) => campaign).filter((name) => name !== 'campaign' && name !== 'imported'),
-  );
-  return `${databaseLabels(runs)} under faults: ${[...campaigns].sort().join(', ') || basename(folder)}`;
-}
 
 /** Says in a few sentences what the dataset has, what was lost, and what the checker found. */
 export async function summaryOfDataset(data: Dataset): Promise<string> {

@@ -55,14 +55,14 @@ export const ESTIMATES = {
     varchar('kind', 'As in requests; all for the measures of the table impact', { oneOf: [...KINDS, 'all'] }),
     varchar(
       'measure',
-      `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}. As in the table impact, over the trials that have a value: ${IMPACT_MEASURES.join(', ')}. Of these, ${LAST_UNTIL_BACK.join(', ')} leave out the trials in which service was not back`,
+      `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}. As in the table impact, over the trials that have a value: ${IMPACT_MEASURES.join(', ')}. Of these, ${LAST_UNTIL_BACK.join(', ')} leave out the trials in which service did not recover`,
       {
         oneOf: [...Object.keys({ ...SPEED_MEASURES, ...REQUEST_SHARES }), ...IMPACT_MEASURES],
       },
     ),
     double('value?', 'The estimate; null for p99_ms if over 1 % of a trial’s requests did not succeed'),
-    double('low?', 'Lower end of the 95 % interval; null if there are too few trials'),
-    double('high?', 'Upper end of the 95 % interval'),
+    double('low?', 'Lower end of the 95% confidence interval; null if there are too few trials'),
+    double('high?', 'Upper end of the 95% confidence interval'),
     integer('trials', 'Number of trials', { minimum: 1 }),
     varchar('baseline?', 'The configuration that a ratio is relative to; null if the value is not a ratio', {
       references: 'runs.run_id',
@@ -82,7 +82,7 @@ export const ESTIMATES = {
     double('max?', 'For the measures of impact: the greatest value of a trial'),
     boolean(
       'lower_bound?',
-      'For the measures of impact: whether service was back in no trial. The time is then of all trials, and only tells how long they went on',
+      'For the measures of impact: whether service recovered in no trial. The time is then of all trials, and only tells how long they went on',
     ),
   ],
 } as const satisfies TableDef;

@@ -1,4 +1,4 @@
-// The ratio of two means, with its confidence interval by the delta method. docs/method.md has the formulas.
+// The ratio of two means, with its confidence interval by the delta method. docs/reference/statistics.md has the formulas.
 
 import jstat from 'jstat';
 import { groupBy } from '../../common/group.js';

@@ -7,7 +7,7 @@ const FAILURES_LAST = 'Requests that did not succeed count as the slowest; null 
 export const PERFORMANCE = {
   name: 'performance',
   file: 'performance.csv',
-  row: 'a trial of a setting, for its reads or its writes. The mean over the rows of a setting and kind is a bar',
+  row: 'a trial of a configuration, for its reads or its writes. The mean over the rows of a configuration and kind is a bar',
   key: ['run_id', 'kind'],
   sortedBy: ['run_id', 'kind'],
   columns: [
@@ -18,18 +18,21 @@ export const PERFORMANCE = {
       'setting',
       'The fault, and all else in which the dataset’s runs differ, in one name. Its rows differ only by chance',
     ),
-    varchar('baseline?', 'The setting that a fault is compared with. It is of the same campaign and machine'),
+    varchar(
+      'baseline?',
+      'The configuration that a fault is compared with. It is of the same campaign and machine',
+    ),
     varchar('database', 'As in runs'),
     varchar('release?', 'As debian_release in runs'),
     varchar('workload', 'As in runs'),
     integer('workers?', 'As in runs'),
     varchar(
       'rate?',
-      'The planned rate of an open loop: requests per second, or a share of the capacity, such as 60%',
+      'The planned rate of an open loop: requests per second, or a fraction of the capacity, such as 60%',
     ),
     varchar(
       'variant?',
-      'What else tells settings apart, such as keys=1000, or the seed of a session; null if nothing is needed',
+      'What else distinguishes configurations, such as keys=1000, or the seed of a session; null if nothing is needed',
     ),
     kind,
     varchar('fault', 'As in runs; none for a baseline'),
@@ -43,7 +46,7 @@ export const PERFORMANCE = {
       'The time that counts: while the fault lasted, and without the phase that fills the store',
     ),
     amount('throughput_per_s?', '1/s', 'Requests that succeeded, however late'),
-    amount('failed_per_s?', '1/s', 'Requests that failed, were never sent, or got no answer'),
+    amount('failed_per_s?', '1/s', 'Requests that failed, were never sent, or got no response'),
     amount('mean_ms?', 'ms', 'Mean latency of the requests that succeeded, from when they were due'),
     amount('p50_ms?', 'ms', `Median latency. ${FAILURES_LAST}`),
     amount('p99_ms?', 'ms', `99th percentile of latency. ${FAILURES_LAST}`),

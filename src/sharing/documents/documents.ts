@@ -21,7 +21,7 @@ export type Writer = (folder: string, attachments?: Attachments) => Promise<stri
 const DICTIONARY: DocumentName = 'DICTIONARY.md';
 const HOW_TO_OPEN = `[${DICTIONARY}](${DICTIONARY}) explains how to open the files, and what each column means.`;
 
-const HOW_TO_PLOT = `[${PERFORMANCE.file}](${PERFORMANCE.file}) has the throughput and latency of each trial. The mean of a setting is its bar:`;
+const HOW_TO_PLOT = `[${PERFORMANCE.file}](${PERFORMANCE.file}) has the throughput and latency of each trial. The mean of a configuration is its bar:`;
 
 const HOW_TO_LOOK = `Open [${PAGE_FILE}](${PAGE_FILE}) in a browser to see the results, and each run. It works offline.`;
 

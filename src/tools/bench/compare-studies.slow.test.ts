@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { simulateStudies } from './compare-studies.js';
 
-// docs/method.md states these rates
+// docs/reference/statistics.md states these rates
 test.for([
   { trials: 5, maxMisses: 16 },
   { trials: 7, maxMisses: 5 },

@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { examples } from '../../cli/examples.js';
 import type { DefineCommand } from '../../cli/options.js';
 import { unknownName } from '../../common/errors.js';
 import { packagePath } from '../../common/paths.js';
@@ -24,9 +25,10 @@ export const bench: DefineCommand = (program) => {
     .command('bench')
     .description('run a benchmark of dqlite-reliability itself')
     .argument('<name>', `one of: ${BENCHMARKS.join(', ')}`)
+    .configureHelp(examples('npm run bench:ingest'))
     .addHelpText(
       'after',
-      '\nEach name is that of the command to measure, with four special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  tables    measures how fast plain tables of requests are ingested\n  load      measures how late the load of a stack sends its requests\n\nEach benchmark also has an npm script, bench:<name>.\nBENCH_REPEATS sets how often a command is timed; default: 3.\n\nExample:\n  npm run bench:ingest',
+      '\nEach name is that of the command to measure, with four special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  tables    measures how fast plain tables of requests are ingested\n  load      measures how late the load of a stack sends its requests\n\nEach benchmark also has an npm script, bench:<name>.\nBENCH_REPEATS sets how often a command is timed; default: 3.',
     )
     .action(async (name: string) => {
       if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);

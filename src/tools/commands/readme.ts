@@ -1,10 +1,11 @@
+import { examples } from '../../cli/examples.js';
 import type { DefineCommand } from '../../cli/options.js';
 
 export const readme: DefineCommand = (program) => {
   program
     .command('readme')
     .description('update the generated tables and pictures in the project’s Markdown pages')
-    .addHelpText('after', '\nExample:\n  npm run readme')
+    .configureHelp(examples('npm run readme'))
     .action(async () => {
       const { pagesFromData } = await import('../pages/readme.js');
       const { writePage } = await import('../../pages/readme/dataset-page.js');

@@ -1,4 +1,5 @@
 import { Option } from 'commander';
+import { examples } from '../../cli/examples.js';
 import { choice, type DefineCommand, positiveInteger } from '../../cli/options.js';
 import { describeKind, KINDS, type TestOptions } from '../testing/kinds.js';
 
@@ -41,9 +42,8 @@ export const test: DefineCommand = (program) => {
       'after',
       `\nKinds:${KINDS.map((kind) => `\n  ${kind.padEnd(10)} ${describeKind(kind).about}`).join('')}`,
     )
-    .addHelpText(
-      'after',
-      '\nExamples:\n  npm test\n  npm test -- src/ingest\n  npm run test:all\n  npm run test:stress -- 20',
+    .configureHelp(
+      examples('npm test', 'npm test -- src/ingest', 'npm run test:all', 'npm run test:stress -- 20'),
     )
     .action(async (parts: string[], options: TestOptions & { lint?: true; stress?: number }) => {
       const runner = await import('../testing/run.js');

@@ -15,7 +15,7 @@ for (const name of COMMITTED_DATASETS) {
     assert.deepEqual(await verify(packagePath(data)), []);
   });
 
-  test(`plain counts agree with each disruption in ${data}`, async () => {
+  test(`plain counts agree with each outage in ${data}`, async () => {
     const runs = await withDataset(packagePath(data), limitedRuns);
     const doubts = runs.flatMap((run) => (doubtOfLength(run) ? `${run.run_id}: ${doubtOfLength(run)}` : []));
     assert.deepEqual(doubts, []);

@@ -17,7 +17,7 @@ import type { Comparison } from './comparison-cells.js';
 
 const OF_RESTARTS = '‡';
 
-/** Returns the tables of `docs/comparison.md`, by the names of their markers. */
+/** Returns the tables of `data/DATABASES.md`, by the names of their markers. */
 export async function comparisonTables(comparison: Comparison): Promise<Record<string, string>> {
   const other = await withDataset(packagePath('data/shipped/databases'), async (data) => ({
     'short-timeouts': shortTimeoutsTable(await impacts(data)),
@@ -67,7 +67,7 @@ function restartsTable({ onAllNodes, returns }: Comparison): string {
     system: databaseLabel(cut),
     ...disruption(cut),
     'its lost writes': lostOfAllText(cut.runs),
-    'all servers back': backByItselfText(cut, returns),
+    'all servers up': backByItselfText(cut, returns),
     ...disruption(onAllNodes.find((one) => one !== cut && one.database === cut.database)!),
   }));
   return markdownTable(rows.sort((a, b) => a.system.localeCompare(b.system, 'en')));

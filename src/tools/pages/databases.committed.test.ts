@@ -8,9 +8,9 @@ import { DATABASES } from '../../vocabulary/databases.js';
 import { closeCommitted, countRuns, openCommitted, rangeOf } from '../testing/committed-datasets.js';
 import { passagesOf, QUOTED, testNumbersOnPage } from '../testing/pages.js';
 
-// Compares the numbers in docs/comparison.md with the data. Settings of clients come from the sources that the page links to.
+// Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
 
-const PAGE = 'docs/comparison.md';
+const PAGE = 'data/DATABASES.md';
 afterAll(closeCommitted);
 
 const DATA = 'shipped/failover';
@@ -73,7 +73,7 @@ testNumbersOnPage(
       await writeRate("'etcd', 'postgres', 'postgres-sync'"),
       await writeRate("'dqlite', 'cowsql'"),
     ],
-    'the shortest time-outs': QUOTED,
+    'the shortest timeouts': QUOTED,
     '**The load**': async () => [
       await rangeOf(DATA, 'offered_per_s', '(SELECT run_id FROM runs)', 'true'),
       `${await rangeOf(DATA, `regexp_extract(client_settings, '"operation_timeout_s":(\\d+)', 1)`, '(SELECT run_id FROM runs)', 'true')} s`,

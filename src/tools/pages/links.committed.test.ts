@@ -30,11 +30,13 @@ test.each([
   'collect/runtimes/hosts/README.md',
   'collect/scenarios/2022/README.md',
   'collect/scenarios/README.md',
-  'data/DATABASES.md',
-  'data/OPERATORS.md',
   'data/QUESTIONS.md',
+  'docs/comparison.md',
+  'docs/dqlite.md',
+  'docs/limits.md',
+  'docs/page.md',
   'figures/README.md',
   'src/consistency/README.md',
-])('%s, which the README of 0.2.0 links to, points to the manual', (page) => {
-  assert.match(readFileSync(packagePath(page), 'utf8'), /\]\((\.\.\/)+docs\//);
+])('%s, which an earlier README links to, points to its new place', (page) => {
+  assert.match(readFileSync(packagePath(page), 'utf8'), /\]\(\S+\.md/);
 });

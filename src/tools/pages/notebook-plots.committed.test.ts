@@ -12,29 +12,31 @@ import { writeTestNotebook } from '../testing/write-notebook.js';
 
 // The pictures of docs/notebooks.md are what its cells draw. To write them anew: npx vitest run notebook-plots -u
 
-test('the cells of the guide run in a notebook, and each draws the picture below it', async (context) => {
-  const page = readFileSync(packagePath('docs/notebooks.md'), 'utf8');
-  const cells = [...page.matchAll(/```ts\n([\s\S]*?)```\n\n(?:!\[.*\]\(plots\/(.*)\))?/g)];
-  const folder = await runCells(
-    temporaryFolder(context),
-    cells.map(([, source = '', picture]) => saving(source, picture)),
-  );
-  for (const picture of cells.flatMap(([, , name]) => name ?? []))
-    await expect(readFileSync(join(folder, picture), 'utf8')).toMatchFileSnapshot(
-      packagePath('docs/plots', picture),
+test.for([
+  { guide: 'notebooks.md', saved: ['tail.pdf', 'leader.svg', 'writes.csv'] },
+  { guide: 'reference/plot.md', saved: [] },
+])(
+  'the cells of $guide run in a notebook, and each draws the picture below it',
+  async ({ guide, saved }, context) => {
+    const page = readFileSync(packagePath('docs', guide), 'utf8');
+    const cells = [...page.matchAll(/```ts\n([\s\S]*?)```\n\n(?:!\[.*\]\((?:\.\.\/)?plots\/(.*)\))?/g)];
+    const folder = await runCells(
+      temporaryFolder(context),
+      cells.map(([, source = '', picture]) => saving(source, picture)),
     );
-  assert.ok(existsSync(join(folder, 'hogs.pdf')));
-  assert.match(
-    readFileSync(join(folder, 'workers.tex'), 'utf8'),
-    /\\hline\n(\d+ & \d+ \\\\\n){15}16 & \d+\n\\end/,
-  );
-});
+    for (const picture of cells.flatMap(([, , name]) => name ?? []))
+      await expect(readFileSync(join(folder, picture), 'utf8')).toMatchFileSnapshot(
+        packagePath('docs/plots', picture),
+      );
+    for (const file of saved) assert.ok(existsSync(join(folder, file)), file);
+  },
+);
 
 test('the study has the values that the guide gives as examples', async (context) => {
   const page = readFileSync(packagePath('docs/notebooks.md'), 'utf8');
   const data = await openDataset(packagePath('data/shipped/study'));
   context.onTestFinished(() => data.close());
-  for (const column of ['setting', 'baseline', 'kind', 'fault', 'fault_label', 'target_role']) {
+  for (const column of ['setting', 'baseline', 'kind', 'fault', 'target_role']) {
     const row = page.split('\n').find((line) => line.startsWith(`| \`${column}\` |`))!;
     const examples = [...row.split('|')[3]!.matchAll(/`(.*?)`/g)].map(([, value]) => value);
     const rows = await data.query<{ value: string }>(`select distinct ${column} as value from performance`);

@@ -2,9 +2,9 @@ import { afterAll } from 'vitest';
 import { closeCommitted, countRuns, openCommitted, rangeOf } from '../testing/committed-datasets.js';
 import { passagesOf, QUOTED, testNumbersOnPage } from '../testing/pages.js';
 
-// Compares the numbers in docs/dqlite.md with the data. Deadlines of programs come from the sources that the page links to.
+// Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
 
-const PAGE = 'docs/dqlite.md';
+const PAGE = 'data/OPERATORS.md';
 afterAll(closeCommitted);
 
 testNumbersOnPage(
@@ -14,7 +14,7 @@ testNumbersOnPage(
     '**LXD**': QUOTED,
     '**Juju 4**': QUOTED,
     'Own programs': QUOTED,
-    '**Short time-outs**': async () => {
+    '**Short timeouts**': async () => {
       const [row] = await (await openCommitted('settings')).query<{ set: string }>(
         "SELECT any_value(client_settings) AS set FROM runs WHERE campaign = 'leader-lost-short-timeouts'",
       );

@@ -50,6 +50,6 @@ function waitRows(
 
 function clientLabel({ client_settings, dqlite_version }: Impact): string {
   const { policy, attempt_timeout_s } = JSON.parse(client_settings!);
-  const variant = attempt_timeout_s ? 'short time-outs' : `dqlite ${dqlite_version!.split('-')[0]}`;
+  const variant = attempt_timeout_s ? 'short timeouts' : `dqlite ${dqlite_version!.split('-')[0]}`;
   return PROGRAM_BY_POLICY[policy] ?? `your own program, ${variant}`;
 }

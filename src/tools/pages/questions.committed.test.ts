@@ -10,9 +10,9 @@ import {
 } from '../testing/committed-datasets.js';
 import { passagesOf } from '../testing/pages.js';
 
-// Holds the answers to users' questions in docs/dqlite.md against the data. Their numbers are on the pages of the datasets.
+// Holds the answers to users' questions in data/OPERATORS.md against the data. Their numbers are on the pages of the datasets.
 
-const PAGE = 'docs/dqlite.md';
+const PAGE = 'data/OPERATORS.md';
 afterAll(closeCommitted);
 
 const rows = passagesOf(PAGE)

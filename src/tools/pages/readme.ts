@@ -18,6 +18,7 @@ import { fillMarkers } from '../../pages/readme/markdown.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
+import { commandReference } from './command-reference.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { comparisonTables } from './comparison.js';
 import { readComparison } from './comparison-cells.js';
@@ -27,15 +28,16 @@ import { waitsTable } from './operators.js';
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const comparison = await readComparison();
   const pages = [
-    await fillTables('docs/scenarios.md', { kinds: faultKindsTable() }),
-    await fillTables('docs/figures.md', {
+    await fillTables('docs/reference/commands.md', { commands: commandReference() }),
+    await fillTables('docs/reference/scenarios.md', { kinds: faultKindsTable() }),
+    await fillTables('docs/reference/figures.md', {
       choices: optionsTable(CHOICE_OPTIONS),
       styles: optionsTable({ ...STYLE_OPTIONS, ...RUN_OPTIONS }),
     }),
     await fillTables('docs/stacks.md', { sample: await sampleOfFailover() }),
-    await fillTables('docs/measurements.md', { tools: toolsTable() }),
-    await fillTables('docs/dqlite.md', { waits: await waitsTable() }),
-    await fillTables('docs/comparison.md', await comparisonTables(comparison)),
+    await fillTables('docs/reference/import.md', { tools: toolsTable() }),
+    await fillTables('data/OPERATORS.md', { waits: await waitsTable() }),
+    await fillTables('data/DATABASES.md', await comparisonTables(comparison)),
     ...(await comparisonPictures(comparison)),
     await fillTables('docs/reference/tables.md', { explanations: explanations() }),
   ];

@@ -30,7 +30,7 @@ testNumbersOnPage('README.md', FINDINGS, {
     await studyShare('cpu-limit-leader', 'write'),
   ],
   '**A leader crash': () => meanDisruptions('killed'),
-  '**Requests need a time-out': async () => [
+  '**Requests need a timeout': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
   ],
   '**dqlite lost no writes': async () => {

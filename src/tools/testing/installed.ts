@@ -29,9 +29,9 @@ function inTerminal(folder: string, env: Readonly<Record<string, string>> = {}) 
 }
 
 const [, README_EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
-  readFileSync(packagePath('docs/figures.md'), 'utf8'),
+  readFileSync(packagePath('docs/reference/figures.md'), 'utf8'),
 )!;
-/** The example of docs/figures.md, with the import that works in any folder. */
+/** The example of docs/reference/figures.md, with the import that works in any folder. */
 const OWN_FIGURE = `import { figure } from 'dqlite-reliability';\n${README_EXAMPLE}`;
 
 /** Checks that `figures` and `report` fall back to the example dataset if --data is missing, and that errors name `programName`. */

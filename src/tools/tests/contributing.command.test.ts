@@ -8,8 +8,10 @@ import { packagePath } from '../../common/paths.js';
 
 // The lists of .github/CONTRIBUTING.md, followed in a copy of the project for a thing of each kind, and nothing else touched.
 
-const FIGURES = readFileSync(packagePath('docs/figures.md'), 'utf8');
-const GUIDE = readFileSync(packagePath('.github/CONTRIBUTING.md'), 'utf8');
+const FIGURES = readFileSync(packagePath('docs/reference/figures.md'), 'utf8');
+const GUIDE = ['.github/CONTRIBUTING.md', 'docs/reference/development.md']
+  .map((page) => readFileSync(packagePath(page), 'utf8'))
+  .join('\n');
 let copy: string;
 
 /** What is added, by the heading of its list: files that are new, and files in which a text is put before another. */
@@ -64,7 +66,7 @@ export const firstError = result({
   },
   'A figure': {
     files: {
-      // the one that docs/figures.md tells people to begin with
+      // the one that docs/reference/figures.md tells people to begin with
       'src/figures/reads-by-fault.ts': /```ts\n(.*?)```/s.exec(FIGURES)![1]!,
     },
   },

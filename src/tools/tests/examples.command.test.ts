@@ -77,7 +77,7 @@ test('the help lists every command', () => {
   );
 });
 
-test('every command has an example in its help', () => {
+test('every command has examples in its help, above its options', () => {
   const without = leaves(newProgram(TOOLS)).filter((command) => examplesOf(command).length === 0);
   assert.deepEqual(
     without.map((command) => command.name()),
@@ -108,7 +108,9 @@ test('the commands on pages can be parsed', async () => {
 });
 
 test('the examples on the page about scenarios are valid scenarios', () => {
-  const page = readFileSync(packagePath('docs/scenarios.md'), 'utf8');
+  const page = ['docs', 'docs/reference']
+    .map((docs) => readFileSync(packagePath(docs, 'scenarios.md'), 'utf8'))
+    .join('\n');
   const blocks = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block]) => block!);
   const [text = '', list = ''] = ['title:', 'faults:'].map((start) =>
     blocks.find((one) => one.startsWith(start)),
@@ -154,7 +156,7 @@ function examplesOf(command: Command): string[] {
   let text = '';
   command.configureOutput({ writeOut: (part) => (text += part) });
   command.outputHelp();
-  const [, part = ''] = /Examples?:\n(.*)$/s.exec(text) ?? [];
+  const [, part = ''] = /^Usage:(?:(?!\nOptions:).)*\nExamples:\n(.*?)\n\n/s.exec(text) ?? [];
   return part
     .split('\n')
     .map((line) => line.trim())

@@ -22,7 +22,7 @@ function blocksOf(name: string, language: string): string[] {
 
 /** The commands in blocks and in sentences, without their comments. */
 function commandsOf(name: string): string[] {
-  const found = guide(name).matchAll(/^npm run (.*?) *(?:#.*)?$|`npm run (\w+ -- [^`]*)`/gm);
+  const found = guide(name).matchAll(/^(?:\$ )?npm run (.*?) *(?:#.*)?$|`npm run (\w+ -- [^`]*)`/gm);
   return [...found].map(([, inBlock, inSentence]) => (inBlock ?? inSentence)!);
 }
 
@@ -35,6 +35,15 @@ async function type(command: string, cwd: string, status = 0): Promise<string> {
   );
   assert.equal(exitCode, status, `npm run ${command}\n${all}`);
   return all;
+}
+
+/** Each line of output in the guide must have been printed. An ellipsis stands for the rest. */
+function assertShowsOutput(name: string, printed: readonly string[]): void {
+  const [, plain = ''] = /```\n\n```\n(.*?)```/s.exec(guide(name)) ?? [];
+  const lines = [plain, ...blocksOf(name, 'console')].flatMap((block) => block.split(/[\n…]/));
+  const all = printed.join('\n');
+  for (const line of lines.filter((line) => !line.startsWith('$ ')))
+    assert.ok(all.includes(line), `${line}\n${all}`);
 }
 
 function folderWith(context: TestContext, files: Record<string, string>): string {
@@ -55,13 +64,15 @@ async function runCell(cell: string, cwd: string): Promise<void> {
 
 test('the guide to figures', async (context) => {
   const [paper = ''] = blocksOf('figures', 'yaml');
-  const [own = ''] = blocksOf('figures', 'ts');
+  const [own = ''] = blocksOf('reference/figures', 'ts');
   const cwd = folderWith(context, {
     'paper.yml': paper,
     'reads-by-fault.ts': own.replace('./parts/figure.js', 'dqlite-reliability'),
   });
   // five-plots.shipped.test.ts has the bare command, and watch.command.test.ts one that never ends
-  const commands = commandsOf('figures').filter((one) => one !== 'figures' && !one.includes('--watch'));
+  const commands = [...commandsOf('figures'), ...commandsOf('reference/figures')].filter(
+    (command) => !/^figures$|--watch|--spec/.test(command),
+  );
   for (const command of commands) await type(command, cwd);
   for (const cell of blocksOf('figures', 'js')) await runCell(cell, cwd);
   for (const file of [
@@ -76,12 +87,20 @@ test('the guide to figures', async (context) => {
 
 test('the guide to datasets', async (context) => {
   const cwd = temporaryFolder(context);
-  for (const command of commandsOf('datasets')) await type(command, cwd);
+  const printed = [];
+  for (const command of ['datasets', 'reference/datasets'].flatMap(commandsOf))
+    printed.push(await type(command, cwd));
+  assertShowsOutput('datasets', printed);
   assert.ok(existsSync(join(cwd, 'data/both/README.md')));
   const data = await openDataset(join(cwd, 'data/theirs'));
   context.onTestFinished(() => data.close());
-  for (const query of blocksOf('datasets', 'sql'))
+  for (const query of blocksOf('reference/datasets', 'sql'))
     assert.notDeepEqual(await data.sql(query.replace("'data/", `'${packagePath('data')}/`)), [], query);
+});
+
+test('the guide to the method', async (context) => {
+  const [command = ''] = commandsOf('method');
+  assertShowsOutput('method', [await type(command, temporaryFolder(context))]);
 });
 
 /** 20 requests a second for 30 s. From 10 to 20 s, the writes may fail. */
@@ -101,7 +120,8 @@ const HISTORY = ['invoke', 'ok']
   .join('');
 
 test('the guide to measurements', async (context) => {
-  const [lost = '', mapping = '', totals = ''] = blocksOf('measurements', 'csv');
+  const [totals = '', mapping = ''] = blocksOf('measurements', 'csv');
+  const [lost = ''] = blocksOf('reference/import', 'csv');
   const runs = ['base-4', 'base-16', 'backup-1', 'backup-2'].map((name, i) => [
     `runs/${name}.csv`,
     requests(false, 3 + i),
@@ -120,11 +140,9 @@ test('the guide to measurements', async (context) => {
   // the outage is over the limit, and the first command on summaries only drafts their mapping
   const fails = /--max-disruption|--data logs$/;
   const printed = [];
-  for (const command of commandsOf('measurements'))
+  for (const command of ['measurements', 'reference/import'].flatMap(commandsOf))
     printed.push(await type(command, cwd, Number(fails.test(command))));
-  const [, sample = ''] = /```\n\n```\n(.*?)```/s.exec(guide('measurements')) ?? [];
-  for (const line of sample.trim().split('\n'))
-    assert.ok(printed[0]!.includes(line), `${line}\n${printed[0]}`);
+  assertShowsOutput('measurements', printed);
   for (const name of ['backups', 'totals', 'logs'])
     assert.ok(existsSync(join(cwd, 'figures', name, 'leader-throughput.pdf')), name);
   assert.match(

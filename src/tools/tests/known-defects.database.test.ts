@@ -44,7 +44,7 @@ const TRUTHS: Record<string, Truth | null> = {
   'never-worked': null,
 };
 
-const [, section = ''] = readFileSync(packagePath('docs/method.md'), 'utf8').split('## Known defects');
+const section = readFileSync(packagePath('src/tools/tests/known-defects/README.md'), 'utf8');
 const ROWS = [...section.matchAll(/^\| `([\w-]+)` \|.*\| (.*) \| (\d) \|$/gm)].map(
   ([, defect, printed, status]) => ({
     defect: defect!,

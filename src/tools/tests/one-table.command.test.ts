@@ -117,7 +117,7 @@ function checkCsv(text: string, all: Group[]): number {
 function checkRuns(shown: Cells[], rows: readonly PerformanceRow[]): number {
   for (const { run_id, kind, throughput_per_s, mean_ms } of rows) {
     const cells = shown.find(({ run }) => run === run_id) ?? {};
-    assertSays(cells[`${kind}s a second`] ?? '', throughput_per_s ?? Number.NaN, run_id);
+    assertSays(cells[`${kind}s/s`] ?? '', throughput_per_s ?? Number.NaN, run_id);
     if (mean_ms !== null) assertSays(cells[`${kind}s: mean latency, ms`] ?? '', mean_ms, run_id);
   }
   return rows.length;

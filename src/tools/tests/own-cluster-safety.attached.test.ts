@@ -19,7 +19,7 @@ describe.concurrent('a cluster that its owner runs', () => {
       `readyWithinS: 15, faults: { broken: { inject: ${inject}, confirm: async () => isDown() } }`,
     );
     const { all, stdout, exitCode } = await run('failover db.ts --hit staging --rate 20');
-    assert.match(stdout, /^broken +not back/m, all);
+    assert.match(stdout, /^broken +not recovered/m, all);
     assertTells(stdout, 'port-forward', 'Stopped at', 'not ready');
     assert.deepEqual([exitCode, calls()], [1, ['inject']]);
   });
@@ -42,7 +42,7 @@ describe.concurrent('a cluster that its owner runs', () => {
     const faults = `missed: { inject: async () => {} }, denied: { inject: async () => {}, confirm: async () => false }`;
     const { run } = ownCluster(t, `faults: { ${faults} }`);
     const { stdout, exitCode, all } = await run(`${ONCE} --max-disruption 15s --max-lost 0`);
-    assert.match(stdout, /^missed \(as stated, no effect seen\) +no disruption/m, all);
+    assert.match(stdout, /^missed \(as stated, no effect seen\) +no outage/m, all);
     assert.match(stdout, /^denied +not measured/m);
     assertTells(stdout, 'denied', 'confirm() returned false');
     assertTells(stdout, 'missed', 'its fault was not confirmed', 'confirm()');

@@ -50,7 +50,7 @@ test('the time until pgbench is started again is downtime, although it has no ro
     'Mine',
     'pgbench',
     'no keys',
-    '50 requests a second',
+    '50 requests per second',
     'One run',
     'downtime',
     'failover time',
@@ -68,7 +68,7 @@ test('so is the time until its first row, if the fault came while it was connect
 
 test('a log that never goes on gives a lower bound', async (t) => {
   const { table, recovery } = await measured(t, { 'log.9': pgbenchLog(0, 2) });
-  assert.match(table, /^crash +not back: down for ≥ 18 s +≥ 18 s/m);
+  assert.match(table, /^crash +not recovered: down for ≥ 18 s +≥ 18 s/m);
   assert.deepEqual(recovery, [{ back_s: null, without_service_s: 18 }]);
 });
 
@@ -79,7 +79,7 @@ test('a table without due times is read as the stack describes it, and gives the
   const { table } = await measured(t, results, load);
   assert.match(
     table,
-    /^Mine, through its own load\n(.*\n)+the leader +disruption +longest without an answer .*\ncrash +down for 3\.0 s +3\.0 s/,
+    /^Mine, through its own load\n(.*\n)+leader fault +outage +longest without a response .*\ncrash +down for 3\.0 s +3\.0 s/,
   );
 });
 

@@ -85,13 +85,13 @@ test('one command goes from a file to its answer and its picture', async (contex
   const { stdout } = await cli(folder, 'figures', '--data', 'results.csv', ...fault);
   assert.match(
     stdout,
-    /at 4 s on \(as stated\):\n {2}Down for 3\.6 s, until the fault was lifted\.\n {2}Longest time without an answer 3\.5 s\./,
+    /at 4 s \(as stated\):\n {2}Down for 3\.6 s, until the fault was lifted\.\n {2}Longest time without a response 3\.5 s\./,
   );
   assert.match(
     stdout,
     /Not measured: downtime .*--columns due=NAME\), failover time, lost writes, consistency\./,
   );
-  assert.match(stdout, /The picture: figures\/results\/every-request\.png$/);
+  assert.match(stdout, /Main figure: figures\/results\/every-request\.png$/);
   assert.ok(existsSync(join(folder, 'figures/results/every-request.png')));
   const svg = readFileSync(join(folder, 'figures/results/every-request.svg'), 'utf8');
   assert.match(svg, /the fault, as stated/);
@@ -128,7 +128,7 @@ test('requests without keys get no verdict, and pass no limit on lost writes', a
   assert.equal(plain.exitCode, 1);
   assert.equal((await check('--max-downtime', '3s', '--run', 'run')).exitCode, 0);
   const strict = await check('--max-downtime', '1s', '--max-lost', '0');
-  assert.match(strict.stdout, /downtime 2\.0 s, expected at most 1 s\n.*cannot tell, because .*no keys/);
+  assert.match(strict.stdout, /downtime 2\.0 s, expected at most 1 s\n.*inconclusive, because .*no keys/);
   assert.equal(strict.exitCode, 1);
 });
 
@@ -148,18 +148,18 @@ test('a log that stops is an outage that did not end, and a light load is none',
   ]);
   assert.match(
     await answersOfRuns(data),
-    /Not back: down for ≥ 14 s\.\n.*\n *Downtime ≥ 14 s, longest time without an answer ≥ 14 s/,
+    /Not recovered: down for ≥ 14 s\.\n.*\n *Downtime ≥ 14 s, longest time without a response ≥ 14 s/,
   );
   assertTells(
     (await drawn(data)).captions['every-request'],
     'Crash',
     'as stated',
-    'not back: down for ≥ 14 s',
+    'not recovered: down for ≥ 14 s',
     'one run',
   );
   assertEachTells(
     (await judgeLimits(data, { maxDowntimeS: 60 })).problems,
-    ['ends', 'cannot tell', 'before service was back'],
+    ['ends', 'inconclusive', 'before service recovered'],
     ['stops', 'still worse'],
   );
 });

@@ -127,11 +127,13 @@ test('the README’s `pack` works, and no command changes a shipped dataset', as
 
 test('the README’s cell runs', async () => {
   const [, cell = ''] = /```ts\n(import \{ openDataset.*?)```/s.exec(README) ?? [];
-  await writeFile(join(installed.folder, 'cell.mjs'), cell.replace(/^bars$/m, 'console.log(bars.svg)'));
+  await writeFile(
+    join(installed.folder, 'cell.mjs'),
+    cell.replace(/^plot.*/m, 'console.log((await $&).svg)'),
+  );
   const { stdout, stderr } = await execa(process.execPath, ['cell.mjs'], { cwd: installed.folder });
   assert.match(stdout, /<svg/);
   assert.equal(stderr, '');
-  assert.match(read('reads.pdf'), /^%PDF/);
 });
 
 test('the README’s commands print what it shows', async () => {

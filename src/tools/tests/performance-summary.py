@@ -1,4 +1,4 @@
-"""Recomputes performance_summary.csv from performance.csv by the formulas of docs/method.md. Prints the number of rows checked."""
+"""Recomputes performance_summary.csv from performance.csv by the formulas of docs/reference/statistics.md. Prints the number of rows checked."""
 
 import numpy as np
 import pandas as pd

@@ -61,5 +61,5 @@ test.concurrent('a file that no disk can hold is named, and passes no gate', asy
 
 test.concurrent('a store that does not start by itself is rescued, so that its writes can be counted', async (t) => {
   const { all } = await failover(t, 'stale-lock', '--faults', 'all-killed');
-  assert.match(all, /^all killed +not back.* needed a rescue +0 of (\d+) +\1$/m);
+  assert.match(all, /^all killed +not recovered.* needed a rescue +0 of (\d+) +\1$/m);
 });

@@ -76,7 +76,7 @@ const toldIn = (text: string) => plain(text).match(/down for \d\S* s|\d+ writes 
 const truthOf = (one: Outcome) => [...(one.lost ? [`${one.lost} writes lost`] : []), disruptionWords(one)];
 
 for (const seed of [1, 2])
-  test(`figures, report and page tell the true disruption and lost writes: campaign ${seed}`, async (context) => {
+  test(`figures, report and page tell the true outage and lost writes: campaign ${seed}`, async (context) => {
     const { cells, runs, loads } = campaignOf(seed);
     const data = await openDatasetOfLoads(context, loads);
     const sections = await reportSections(data, assert.fail);

@@ -80,17 +80,17 @@ for (const { run, text, anyRounding } of [
   { run: 'bound', text: '≥ 14', anyRounding: /(≥ )?(?<![\d.])1[45](\.\d+)?(?= s\b)/g },
   { run: 'plain', text: '12', anyRounding: /(≥ )?(?<![\d.])1[12](\.\d+)?(?= s\b)/g },
 ])
-  test(`every output prints the disruption of the run “${run}” as ${text}`, async () => {
+  test(`every output prints the outage of the run “${run}” as ${text}`, async () => {
     for (const [name, output] of Object.entries(await outputsOf(run))) {
       // the page also tells where its time axis ends
       const told = plain(output)
         .replace(/until \d+ s/, '')
         .match(anyRounding);
       // a picture may only have room to say that service was not back
-      const isOnlyNotBack = run === 'bound' && !told && output.includes('not back');
+      const isOnlyNotBack = run === 'bound' && !told && /not recovered|still down/.test(output);
       if (!isOnlyNotBack) assert.deepEqual([...new Set(told)], [text], name);
     }
-    for (const column of ['disruption, s', 'downtime, s'])
+    for (const column of ['outage, s', 'downtime, s'])
       assert.equal(await shownInTableOfRuns(data, run, column), text);
     assert.ok((await markdownOf(data)).includes(`down for ${text} s | ${text} |`));
   });
@@ -126,7 +126,7 @@ test('every output prints lost writes that a file of requests cannot show as not
   await ingest({ paths: [file], out, fault: 'crash', injectAt: 5, scenario: 'killed' });
   await withDataset(out, async (own) => {
     assert.match(await answersOfRuns(own), /Not measured: .*lost writes/);
-    assert.match((await judgeLimits(own, { maxLost: 0 })).text, /cannot tell, because .*no keys/);
+    assert.match((await judgeLimits(own, { maxLost: 0 })).text, /inconclusive, because .*no keys/);
     assert.match(await failoverTables(own), /lost writes\ncrash .* not measured$/m);
     assert.match(await markdownOf(own), /lost writes \|\n.*\n.*\| not measured \|$/);
     assert.equal(await shownInTableOfRuns(own, 'log', 'lost writes'), 'not measured');

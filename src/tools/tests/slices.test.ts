@@ -88,7 +88,7 @@ test('slices keep their true times, and the pauses between them are no outage', 
   ]);
   for (const table of ['impact', 'seconds', 'requests'])
     assert.deepEqual(await data.query(`FROM ${table}`), []);
-  assert.doesNotMatch(await summarise(data), /down|not back/);
+  assert.doesNotMatch(await summarise(data), /down|not recovered/);
 });
 
 test('the summary has the ratios of reads and of writes', async () => {

@@ -4,13 +4,14 @@ import { cellsOf, isCell, type Matrix } from '../../answers/matrix/matrix.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import type { Dataset } from '../../dataset/open.js';
+import { defaultTitle } from '../../dataset/title.js';
 import databases from '../../figures/databases.js';
 import everyRequest from '../../figures/every-request.js';
 import { figures } from '../../figures/index.js';
 import outageAnatomy from '../../figures/outage-anatomy.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
-import { reportTitle, summaryOfRuns } from '../../pages/report/summary.js';
+import { summaryOfRuns } from '../../pages/report/summary.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';
 import { measures } from '../../results/performance/run-measures.js';
 import { allRuns } from '../../results/runs/run.js';
@@ -41,12 +42,7 @@ const matrixOf = async (data: Dataset) => (await databases.query(data, {})) as M
 test('nothing that is made from the runs of a stack speaks of dqlite', async (context) => {
   const data = await openOneStack(context);
   const { title, description, keywords } = await readDataPackage(data.folder);
-  const texts = [
-    title,
-    reportTitle(await allRuns(data), data.folder),
-    await datasetInfo(data.folder),
-    keywords.join(),
-  ];
+  const texts = [title, defaultTitle(await allRuns(data)), await datasetInfo(data.folder), keywords.join()];
   for (const figure of figures) {
     const answer = await queryFigure(figure, data);
     if (answer) texts.push(captionsOf(figure, answer).long.replace(/\s/g, ' '));

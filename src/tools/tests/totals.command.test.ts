@@ -47,7 +47,7 @@ test('totals keep their bars through subset, merge, upgrade and a package', asyn
   for (const name of ['all', 'theirs', 'again']) assert.deepEqual(await barsOf(join(cwd, name)), BARS, name);
   assert.match(
     await run(cwd, 'check --data all --max-disruption 5s', 1),
-    /cannot tell, because only its totals/,
+    /inconclusive, because only its totals/,
   );
   assert.match(await run(cwd, 'check --data all', 1), /nothing could be checked: totals/);
   assert.match(await run(cwd, 'dataset pack all old.tar --for 0.4.0', 1), /only totals/);
@@ -55,7 +55,7 @@ test('totals keep their bars through subset, merge, upgrade and a package', asyn
 
 test('figures and summary take a table of totals', async (context) => {
   const cwd = writeFiles(context, { 'totals.csv': TABLE });
-  assert.match(await run(cwd, 'figures --data totals.csv --out drawn'), /Not measured.*disruption/);
+  assert.match(await run(cwd, 'figures --data totals.csv --out drawn'), /Not measured.*outage/);
   assert.ok(existsSync(join(cwd, 'drawn/leader-throughput.png')));
   assert.match(
     await run(cwd, 'summary --data totals.csv --format csv'),

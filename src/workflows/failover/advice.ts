@@ -11,7 +11,7 @@ export async function adviceOn(data: Queryable, all: readonly SystemRun[]): Prom
   const notBack = runs.filter((run) => run.healthy_before !== false && isNotBack(run));
   return [
     notBack.some(({ failover_s }) => failover_s !== null) &&
-      `“${NOT_BACK}” although another node led: look at the client’s time-outs and keep-alive, because it may have stayed with the lost node.`,
+      `“${NOT_BACK}” although another node led: look at the client’s timeouts and keep-alive, because it may have stayed with the lost node.`,
     notBack.some(isStack) &&
       `To wait longer for a system that is ${NOT_BACK}, raise recoversWithinS in its stack.`,
     runs.some((run) => isStack(run) && run.consistency === 'invalid') &&

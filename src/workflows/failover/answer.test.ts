@@ -33,10 +33,10 @@ test('the table names the system, its client and its promise, and has a row for 
   assert.equal(
     await tableOf(context, VALKEY),
     `Valkey, through ioredis 6.2.0
-Its promise: reads may be stale; acknowledged writes stay.
-20 requests a second. One run for each fault.
+Guarantees: reads may be stale; acknowledged writes stay.
+20 requests per second. One run for each fault.
 
-the leader              disruption      downtime  failover time  lost writes  verified
+leader fault            outage          downtime  failover time  lost writes  verified
 crash                   down for 2.0 s  1.1 s     2.0 s          0 of 200     200
 host failure            down for 3.0 s  2.1 s     2.0 s          0 of 200     200
 network cut             down for 4.0 s  3.1 s     2.0 s          0 of 200     200
@@ -53,7 +53,7 @@ test('each system has a table of its own, and one without a leader has no failov
   const [etcd, galera] = (await tableOf(context, fiveLosses(systems))).split(/^(?=Galera)/m);
   assert.match(etcd!, /^etcd.*, through its Go client$/m);
   assert.deepEqual(cellsOf(etcd!, 'freeze'), ['down for 5.0 s', '4.1 s', '2.0 s', '0 of 200', '200']);
-  assert.match(galera!, /^the first node /m);
+  assert.match(galera!, /^node fault /m);
   assert.deepEqual(cellsOf(galera!, 'freeze'), [
     'down for 9.0 s',
     '8.1 s',
@@ -73,13 +73,13 @@ test('trials give a mean and a range, without a run that ended too soon', async 
   assert.deepEqual(
     [disruption, downtime, lost, trials],
     [
-      'not back in 1 of 2 trials, otherwise down for 2.0 s',
+      'not recovered in 1 of 2 trials, otherwise down for 2.0 s',
       '1.1 s, in 1 of 2 trials',
-      '10 of 300; a trial: 5 (0 to 10)',
+      '10 of 300; per trial: 5 (0 to 10)',
       '2',
     ],
   );
-  assert.match(table, /the run ended before service was back/);
+  assert.match(table, /the run ended before service recovered/);
 });
 
 test('each disruption gets the error that the client saw most, also without a leader', async (context) => {
@@ -123,7 +123,7 @@ test('what was not measured is never 0, and the notes say why', async (context) 
   assert.match(table, /^No verdict on unread: /m);
   assert.match(table, /^Not in the table: failed failed: no disk$/m);
   assert.match(table, /^Not in the table: unconfirmed\b.* 10 lost writes.* no evidence/m);
-  assert.match(table, /^Flagged, 1 of 2 runs: the load fell behind/m);
+  assert.match(table, /^Warning for 1 of 2 runs: the load fell behind/m);
 });
 
 test('a fault on all nodes tells who came back by itself: all, the servers alone, or nobody', async (context) => {
@@ -148,7 +148,7 @@ test('a fault on all nodes tells who came back by itself: all, the servers alone
     .map((table) => cellsOf(table, 'power cut').slice(2, 4));
   assert.deepEqual(all, ['after 0.8 s', '0 of 200']);
   assert.equal(servers?.[0], 'servers after 0.8 s, the client not');
-  assert.deepEqual(nobody, ['no', 'cannot tell']);
+  assert.deepEqual(nobody, ['no', 'inconclusive']);
   assert.equal(once?.[0], 'after 0.8 s (1 of 2 trials); needed a rescue (1 of 2 trials)');
 });
 
@@ -162,7 +162,7 @@ test('a rescue that fails is told', async (context) => {
 
 test('a stack that names no model is told that its promise is the default', async (context) => {
   const table = await tableOf(context, { a: killed({ consistency_expected: null }) });
-  assert.match(table, /^Its promise: strict serializability \(the default.*promises/m);
+  assert.match(table, /^Guarantees: strict serializability \(the default.*promises/m);
 });
 
 test('runs that were made again are only counted, unless they lost writes', async (context) => {
@@ -220,7 +220,7 @@ test('a broken promise has the last word, although all runs are within the limit
 });
 
 test('the answer explains disruption and downtime below the table', async (context) => {
-  assert.match((await gate(context, VALKEY, {})).text, /^crash .*^Disruption: .*Downtime: /ms);
+  assert.match((await gate(context, VALKEY, {})).text, /^crash .*^Outage: .*Downtime: /ms);
 });
 
 test('a campaign that has stopped does not pass, although all its runs do', async (context) => {
@@ -250,13 +250,13 @@ test('writes that a system promises to keep must be read back, even without limi
   const data = await openDatasetOfLoads(context, { unread: killed({}, UNREAD) });
   for (const limits of [{}, { maxLost: 0 }]) {
     const { passed, text } = await answerOf(data, limits);
-    assert.deepEqual([passed, text.match(/\w+(?=: cannot tell)/g)], [false, ['unread']]);
+    assert.deepEqual([passed, text.match(/\w+(?=: inconclusive)/g)], [false, ['unread']]);
   }
   const asOwnLoad: Queryable = {
     query: async <R extends object>(...query: Parameters<Queryable['query']>) =>
       (await data.query<R>(...query)).map((row) => ('workload' in row ? { ...row, workload: 'own' } : row)),
   };
-  assert.match((await answerOf(asOwnLoad, {})).text, /unread: cannot tell/);
+  assert.match((await answerOf(asOwnLoad, {})).text, /unread: inconclusive/);
 });
 
 test('without limits, that is not asked of a run that may lose writes, has failed, or was made again', async (context) => {

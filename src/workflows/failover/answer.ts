@@ -15,9 +15,9 @@ export interface Answer {
 }
 
 const LEGEND =
-  '\nDisruption: for how long requests failed, or were late (by default, after 1 s). Downtime: each second counts by the share that did.\n' +
+  '\nOutage: how long requests failed or exceeded the latency threshold (default: 1 s). Downtime: the same, weighted by the error rate.\n' +
   'Failover time: until another node led. Verified: acknowledged writes that were read back.\n' +
-  'Return: the disruption once the fault was lifted, under load. The other times end before that.\n';
+  'Return: the outage once the fault was lifted, under load. The other times end before that.\n';
 
 /**
  * @param lastLine ends the tables

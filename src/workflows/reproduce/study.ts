@@ -81,7 +81,7 @@ export function limitsOfStacks({ stacks }: Systems, { kind }: StudyChoices = {})
       );
     if (stack.load)
       throw new UserError(
-        `${path} brings its own load, which cannot take turns with other settings: give the stack connect() with read and write, or use the command failover`,
+        `${path} brings its own load, which cannot be interleaved with other configurations: give the stack connect() with read and write, or use the command failover`,
       );
     const { label, nodes, can } = systemOf({ release, stack });
     if (kind === 'read' && !can('reads')) throw new UserError(`${label} has no reads: leave out --kind read`);

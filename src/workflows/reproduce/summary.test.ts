@@ -20,7 +20,7 @@ test('the summary of a reproduction has each fault beside 2022’s ratio, in few
   assert.equal(cellsOf('Leader: memory limit, 6 MB')[1], '68 % at 30 MB');
   assert.equal(cellsOf('Leader: crash')[1], 'not measured');
   // these runs end about a second after the first answer
-  assert.equal(cellsOf('Leader: crash')[2], 'not back in 3 of 3 trials');
+  assert.equal(cellsOf('Leader: crash')[2], 'not recovered in 3 of 3 trials');
 });
 
 test('an interval that includes 1 is no clear effect', () => {

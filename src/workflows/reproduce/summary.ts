@@ -75,7 +75,7 @@ function summariseSystem(means: readonly Mean[], losses: readonly Impact[]): str
   const { marksOf, lines } = footnotes([...told, ...told.flatMap((one) => one.writes ?? [])]);
   const here = writes.length > 0 ? 'reads' : 'here';
   const rows = told.map((one) => ({
-    fault: roleAndFaultWords(one),
+    fault: `${roleAndFaultWords(one)}${one.fault === 'cpu-contention' ? ' (whole host)' : ''}`,
     'in 2022': publishedShareWords(one),
     [here]: `${one.here} ${marksOf(one)}`.trim(),
     writes: one.writes ? `${wordsOf(one.writes)} ${marksOf(one.writes)}`.trim() : '',
@@ -85,7 +85,7 @@ function summariseSystem(means: readonly Mean[], losses: readonly Impact[]): str
     (one) => one !== false,
   );
   const subject = writes.length > 0 ? 'Throughput' : `${capitalize(kind)} throughput`;
-  const heading = `${subject} under each fault, as a share of that without a fault (95 % interval):\n`;
+  const heading = `${subject} under each fault, relative to the baseline (95% confidence interval):\n`;
   return `${rows.length > 0 ? heading + textTable(columns, rows) : ''}${lines}${describePeak(main)}`;
 }
 
@@ -118,5 +118,5 @@ function describePeak(means: readonly Mean[]): string {
   if (!peak) return '';
   const { value, low, high } = peak;
   const interval = low === null || high === null ? '' : ` (${number(Math.max(0, low))} to ${number(high)})`;
-  return `Without a fault: up to ${number(value)} ${peak.kind}s a second${interval}, with ${counted(peak.workers!, 'worker')}.\n`;
+  return `Without a fault: up to ${number(value)} ${peak.kind}s/s${interval}, with ${counted(peak.workers!, 'worker')}.\n`;
 }

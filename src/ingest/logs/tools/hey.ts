@@ -15,7 +15,7 @@ const readCsv: Reader = ({ lines: [header] }, { values }) => {
     values,
     wholeLine: /^([^,]*,){7}\d+\.\d{4}$/,
     notes: [
-      'hey writes no row for a request without an answer, nor after the first million, so failures may be missing',
+      'hey writes no row for a request without a response, nor after the first million, so failures may be missing',
     ],
   };
 };
@@ -23,6 +23,6 @@ const readCsv: Reader = ({ lines: [header] }, { values }) => {
 export const hey: Tool = {
   name: 'hey',
   runWith: '`-o csv`',
-  mind: 'A request without an answer has no row',
+  mind: 'A request without a response has no row',
   readers: [readCsv],
 };

@@ -16,13 +16,13 @@ const readCsv: Reader = ({ lines: [header] }, { values }) => {
     },
     values,
     wholeLine: new RegExp(`^([^,]*,){${width - 1}}\\d{3}$`),
-    notes: ['oha writes no row for a request without an answer, so failures may be missing'],
+    notes: ['oha writes no row for a request without a response, so failures may be missing'],
   };
 };
 
 export const oha: Tool = {
   name: 'oha',
   runWith: '`--output-format csv`',
-  mind: 'A request without an answer has no row. With `--latency-correction`, requests seem to end later than they did',
+  mind: 'A request without a response has no row. With `--latency-correction`, requests seem to end later than they did',
   readers: [readCsv],
 };

@@ -249,7 +249,7 @@ test('hey counts from its own start, and is said to omit failures', async (conte
   assert.deepEqual(column('error'), [null, null, '503', '502']);
   assert.equal(column('dueNs')[0], 300_000_000n);
   assert.deepEqual([runs[0]!.client_version, runs[0]!.started_at], ['hey', null]);
-  assert.match(notes, /without an answer/);
+  assert.match(notes, /without a response/);
 });
 
 const ycsbBlock = (name: string, ...rows: [endMs: number, us: number][]) => [

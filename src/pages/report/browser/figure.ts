@@ -7,7 +7,7 @@ import { dataTable } from './table.js';
 
 /** A figure can take seconds to draw, in which the page does not answer. So it is drawn once it comes into sight, or is printed. */
 export function figureArticle(figure: PageFigure): HTMLElement {
-  const { name, title, question, caption, spec, rows, isWide } = figure;
+  const { name, title, caption, spec, rows, isWide } = figure;
   const drawing = element('div', { className: 'drawing' });
   const details = element('details', {}, element('summary', { textContent: 'Data' }));
   let view: ReturnType<typeof drawSpec> | undefined;
@@ -24,7 +24,6 @@ export function figureArticle(figure: PageFigure): HTMLElement {
     'article',
     { className: isWide ? 'wide' : '' },
     element('h3', { textContent: title }),
-    element('p', { textContent: question }),
     element('figure', {}, drawing, element('figcaption', { textContent: caption })),
     details,
   );

@@ -190,6 +190,6 @@ const OUTCOME_WORDS: Readonly<Record<string, string>> = {
 function pointWords({ kind, outcome, reason, s, ms }: Point): string {
   const result = outcome === 'ok' ? `answered after ${latencyWords(ms)}` : OUTCOME_WORDS[outcome];
   // the reason `lost` is of the answer, and must not be taken for a lost write
-  const why = reason ? ` (${reason === 'lost' ? 'no clear answer' : reason})` : '';
+  const why = reason ? ` (${reason === 'lost' ? 'outcome unknown' : reason})` : '';
   return `${kind} due at ${s} s: ${result}${why}`;
 }

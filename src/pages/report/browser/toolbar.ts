@@ -79,7 +79,9 @@ export function legend(runs: readonly ShownRun[]): HTMLElement {
   ].sort();
   const entries = kinds.map((kind) => element('span', {}, element('i', { className: kind }), `a ${kind}`));
   const dots = kinds.length > 0 ? 'A dot shows when a request was due, and how long it took. ' : '';
-  const down = runs.some(({ late }) => late) ? 'Down: the share that was not served within 1\u00a0s. ' : '';
+  const down = runs.some(({ late }) => late)
+    ? 'Down: the fraction that was not served within 1\u00a0s. '
+    : '';
   const hint = element('span', { className: 'hint' }, 'Drag to zoom.');
   return element('p', { className: 'legend note' }, ...entries, element('span', {}, dots, down, hint));
 }

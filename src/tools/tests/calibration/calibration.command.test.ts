@@ -19,7 +19,7 @@ import { depthOf, grainOf, lengthOf, STOP_S, statedErrorS, type Truth, truthOf }
 import { classOf, isBack, LIMIT_S, type Verdict, verdictOf, wasHealthy } from './verdicts.js';
 
 // Holds the whole instrument against runs whose truth is known. `CASES=5000 npm test -- calibration` tries more of them, and prints the
-// rates of docs/method.md.
+// rates of docs/reference/disruption.md.
 
 const BATCH = 200;
 const CASES = Number(process.env['CASES'] ?? BATCH);
@@ -38,7 +38,7 @@ const SETS = [
     count: CASES / 5,
     maxBadPassing: 0.03,
     maxGoodNotPassing: 0.1,
-    misjudgedSeeds: ['62 cannot tell'],
+    misjudgedSeeds: ['62 inconclusive'],
   },
 ];
 
@@ -195,7 +195,7 @@ function assertTells(output: string, one: Case, run: RunImpact): void {
   }
   const [, length = '0'] = /(?:down|failed|slow) for (?:≥ )?([\d.]+) s/.exec(text) ?? [];
   assert.ok(Math.abs(Number(length) - run.disruption_s!) <= (run.disruption_s! < 10 ? 0.1 : 1), message);
-  if (one.returnS === 0) assert.equal(/not (shown to be )?back/.test(text), !run.recovered, message);
+  if (one.returnS === 0) assert.equal(/not recovered|recovery unclear/.test(text), !run.recovered, message);
   if (showsDepth(one) && one.share === 1 && !one.hasBursts)
     assert.match(
       text,

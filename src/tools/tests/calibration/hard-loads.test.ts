@@ -94,24 +94,27 @@ test.for<[string, RegExp]>([
   ['writes-in-batches', /^passes$/],
   ['writers-wait', /^writers-wait: writes slow for 2[01] s, expected at most 5 s$/],
   ['one-writer-waits', /^one-writer-waits: half of the writes were slow for 2[01] s, expected/],
-  ['writes-vanish', /cannot tell, because no write succeeded in time for 20 s/],
-  ['early-errors', /not back: writes down for ≥ 29 s.*\n.*still worse.*: 50 % .* at the end, and 0 % before/],
-  ['early-errors-excuse-a-third', /not back: a third of the writes failed for ≥ 29 s/],
-  ['only-answers', /cannot tell, because its file lacks many requests for 20 s/],
-  ['only-answers-closed', /cannot tell, because its file lacks many requests for 20 s/],
+  ['writes-vanish', /inconclusive, because no write succeeded in time for 20 s/],
+  [
+    'early-errors',
+    /not recovered: writes down for ≥ 29 s.*\n.*still worse.*: 50 % .* at the end, and 0 % before/,
+  ],
+  ['early-errors-excuse-a-third', /not recovered: a third of the writes failed for ≥ 29 s/],
+  ['only-answers', /inconclusive, because its file lacks many requests for 20 s/],
+  ['only-answers-closed', /inconclusive, because its file lacks many requests for 20 s/],
   ['closed-and-slower', /^passes$/],
   ['a-batch-fails', /^passes$/],
   ['ramps-down', /^passes$/],
   ['steady-errors', /^passes$/],
   [
     'dead-shard',
-    /still worse.*: 3\.\d % of the requests failed or were late at the end, and 0 % before the fault/,
+    /still worse.*: 3\.\d % of the requests failed or were too slow at the end, and 0 % before the fault/,
   ],
   ['dead-shard-after-a-blip', /still worse.*: 3\.\d % .* and 0 % before the fault/],
   ['dies-late', /still worse/],
   ['slow-last-second', /^passes$/],
-  ['fails-in-last-second', /cannot tell, because .* let the load go on for 5 s after the outage/],
-  ['flaps', /not back|still worse|cannot tell/],
+  ['fails-in-last-second', /inconclusive, because .* let the load go on for 5 s after the outage/],
+  ['flaps', /not recovered|still worse|inconclusive/],
 ])('the gate on “%s”', async ([run, verdict]) => {
   assert.match(await judge(run, { maxDisruptionS: 5 }), verdict);
 });
@@ -132,7 +135,7 @@ test('latency that stays much higher is told', async () => {
 test.for<[string, RegExp]>([
   ['held', /^held: slow for 0\.9 s, expected at most 0\.3 s$/],
   ['held-closed', /^held-closed: slow for 0\.6 s, expected at most 0\.3 s$/],
-  ['tool-stopped', /cannot tell, because nothing was answered for 0\.81 s/],
+  ['tool-stopped', /inconclusive, because no response came for 0\.81 s/],
   ['held-briefly', /^passes$/],
   ['refused-briefly', /^passes$/],
   ['far', /^passes$/],
@@ -152,5 +155,8 @@ test('without its requests, a run can only be judged by the usual second', async
   const trimmed = join(folder, '../trimmed');
   await subset(data, trimmed, { operationsOfTrials: 0 });
   assert.equal(await judge('held', { maxDisruptionS: 1 }, trimmed), 'passes');
-  assert.match(await judge('held', { maxDisruptionS: 0.3 }, trimmed), /cannot tell.*requests are not stored/);
+  assert.match(
+    await judge('held', { maxDisruptionS: 0.3 }, trimmed),
+    /inconclusive.*requests are not stored/,
+  );
 });

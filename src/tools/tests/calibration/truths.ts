@@ -129,7 +129,7 @@ export const depthOf = ({ hits, share, hasBursts }: Truth, kind: 'read' | 'write
 export const grainOf = (truth: Truth): number =>
   2 / (truth.perS * (depthOf(truth, 'read') + depthOf(truth, 'write')));
 
-/** The error that docs/method.md states for the length. */
+/** The error that docs/reference/disruption.md states for the length. */
 export function statedErrorS(truth: Truth): number {
   const edges =
     0.1 / truth.share + (truth.hasBursts ? 0.25 : 0) + 12 * grainOf(truth) + (truth.background > 0 ? 3 : 0);

@@ -16,10 +16,10 @@ export function classOf(one: Truth): 'good' | 'bad' | undefined {
   return lengthOf(one) < LIMIT_S - statedErrorS(one) ? 'good' : undefined;
 }
 
-export type Verdict = 'passes' | 'cannot tell' | 'fails';
+export type Verdict = 'passes' | 'inconclusive' | 'fails';
 
 /** Reads the verdict on a run from the lines of `check`. A time that is only a lower bound of an unclear end is no finding. */
 export function verdictOf(lines: readonly string[]): Verdict {
   if (lines.length === 0) return 'passes';
-  return lines.every((line) => /cannot tell|not shown to be back/.test(line)) ? 'cannot tell' : 'fails';
+  return lines.every((line) => /inconclusive|recovery unclear/.test(line)) ? 'inconclusive' : 'fails';
 }

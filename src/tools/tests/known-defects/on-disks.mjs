@@ -1,4 +1,4 @@
-// A store of one node that appends each write to one of four files, and reads them at its start. docs/method.md lists its defects.
+// A store of one node that appends each write to one of four files, and reads them at its start. README.md lists its defects.
 import { existsSync, fsyncSync, mkdirSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
 import { createServer } from 'node:http';
 

@@ -1,5 +1,5 @@
 // A store of two nodes, with a switch for each defect. `first` leads, and copies each write to `second` before it acknowledges it. `second`
-// takes over when `first` dies, and most defects begin then. docs/method.md lists them.
+// takes over when `first` dies, and most defects begin then. README.md lists them.
 import { createServer, get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
