@@ -98,11 +98,8 @@ function judge(load: Load, since: readonly Cell[], before: Before) {
     ? stretchesOf(load, since, withUsualErrors(before, after))
     : stretches;
   for (const cells of lasting) corrected = withLastingErrors(corrected, since, cells);
-  return {
-    ending,
-    after,
-    spans: corrected === stretches ? firstSpans : spansOf(load, corrected, hasErrors || isScattered),
-  };
+  const latencyS = (latencyMsOf(after) ?? 0) / 1000;
+  return { ending, after, spans: spansOf(load, corrected, hasErrors || isScattered, latencyS) };
 }
 
 /** Whether errors are so rare that a baseline can miss them. Those that only came soon after the fault are the fault's. */

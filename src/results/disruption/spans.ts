@@ -12,6 +12,9 @@ export interface Span extends Stretch {
   hit(kind: string): number | undefined;
 }
 
+/** The manual states this error for the length of an outage. */
+const PRECISION_S = 0.1;
+
 export const lengthOf = ({ fromS, toS }: Span): number => toS - fromS;
 
 /** The requests of a stretch from its first late one to its last, and when the next one of that kind was answered in time. */
@@ -27,8 +30,9 @@ interface Counts {
  * A span begins when its first late request was due. It ends when the next request after its last late one is answered, so that a queue and
  * a refusal of the same length are told alike.
  * @param hasErrors whether some requests fail all the time, so that the first and the last late one need not be the fault's
+ * @param latencyS how long requests take after the outage. If none queued, that time is no part of it
  */
-export function spansOf(load: Load, stretches: readonly Stretch[], hasErrors: boolean): Span[] {
+export function spansOf(load: Load, stretches: readonly Stretch[], hasErrors: boolean, latencyS = 0): Span[] {
   const counts = stretches.map((stretch) => lateRangeOf(stretch, hasErrors));
   countRequests(load, stretches, counts);
   const gapS = ((load.cells.at(-1)?.second ?? 0) + 1) / tallyOf(load.cells).offered;
@@ -38,8 +42,11 @@ export function spansOf(load: Load, stretches: readonly Stretch[], hasErrors: bo
     const [firstPart, lastPart] = edgeParts(stretch);
     const fromS = count && count.firstS < firstSecond + 1 ? count.firstS : firstSecond + 1 - firstPart;
     const isOpenEnded = count?.resumedS === undefined && lastSecond + 1 >= load.durationS;
+    const excusedS = latencyS > PRECISION_S && bad.every(({ slow }) => slow === 0) ? latencyS : 0;
+    const resumedS =
+      count?.resumedS && Math.max(Math.min(count.resumedS, count.lastS + gapS), count.resumedS - excusedS);
     const ends = [
-      count ? (count.resumedS ?? count.lastS + gapS) : Math.max(lastSecond + lastPart, fromS + firstPart),
+      count ? (resumedS ?? count.lastS + gapS) : Math.max(lastSecond + lastPart, fromS + firstPart),
       ...bad.map(({ queuedUntilS = 0 }) => queuedUntilS),
       ...waits.map(({ second, untilS }) => untilS ?? second + 1),
     ];

@@ -26,7 +26,7 @@ const data = join(folder, '../data');
 await ingest({ paths: [folder], out: data, fault: 'crash', injectAt: 20 });
 
 test.for<[string, number, RegExp]>([
-  ['stays-slow', 0, /stays-slow +down for 7\.2 s +0 % → 0 % +2 ms → 200 ms +not measured/],
+  ['stays-slow', 0, /stays-slow +down for 7\.0 s +0 % → 0 % +2 ms → 200 ms +not measured/],
   ['dead-backend', 1, /failed for 90 s, expected at most 10 s\n +the outage was from 20\.0 to 110\.0 s/],
   ['rare-stalls', 1, /stalls about every 60 s.* 180 s before the fault/],
 ])('check prints what it measured in “%s”', async ([run, status, expected]) => {
