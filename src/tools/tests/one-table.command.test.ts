@@ -219,7 +219,7 @@ test('the data of the five plots', async (context) => {
     ['crash', 'throughput', 'Host failure, follower'],
   ] as const) {
     const column = of === 'throughput' ? 'throughput_per_s' : 'mean_ms';
-    const claim = readme.find((row) => row['share'] === share && row['of'] === of);
+    const claim = readme.find((row) => row['ratio'] === share && row['of'] === of);
     assertSays(claim?.['here'] ?? '', meanOf(setting, column) / meanOf(baseline, column), share);
   }
 
