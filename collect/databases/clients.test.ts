@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { type TestContext, test } from 'vitest';
 import { freePorts } from '../runtimes/parts/free-ports.js';
+import { chooseFollower } from '../study/members.js';
 import { connectTo } from './connect.js';
 import type { NodeClient } from './parts/database.js';
 
@@ -103,4 +104,16 @@ test('synchronous PostgreSQL is ready only once it has a synchronous replica', a
   assert.deepEqual(await rolesOf(client), ['standby', 'standby']);
   Object.assign(state, { sync: { leader: '10.0.0.1', sync_standby: '10.0.0.2' } });
   assert.deepEqual(await rolesOf(client), ['voter', 'voter']);
+});
+
+test('a study puts its follower faults on the synchronous replica, if there is one', async (t) => {
+  const state = {};
+  const leader = {
+    name: 'n1',
+    address: { ...(await patroni(t, state)), database: 'postgres-sync' },
+  } as const;
+  const replicas = [2, 3].map((n) => ({ name: `n${n}`, address: { host: `10.0.0.${n}`, port: 9001 } }));
+  assert.equal((await chooseFollower([leader, ...replicas], leader))?.name, 'n3');
+  Object.assign(state, { sync: { sync_standby: '10.0.0.2' } });
+  assert.equal((await chooseFollower([leader, ...replicas], leader))?.name, 'n2');
 });

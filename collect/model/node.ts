@@ -53,5 +53,7 @@ export interface LeaderClient {
   leader(): Promise<string | undefined>;
   /** Whether the node takes writes. Only for a database whose deposed leader may still do so while it names its successor. */
   takesWrites?(): Promise<boolean>;
+  /** The address of the follower that each commit waits for. Only for a database that designates one. */
+  synchronousFollower?(): Promise<string | undefined>;
   close?(): void;
 }

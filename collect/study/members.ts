@@ -1,8 +1,9 @@
 import { UserError } from '../../src/common/errors.js';
 import { agreeOnLeader, haveJoined } from '../databases/cluster-api.js';
+import { leaderClientOf } from '../databases/connect.js';
 import { watchLeader } from '../databases/leader-watch.js';
 import type { Cluster } from '../model/cluster.js';
-import type { Node } from '../model/node.js';
+import { addressOf, type Node } from '../model/node.js';
 import { pollUntil } from '../observe/clock.js';
 import { START_TIMEOUT_MS } from '../run/due.js';
 import type { Role } from './fault-table.js';
@@ -37,6 +38,18 @@ export async function findRoles(cluster: Cluster, hasLeader: boolean): Promise<R
   if (!hasLeader) return { node: cluster.nodes[0] };
   const leader = await findLeader(cluster);
   if (!leader) throw new UserError(`no node was named as the leader within ${LEADER_TIMEOUT_MS / 1000} s`);
+  return { leader, follower: await chooseFollower(cluster.nodes, leader) };
+}
+
+/** Prefers the follower that commits wait for. Otherwise, chance would decide in each trial whether a fault on it matters. */
+export async function chooseFollower(nodes: readonly Node[], leader: Node): Promise<Node | undefined> {
+  const client = leaderClientOf(leader, LEADER_TIMEOUT_MS);
+  try {
+    const synchronous = await client.synchronousFollower?.();
+    if (synchronous) return nodes.find((node) => addressOf(node) === synchronous);
+  } finally {
+    client.close?.();
+  }
   // the first node often has further duties, such as being the one that a client asks first
-  return { leader, follower: cluster.nodes.findLast(({ name }) => name !== leader.name) };
+  return nodes.findLast(({ name }) => name !== leader.name);
 }

@@ -35,7 +35,13 @@ function connect({ host, port, database }: Address, timeoutMs: number): NodeClie
     const { kvs } = await postJson<{ kvs?: { value: string }[] }>(etcd, '/v3/kv/range', timeoutMs, body);
     return (kvs ?? []).map(({ value }) => Buffer.from(value, 'base64').toString());
   };
+  const synchronousFollower = async (): Promise<string | undefined> => {
+    const [sync = '{}'] = await readValues('sync');
+    const { sync_standby } = JSON.parse(sync);
+    return sync_standby ? `${sync_standby}:${port}` : undefined;
+  };
   return {
+    synchronousFollower,
     async leader() {
       const [leader] = await readValues('leader');
       return leader && `${leader}:${port}`;
@@ -50,8 +56,7 @@ function connect({ host, port, database }: Address, timeoutMs: number): NodeClie
       // 0 follows / in ASCII, so this range has all keys that begin with members/
       const members = (await readValues('members/', 'members0')).map((text) => JSON.parse(text) as Member);
       // in synchronous mode, no node may take over until Patroni has chosen a synchronous replica
-      const [sync = '{}'] = await readValues('sync');
-      const canFailOver = database !== 'postgres-sync' || JSON.parse(sync).sync_standby;
+      const canFailOver = database !== 'postgres-sync' || (await synchronousFollower());
       return new Map(
         members.map(({ conn_url, state, role, replication_state }): [string, { role: MemberRole }] => {
           // A replica counts as ready only once it is streaming from the leader. Before that, a leader loss would lose writes
