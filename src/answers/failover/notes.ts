@@ -1,4 +1,5 @@
 import { counted } from '../../common/counted.js';
+import { groupBy } from '../../common/group.js';
 import { isNotBack } from '../../results/derived/impacts.js';
 import type { SystemRun, SystemRuns } from '../../results/derived/system-runs.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
@@ -7,15 +8,23 @@ import { EVIDENCE } from '../doubts.js';
 import { slowerWords, stillWorseWords, whyNotShownBack } from '../ending-words.js';
 import { MEASURES } from '../measures.js';
 import { labelledText, runReading, sumReading } from '../readings.js';
+import { faultRowsOf } from './rows.js';
 
 /** Returns what the table of a system does not show: the runs that it leaves out, doubts about the others, and broken promises. */
 export function notesOn({ runs, impacts }: SystemRuns): string[] {
-  const inTable = new Set(impacts.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
+  const rows = faultRowsOf(runs);
+  const shownImpacts = impacts.filter(({ scenario }) => rows.has(scenario));
+  const inTable = new Set(shownImpacts.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const shown = runs.filter(({ run_id }) => inTable.has(run_id));
   const replaced = runs.filter((run) => run.repeated && run.status === 'complete' && !run.lost_writes);
-  const leftOut = runs.filter((run) => !shown.includes(run) && !replaced.includes(run));
+  const others = runs.filter((run) => !shown.includes(run) && !replaced.includes(run));
+  const leftOut = others.filter(({ scenario }) => rows.has(scenario));
+  const withoutRow = groupBy(
+    others.filter((run) => !leftOut.includes(run)),
+    ({ scenario }) => scenario,
+  );
   const lost = sumReading(
-    impacts.flatMap((one) => one.runs),
+    shownImpacts.flatMap((one) => one.runs),
     'lost_writes',
   );
   const withVerdict = (verdict: SystemRun['consistency'], some: readonly SystemRun[]) =>
@@ -38,6 +47,9 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
       (run) => `No verdict on ${run.run_id}: ${firstLine(run.consistency_reason)}`,
     ),
     ...leftOut.map((run) => `Not in the table: ${run.run_id}${lossWords(run)} ${whyLeftOut(run, runs)}`),
+    ...[...withoutRow].map(
+      ([scenario, { length }]) => `Not in the table: ${counted(length, 'run')} of the scenario ${scenario}.`,
+    ),
     ...(replaced.length > 0
       ? [`Made again: ${counted(replaced.length, 'run')}. The table has the new ones.`]
       : []),
