@@ -79,6 +79,7 @@ export function caveats(
       const kind = mean.workload === SLICED_WORKLOAD ? `, ${mean.kind}s` : '';
       return {
         text: text.replace(TREND, 'throughput drifts during the runs'),
+        database: mean.database,
         where: labelOf(mean) + kind + note.slice(text.length),
       };
     }),
@@ -86,9 +87,13 @@ export function caveats(
   return [...groupBy(each, ({ text }) => text)].flatMap(([text, same]) => {
     if (text === NOTES.idle)
       return isComplete ? 'Under reads alone, a follower has nothing to replicate.' : [];
-    if (text === NOTES.queued) return `${capitalize(text)}.`;
+    if (text === NOTES.queued) {
+      const databases = new Set(same.map(({ database }) => database));
+      const isOfAll = means.every(({ database }) => databases.has(database));
+      return isOfAll ? `${capitalize(text)}.` : `With ${[...databases].join(' and ')}, ${text}.`;
+    }
     const places = [...new Set(same.map(({ where }) => where))];
-    if (text === NOTES.disturbed && !isComplete && places.length > MAX_NAMED) {
+    if (text === NOTES.disturbed && places.length > MAX_NAMED) {
       const rows = means.flatMap((mean) => mean.rows);
       const countRuns = (some: typeof rows) => new Set(some.map(({ run_id }) => run_id)).size;
       return `${capitalize(text)} (${countRuns(rows.filter(({ note }) => note?.includes(text)))} of ${countRuns(rows)} runs).`;

@@ -1,0 +1,8 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { isAmong } from './choices.js';
+
+test('a label is found by the spelling that it had in 0.5.0', () => {
+  assert.equal(isAmong('Reads a second', ['Reads/s']), true);
+  assert.equal(isAmong('Writes a second', ['Reads/s']), false);
+});
