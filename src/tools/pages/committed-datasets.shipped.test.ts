@@ -31,6 +31,7 @@ for (const name of [
   'shipped/failover',
   'shipped/restarts',
   'shipped/study',
+  'shipped/three-systems',
 ]) {
   const data = `data/${name}`;
   test(`the results in ${data} are current, so that they are compared`, async () => {

@@ -13,9 +13,10 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'releases',
   'shipped/databases',
   'shipped/failover',
+  'shipped/three-systems',
 ];
 
-/** All datasets in the repository. The npm package contains only `shipped/study`, `shipped/2022` and `shipped/example`; the others in `shipped/` are left out despite their path. */
+/** All datasets in the repository. The npm package contains only `shipped/study`, `shipped/three-systems`, `shipped/2022` and `shipped/example`; the others in `shipped/` are left out despite their path. */
 export const COMMITTED_DATASETS: readonly string[] = [
   ...DATASETS_WITH_FIGURES,
   'verdicts',

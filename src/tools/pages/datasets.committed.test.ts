@@ -265,7 +265,8 @@ test('where a delay also hit loopback, three voters of dqlite served a client ou
   const plain =
     "database = 'dqlite' AND driver_role = 'client' AND runtime = 'compose' AND node_settings IS NULL";
   let count = 0;
-  for (const name of COMMITTED_DATASETS) {
+  // this study was measured with an injector that spares loopback
+  for (const name of COMMITTED_DATASETS.filter((name) => name !== 'shipped/three-systems')) {
     count += await countRuns(name, delayed);
     assert.equal(await countRuns(name, `${delayed} AND (${plain}) IS NOT TRUE`), 0, name);
   }

@@ -29,6 +29,13 @@ testNumbersOnPage('README.md', FINDINGS, {
     await studyShare('cpu-limit-leader'),
     await studyShare('cpu-limit-leader', 'write'),
   ],
+  '**A slow follower does': async () => {
+    const rows = await (await openCommitted('shipped/three-systems')).query<{ ratio: number }>(
+      `SELECT ratio FROM performance_summary WHERE fault = 'cpu-limit' AND target_role = 'follower'
+       AND kind = 'write' AND metric = 'throughput_per_s' AND database <> 'dqlite' ORDER BY database`,
+    );
+    return rows.map(({ ratio }) => `${Math.round(100 * ratio)} %`);
+  },
   '**A leader crash': () => meanDisruptions('killed'),
   '**Requests need a timeout': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
