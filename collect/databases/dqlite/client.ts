@@ -14,6 +14,9 @@ import {
   takeMessage,
 } from './wire.js';
 
+const TRANSFER_EXPIRED = 'leadership transfer failed';
+const MAX_TRANSFER_ATTEMPTS = 3;
+
 const FORMAT_WITH_ROLES = 1n;
 
 /** A connection to a dqlite node. Changes of membership and SQL queries must be sent to the leader. */
@@ -45,8 +48,22 @@ export class DqliteClient implements NodeClient {
     return members;
   }
 
+  /**
+   * A follower ignores Raft's TimeoutNow while it appends to its log, and the leader sends that message only once. So under writes a
+   * transfer can expire, and must be requested again: https://github.com/canonical/go-dqlite/issues/271
+   */
   async transferTo(id: bigint): Promise<void> {
-    await this.call(RESPONSE.empty, REQUEST.transfer, encodeWord(id));
+    for (let attempt = 1; attempt <= MAX_TRANSFER_ATTEMPTS; attempt++) {
+      try {
+        await this.call(RESPONSE.empty, REQUEST.transfer, encodeWord(id));
+        return;
+      } catch (error) {
+        if ((error as Error).message !== TRANSFER_EXPIRED) throw error;
+      }
+    }
+    throw new Error(
+      `${TRANSFER_EXPIRED} ${MAX_TRANSFER_ATTEMPTS} times: check that the new leader is a reachable voter`,
+    );
   }
 
   async remove(id: bigint): Promise<void> {
