@@ -15,7 +15,7 @@ test('the summary of a reproduction has each fault beside 2022’s ratio, in few
   const cellsOf = (fault: string) => lines.find((line) => line.startsWith(fault))!.split(/ {2,}/);
   assert.ok(lines.length <= 20, 'it fits a terminal, with the heading and two lines about the files');
   assert.match(lines.join('\n'), /^Follower: .* (\[\d\])[\s\S]*^\1 the node never reached/m);
-  assert.equal(cellsOf('Leader: CPU contention, 3 CPU hogs')[1], '12 %');
+  assert.equal(cellsOf('Leader: CPU contention, 3 CPU hogs (whole host)')[1], '12 %');
   assert.match(cellsOf('Leader: CPU contention, 3 CPU hogs')[2]!, /^\d\d % \(\d+ to \d\d %\)/);
   assert.equal(cellsOf('Leader: memory limit, 6 MB')[1], '68 % at 30 MB');
   assert.equal(cellsOf('Leader: crash')[1], 'not measured');

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { repeatingIfDisturbed } from './disturbed.js';
+import type { Outcome } from './measure-clusters.js';
+import { withFault } from './settings.js';
+
+test.for([
+  ['a quiet run is not repeated', 'cpu-limit', 0.1, 3],
+  ['a trial repeats at most two disturbed runs', 'cpu-limit', 0.3, 5],
+  ['the CPU time of a fault injector causes no repeat', 'network-delay', 0.3, 3],
+] as const)('%s', async ([, kind, otherCpuFraction, expected], context) => {
+  const undisturbed = repeatingIfDisturbed(() => {});
+  const setting = withFault({ kind, role: 'leader' });
+  let measurements = 0;
+  for (let run = 1; run <= 3; run++)
+    await undisturbed(async () => {
+      measurements++;
+      return [{ setting, otherCpuFraction, folder: temporaryFolder(context) } as Outcome];
+    });
+  assert.equal(measurements, expected);
+});
