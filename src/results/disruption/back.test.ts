@@ -484,3 +484,11 @@ test('the fault and the return of its node each have their own disruption, endin
     [20, 20, 'worse', 20, 'worse'],
   );
 });
+
+test('steady write conflicts do not hide a minute in which 1 % of the reads fail', () => {
+  const conflicts = { from: 0, to: 240, count: 480, only: 'write' } as const;
+  const deadBackend = { from: 100, to: 160, count: 30, only: 'read' } as const;
+  const { disruption_s, ending } = resultOf([conflicts, deadBackend], { faultS: 100, endS: 240 });
+  assert.equal(ending, 'back');
+  assert.ok(Math.abs(Number(disruption_s) - 60) <= 3, `${disruption_s}`);
+});

@@ -6,7 +6,7 @@ import type { Before } from './before.js';
 import type { Cell, Load } from './load.js';
 import { HEALTHY, MAX_CHANCE, MAX_LATE_SHARE, shareOf, type Tally, tallyOf } from './rules.js';
 import { lengthOf, type Span } from './spans.js';
-import { chanceOf, steadyEnd } from './steady.js';
+import { chanceOf, steadyEndOfEachKind } from './steady.js';
 
 /** So many late requests are stray errors, whatever their share. */
 export const MAX_STRAYS = 2;
@@ -57,7 +57,7 @@ export function compareEnd(
   const isInHiccup = (second: number) =>
     isForgiven && second >= hiccup.firstSecond - 1 && second <= hiccup.lastSecond + 1;
   const quiet = since.filter(({ second }) => second > (outage?.lastSecond ?? -1) && !isInHiccup(second));
-  const after = steadyEnd(quiet, BACK_FOR_S);
+  const after = steadyEndOfEachKind(quiet, BACK_FOR_S);
   return { ending: endingOf(before, after), after };
 }
 

@@ -29,6 +29,16 @@ export function steadyEnd(cells: readonly Cell[], minS: number): readonly Cell[]
   return steadyEnd(later, minS);
 }
 
+/** Like `steadyEnd`, but steady errors of the writes do not hide a change for the reads, or the reverse. */
+export function steadyEndOfEachKind(cells: readonly Cell[], minS: number): readonly Cell[] {
+  const end = steadyEnd(cells, minS);
+  const changes = [...groupBy(end, ({ kind }) => kind).values()].flatMap((ofKind) => {
+    const [first] = steadyEnd(ofKind, minS);
+    return first && first !== ofKind[0] ? first.second : [];
+  });
+  return end.filter(({ second }) => changes.every((change) => second >= change));
+}
+
 /** Leaves out the worst two seconds in a row, if chance does not explain them. A single burst says nothing of the other seconds. */
 export function withoutBurst(cells: readonly Cell[]): readonly Cell[] {
   const seconds = groupBy(cells, ({ second }) => second);

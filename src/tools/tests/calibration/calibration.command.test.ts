@@ -18,11 +18,12 @@ import { play } from './play.js';
 import { depthOf, grainOf, lengthOf, STOP_S, statedErrorS, type Truth, truthOf } from './truths.js';
 import { classOf, isBack, LIMIT_S, type Verdict, verdictOf, wasHealthy } from './verdicts.js';
 
-// Holds the whole instrument against runs whose truth is known. `CASES=5000 npm test -- calibration` tries more of them, and prints the
+// Holds the whole instrument against runs whose truth is known. `CASES` and `FIRST_SEED` choose other runs, and print the
 // rates of docs/reference/disruption.md.
 
 const BATCH = 200;
 const CASES = Number(process.env['CASES'] ?? BATCH);
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1);
 const SETS = [
   {
     name: 'the load of failover',
@@ -50,7 +51,7 @@ const isBad = (one: Truth) => classOf(one) === 'bad';
 for (const { name, hasDefaults, count, maxBadPassing, maxGoodNotPassing, misjudgedSeeds } of SETS)
   describe(name, () => {
     const judged: Judged[] = [];
-    for (let first = 1; first <= count; first += BATCH)
+    for (let first = FIRST_SEED; first < FIRST_SEED + count; first += BATCH)
       describe(`the seeds from ${first} on`, () => testBatch(first, hasDefaults, judged));
 
     describe('the gate', () => {
@@ -68,7 +69,7 @@ for (const { name, hasDefaults, count, maxBadPassing, maxGoodNotPassing, misjudg
         const misjudged = [...badPassing, ...goodNotPassing].filter(({ one }) => one.seed <= BATCH);
         assert.deepEqual(
           misjudged.map(({ one, verdict }) => `${one.seed} ${verdict}`),
-          misjudgedSeeds,
+          FIRST_SEED === 1 ? misjudgedSeeds : [],
         );
         assert.ok(badPassing.length <= maxBadPassing * bad.length, wrong);
         assert.ok(goodNotPassing.length <= Math.ceil(maxGoodNotPassing * good.length), wrong);
