@@ -63,7 +63,8 @@ for (const { name, hasDefaults, count, maxBadPassing, maxGoodNotPassing, misjudg
         const wrong = [...badPassing, ...goodNotPassing].map((one) => JSON.stringify(one)).join('\n');
         const counts = (some: Judged[]) =>
           [...groupBy(some, ({ verdict }) => verdict)].map(([verdict, { length }]) => `${verdict} ${length}`);
-        if (CASES > BATCH) console.log(`${name}. Good: ${counts(good)}. Bad: ${counts(bad)}\n${wrong}`);
+        if (CASES > BATCH)
+          process.stdout.write(`${name}. Good: ${counts(good)}. Bad: ${counts(bad)}\n${wrong}\n`);
         assert.ok(good.length > judged.length / 20);
         // the seeds are fixed, so in the first batch no run may take the place of a known miss
         const misjudged = [...badPassing, ...goodNotPassing].filter(({ one }) => one.seed <= BATCH);
