@@ -1,7 +1,9 @@
 /** The option `labels` of a plot: the text at each mark, and its place. */
 import { placeLabels } from '../figures/parts/point-labels.js';
+import { widthInPx } from '../figures/render/width.js';
 import type { DrawnRows } from './drawn-rows.js';
 import {
+  distinctValues,
   drawnNumbers,
   logEnds,
   numberOf,
@@ -53,7 +55,9 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
   if (isCell) {
     if (mark !== 'rect') return result({ dy: -9 });
     const isLight = color ? `luminance(scale('color', datum['${vegaName(color.field)}'])) > 0.25` : 'false';
-    return result({ color: { expr: `${isLight} ? 'black' : 'white'` } });
+    // white digits beyond a cell would vanish, and the rest would read as another number
+    const limit = { expr: "bandwidth('x')" };
+    return result({ color: { expr: `${isLight} ? 'black' : 'white'` }, limit });
   }
   const isScatter = !isLength && [x, y].every((channel) => typeOf(channel, values) !== 'nominal');
   if (isScatter && values.length <= MAX_PLACED) {
@@ -71,6 +75,22 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
   }
   const style = valueAxis === 'x' ? { align: 'left', dx: 7 } : { baseline: 'bottom', dy: -4 };
   return result(style, { [valueAxis]: { ...centre[valueAxis], field: END } });
+}
+
+const HEAT_MAP_PX = { character: 6.5, max: 2000 };
+
+/** The default width of a heat map whose labels would not fit into a text column. */
+export function widthForCellLabels(
+  { mark, labels }: Options,
+  { values, x, y, color }: DrawnRows,
+): number | undefined {
+  if (mark !== 'rect' || !labels) return undefined;
+  const roomFor = (field: string) =>
+    HEAT_MAP_PX.character * values.reduce((most, row) => Math.max(most, textOf(row[field]).length + 1), 0);
+  const cellPx = roomFor(typeof labels === 'string' ? labels : (color ?? y).field);
+  const neededPx = Math.ceil(roomFor(y.field) + cellPx * distinctValues(x.field, values).length);
+  if (neededPx <= widthInPx('column')) return undefined;
+  return Math.min(HEAT_MAP_PX.max, Math.max(widthInPx('full'), neededPx));
 }
 
 /** Gives all cells of a heat map the same decimals: enough for three digits of the largest, and one of the median. */

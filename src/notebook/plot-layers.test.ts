@@ -234,6 +234,13 @@ test('a heat map is red below 0 and pale at 0, and its labels have the same deci
   assert.match(svg, /rate: 0"[^>]*fill="rgb\(247, 247, 247/);
 });
 
+test('a heat map grows until its labels fit, and marks those that a given width cuts short', async () => {
+  const rows = Array.from({ length: 30 }, (_, workers) => ({ rate: 16_086, workers, fault: 'none' }));
+  const heatMap = { mark: 'rect', x: 'workers', color: 'rate', labels: true } as const;
+  assert.deepEqual(labels(await draw(rows, heatMap)), Array(30).fill('16,086'));
+  assert.match(labels(await draw(rows, { ...heatMap, width: 'full' }))[0] ?? '', /…$/);
+});
+
 test('a line with many points has smaller dots', async () => {
   const radius = async (rows: DataRow[]) =>
     Number((await draw(rows, overWorkers)).match(/"point"[^>]* d="M([\d.]+)/)?.[1]);

@@ -14,6 +14,7 @@ import { panelOf } from './panel.js';
 import { checkColumns, checkOptions } from './plot-checks.js';
 import { plotCsv } from './plot-csv.js';
 import { cumulativeRows } from './plot-cumulative.js';
+import { widthForCellLabels } from './plot-labels.js';
 import { impliedMean, meanNotes, withSpread } from './plot-means.js';
 import { renamed, sorted } from './plot-names.js';
 import { cutOffNotes, missingNotes } from './plot-notes.js';
@@ -98,7 +99,7 @@ async function drawPlot<T extends TableLike>(
   const tooltips = plotTooltips(rows, untyped);
   const drawing = await drawPlotSpec(
     (theme) => ({ ...specFor(theme), ...(notes.length > 0 && { title: noteBelow(notes) }) }) as Spec,
-    { width: plotWidth(asked), title },
+    { width: plotWidth(asked) ?? widthForCellLabels(untyped, rows), title },
     { tooltips, zooms: true },
     () => plotCsv(rows),
   );
