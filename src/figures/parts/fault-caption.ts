@@ -12,6 +12,7 @@ import type { Mean } from '../../results/performance/means.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type CaptionParts, caveats, methodSentences } from './captions.js';
 import { labelFor } from './choices.js';
 import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './fault-choice.js';
@@ -64,7 +65,7 @@ export function faultCaption(
     findings,
     notes: [
       fractionsNote(means),
-      loss ? `Outages: ${trialsWordsOf(outages)}.` : '',
+      loss ? `Outages: ${trialsWordsOf(outages)}${ownLoadWords(outages, drawn)}.` : '',
       ...caveats(drawn, nameOf).filter(isRelevant),
     ],
     details: [
@@ -106,4 +107,13 @@ function effectSentence(
       : '';
   const amount = ratioText(statistic, worst.ratio.value).replace('%', '% of');
   return `${nameOf(worst.mean)}: ${metricWords(statistic, worst.mean.kind)} is ${amount} the baseline.`;
+}
+
+/** A study crashes its leader under another load than that of the bars. */
+function ownLoadWords(outages: readonly Pick<Mean, 'offered_per_s'>[], bars: readonly Mean[]): string {
+  const [rate, ...otherRates] = new Set(outages.map(({ offered_per_s }) => offered_per_s));
+  if (!rate || !bars.some(({ workload }) => workload === SLICED_WORKLOAD)) return '';
+  return otherRates.length > 0
+    ? ', at fixed request rates'
+    : `, at ${Math.round(rate).toLocaleString('en')} requests/s`;
 }

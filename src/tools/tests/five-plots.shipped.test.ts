@@ -113,7 +113,7 @@ test('the note tells that the outage is of fewer runs than the bars, and what a 
   await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
   assert.match(
     readFileSync(join(out, 'leader-throughput.svg'), 'utf8'),
-    /20 trials.*Fractions are of.*normal.*mean.* 3 trials/s,
+    /20 trials.*Fractions are of.*normal.*mean.*3.*trials,.*1,000.*requests\/s/s,
   );
 });
 
