@@ -60,3 +60,15 @@ test('CITATION.cff and package.json agree', () => {
   assert.deepEqual([citation.version, citation.title, citation.license], [version, name, license]);
   assert.ok(citation.authors.length > 0);
 });
+
+test('the guide’s BibTeX entry describes the included study', () => {
+  const guide = readFileSync(packagePath('docs/datasets.md'), 'utf8');
+  const study = JSON.parse(readFileSync(packagePath('data/shipped/study/datapackage.json'), 'utf8'));
+  for (const field of [
+    study.contributors[0].title,
+    study.title,
+    study.created.slice(0, 4),
+    `version ${study.version}`,
+  ])
+    assert.ok(guide.includes(`${field}}`), field);
+});

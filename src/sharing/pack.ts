@@ -44,7 +44,9 @@ export async function pack(
 ) {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
-    throw new UserError(`${file}: expected a name that ends in .tar or .tar.gz`);
+    throw new UserError(
+      `${file}: expected a name that ends in .tar or .tar.gz. For another format, extract that file and compress its folder`,
+    );
   const pageFile = release === '0.2.0' && makePage && `${file.replace(ARCHIVE_EXTENSION, '')}.html`;
   for (const path of [file, pageFile])
     if (path && existsSync(path)) throw new UserError(`${path} exists already: choose another name`);

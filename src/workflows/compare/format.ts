@@ -30,7 +30,7 @@ export function comparisonText([a, b]: readonly [string, string], judgements: Ro
   };
   const notes = [
     `Ratios are B / A, with 95% confidence intervals. "The same" means within ${round(100 * margin)}%.`,
-    'The verdicts allow for the number of tests, and use the mean, p50 and p99 of latency.',
+    'The verdicts allow for the number of tests, and use the mean, p50 and p99 of latency where both sides have them.',
     !judgements.some(({ ratios }) => ratios.some(({ paired }) => paired)) &&
       'A and B were not measured side by side, so a difference may also be due to the machine.',
     sensitivityNote(judgements),
