@@ -33,9 +33,15 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     const { machine, group } = containers.of(node);
     if (group) await action(machine.cgroups, group);
   };
+  const frozenNodes = new Set<string>();
+  const throttledNodes = new Set<string>();
   return {
     nodes,
     async state(node) {
+      // `inspect` could wait for a health check that cannot start until the fault is lifted, and a lift asks for the state first
+      const isStalled = frozenNodes.has(node.name) || throttledNodes.has(node.name);
+      if (isStalled && (await containers.isRunning(node)))
+        return { running: true, exitCode: null, killedForMemory: false };
       const { Running: running, ExitCode, OOMKilled, FinishedAt } = (await containers.inspect(node)).State;
       if (running) return { running, exitCode: null, killedForMemory: OOMKilled };
       const endedAtMs = toLocalMs(node, Date.parse(FinishedAt));
@@ -57,13 +63,22 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
         throw new Error(
           `${node.name} cannot be restarted: it did not exit within ${EXIT_TIMEOUT_MS / 1000} s`,
         );
+      frozenNodes.delete(node.name);
+      throttledNodes.delete(node.name);
       await containers.post(node, 'start');
       await containers.findProcess(node);
     },
-    freeze: (node, frozen) => change(node, (cgroups, group) => cgroups.freeze(group, frozen)),
+    freeze(node, frozen) {
+      if (frozen) frozenNodes.add(node.name);
+      else frozenNodes.delete(node.name);
+      return change(node, (cgroups, group) => cgroups.freeze(group, frozen));
+    },
     pin: (node, cpu) => change(node, (cgroups, group) => cgroups.pin(group, cpu, infoOf(node).NCPU)),
-    limitCpu: (node, cpus, periodMs) =>
-      change(node, (cgroups, group) => cgroups.limitCpu(group, cpus, periodMs)),
+    limitCpu(node, cpus, periodMs) {
+      if (cpus === null) throttledNodes.delete(node.name);
+      else throttledNodes.add(node.name);
+      return change(node, (cgroups, group) => cgroups.limitCpu(group, cpus, periodMs));
+    },
     limitMemory: (node, bytes) => change(node, (cgroups, group) => cgroups.limitMemory(group, bytes)),
     limitDisk: (node, bytesPerS) =>
       change(node, (cgroups, group) => cgroups.limitDisk(group, diskFor(node), bytesPerS)),

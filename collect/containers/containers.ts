@@ -71,6 +71,15 @@ export class Containers {
     await this.call(one, 'POST', `/${verb}`, body);
   }
 
+  /** Asks the list of containers, which never waits for a health check. */
+  async isRunning(node: Named): Promise<boolean> {
+    const { machine, id } = this.of(node);
+    const filters = encodeURIComponent(JSON.stringify({ id: [id] }));
+    const running = await machine.engine.call<unknown[]>('GET', `/containers/json?filters=${filters}`);
+    return running.length > 0;
+  }
+
+  /** Docker 20.10 does not answer while it starts a process in the container, such as a health check. */
   inspect(one: Named): Promise<ContainerDetails> {
     return this.call(one, 'GET', '/json');
   }

@@ -119,10 +119,7 @@ export function onMeasured(state: RunState, observation: Observed<'measured'>): 
 /** While all nodes are down, each second that the runtime takes would count as the system's. */
 const MAX_LATE_START_S = 10;
 
-/**
- * Tells why a run is void if the nodes of a fault on all of them were started much too late. Docker 20.10 holds back the end of a killed
- * container while its health check hangs, which is 30 s by default.
- */
+/** Tells why a run is void if the nodes of a fault on all of them were started much too late. */
 export function lateStartOf(
   { plan, beganAt }: RunState,
   { command, at }: Observed<'done'>,

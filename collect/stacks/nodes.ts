@@ -84,6 +84,11 @@ export async function stackNodes(options: StackNodesOptions) {
       rescue: () => rescue({ controls: stackControls, containers, watcher, signs, label }),
     }),
     ...(canHandOver && { handOver: ({ name }) => watcher.handOver(name) }),
+    async freeze(node, frozen) {
+      // a signal may follow, and the engine cannot change the policy of a frozen node whose health check hangs
+      if (frozen) await policies.switchOff();
+      await controls.freeze(node, frozen);
+    },
     async signal(node, signal) {
       if (node.name === CLIENT) return controls.signal(node, signal);
       await policies.switchOff();
