@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { test } from 'vitest';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
+import { runCli } from '../tools/testing/run-cli.js';
 import { datasetInfo } from './info.js';
 
 test('info gives an overview of a dataset', async (context) => {
@@ -25,4 +28,12 @@ test('info counts the outcomes of requests', async (context) => {
     "select sum(offered)::bigint as due, sum(ok)::bigint as ok from seconds where kind = 'write'",
   );
   assert.match(text, new RegExp(`write +${write!['due']} +${write!['ok']} `));
+});
+
+test('info says so if no run has a date', async (context) => {
+  const folder = temporaryFolder(context);
+  writeOutputFiles(folder, { 'totals.csv': 'clients,throughput\n1,100\n2,180\n' });
+  const out = join(folder, 'data');
+  await runCli(['ingest', join(folder, 'totals.csv'), '--out', out]);
+  assert.match(await datasetInfo(out), /; dates not recorded$/m);
 });

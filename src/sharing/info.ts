@@ -57,9 +57,10 @@ export async function datasetInfo(folder: string): Promise<string> {
     ]
       .filter((rows) => rows.length > 0)
       .map((rows) => textTable(Object.keys(rows[0]!), rows));
+    const dates = overview?.['first'] ? `${overview['first']} to ${overview['last']}` : 'dates not recorded';
     return `${description.title}
 by ${description.contributors.map(({ title }) => title).join(', ') || 'authors who are not named'}, ${description.licenses.length > 0 ? '' : 'licence: '}${licenceWords(description)}
-campaigns ${overview?.['campaigns']}; ${overview?.['first'] ?? '?'} to ${overview?.['last'] ?? '?'}
+campaigns ${overview?.['campaigns']}; ${dates}
 ${overview?.['installed']}, in ${overview?.['runtime'] === 'unknown' ? 'an unknown runtime' : overview?.['runtime']}, kernel ${overview?.['kernel'] ?? 'unknown'}
 ${recorded.join(', ')}; ${(bytes / 1e6).toFixed(1)} MB${leftOutLines.join('')}
 
