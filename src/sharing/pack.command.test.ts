@@ -71,7 +71,7 @@ test('the name of a package tells its format', async (context) => {
   const folder = withPackage(context);
   await assertUserError(
     pack(data, join(folder, 'a.zip'), page),
-    /a\.zip: expected a name that ends in \.tar or \.tar\.gz/,
+    /a\.zip: expected a name that ends in \.tar or \.tar\.gz\. For another format, extract/,
   );
   writeFileSync(join(folder, 'a.tar.gz'), gzipSync(packed).subarray(0, 2000));
   await assertUserError(unpack(join(folder, 'a.tar.gz'), join(folder, 'cut')), /a\.tar\.gz/);
