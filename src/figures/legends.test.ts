@@ -8,12 +8,8 @@ for (const [figure, named] of [
   ['figures/baseline', ['16 workers', 'Throughput (reads/s)', 'Mean latency (ms)']],
   ['figures/leader-throughput', ['No fault', 'Throughput (reads/s)', 'Throughput (writes/s)']],
   ['figures/published', ['dqlite 1.18.1', '2022, published', '2022, recomputed']],
-  ['figures/faults/every-request', ['reads', 'writes', 'failed', 'while the fault lasts']],
   ['figures/load-curve', ['Reads', 'Writes', 'Workers']],
   ['figures/evidence', ['node with the fault', 'nodes without a fault']],
-  ['figures/leader-lost/outage-anatomy', ['no leader', 'clients still wait', 'some responses']],
-  ['figures/faults/leader-or-follower', ['On the leader', 'On a follower']],
-  ['figures/lengths/danger-zone', ['% not served within 1 s, by the severity of the fault']],
 ] as const)
   test(`${figure} explains its marks: ${named.join(', ')}`, async () => {
     const texts = await textsOf(figure);

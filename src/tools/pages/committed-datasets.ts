@@ -1,4 +1,4 @@
-/** The datasets whose figures are committed, as paths relative to `data/`. The five plots of `shipped/study` stand among those of `reference`. */
+/** The datasets that have a folder in `figures/`, as paths relative to `data/`. The five plots of `shipped/study` stand among those of `reference`. */
 export const DATASETS_WITH_FIGURES: readonly string[] = [
   'reference',
   'leader-lost',

@@ -1,44 +1,96 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../compat/open.js';
-import { figuresFolder } from '../../dataset/places.js';
-import { figures as all } from '../../figures/index.js';
+import { figures as all, figuresOf } from '../../figures/index.js';
+import { chooseFigures } from '../../figures/output/figures.js';
+import { captionsOf } from '../../figures/parts/figure.js';
 import { FORMER_NAMES } from '../../figures/parts/former-figures.js';
-import { renderSpec } from '../../figures/render/render.js';
+import { refuseUnknownFields } from '../../figures/render/fields.js';
+import { renderAtWidth, renderSpec } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
-import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
 import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
 import { runCli } from '../testing/run-cli.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
 import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
 import { tickLabelsIn } from '../testing/tick-labels.js';
 
-for (const name of DATASETS_WITH_FIGURES) {
-  const data = `data/${name}`;
-  const folder = figuresFolder(data);
-  const specs = readdirSync(packagePath(folder))
-    .filter((file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in FORMER_NAMES))
-    .map((file) => join(folder, file));
-
-  const options = name === 'reference' ? [] : ['--data', data];
-  test(`the figures in ${folder} are those of the data (mend with: npm run figures -- ${options.join(' ')})`, async () => {
-    const { exitCode, all } = await runCli(['figures', ...options, '--check']);
-    assert.equal(exitCode, 0, all);
-  });
-
-  test(`in ${folder} an axis has at least three labelled ticks, and numbers read 10,000, not 10000 or 10k`, async () => {
-    for (const spec of specs) {
-      const { svg, texts } = await textLayoutOf(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
-      // an axis without any label shares those of the panel beside it
-      assert.deepEqual([spec, ...tickLabelsIn(svg).filter(({ length }) => length > 0 && length < 3)], [spec]);
-      const otherwise = texts.filter(({ text }) => /^(?!2022$)−?\d{4,}( |$)|^−?[\d.]+[kMG]$/.test(text));
-      assert.deepEqual([spec, ...otherwise], [spec]);
-    }
-  });
+/** An axis has at least three labelled ticks, and numbers read 10,000, not 10000 or 10k. */
+function assertReadableNumbers(name: string, svg: string): void {
+  // an axis without any label shares those of the panel beside it
+  const sparseAxes = tickLabelsIn(svg).filter(({ length }) => length > 0 && length < 3);
+  const unformatted = textsIn(svg).filter((text) => /^(?!2022$)−?\d{4,}( |$)|^−?[\d.]+[kMG]$/.test(text));
+  assert.deepEqual([name, ...sparseAxes, ...unformatted], [name]);
 }
+
+function textsIn(svg: string): string[] {
+  return [...svg.matchAll(/<text(?![^>]* opacity="0")[^>]*(?<!\/)>(.*?)<\/text>/gs)].map(([, text = '']) =>
+    text.replace(/(<[^>]+>)+/g, ' ').trim(),
+  );
+}
+
+test('the committed figures match the data (fix with: npm run figures)', async () => {
+  const { exitCode, all } = await runCli(['figures', '--check']);
+  assert.equal(exitCode, 0, all);
+});
+
+test('the committed figures have readable numbers', async () => {
+  const specs = readdirSync(packagePath('figures')).filter(
+    (file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in FORMER_NAMES),
+  );
+  for (const file of specs) {
+    const { svg } = await textLayoutOf(JSON.parse(readFileSync(packagePath('figures', file), 'utf8')));
+    assertReadableNumbers(file, svg);
+  }
+});
+
+/** legends.test.ts has those of the committed figures. */
+const LEGENDS: Record<string, Record<string, string[]>> = {
+  faults: {
+    'every-request': ['reads', 'writes', 'failed', 'while the fault lasts'],
+    'leader-or-follower': ['On the leader', 'On a follower'],
+  },
+  'leader-lost': { 'outage-anatomy': ['no leader', 'clients still wait', 'some responses'] },
+  lengths: { 'danger-zone': ['% not served within 1 s, by the severity of the fault'] },
+};
+
+test.for([
+  ['leader-lost', 8],
+  ['library', 5],
+  ['faults', 18],
+  ['settings', 7],
+  ['silent-loss', 5],
+  ['slow-follower', 8],
+  ['sweeps', 20],
+  ['lengths', 4],
+  ['partial-failures', 5],
+  ['releases', 13],
+  ['shipped/databases', 6],
+  ['shipped/failover', 6],
+  ['shipped/three-systems', 17],
+] as const)('data/%s draws %i figures with readable numbers and legends', async ([name, count], t) => {
+  const dataset = await openDataset(packagePath('data', name));
+  t.onTestFinished(() => dataset.close());
+  const svgs = new Map<string, string>();
+  for (const figure of chooseFigures(await figuresOf(dataset), [])) {
+    const answer = await queryFigure(figure, dataset);
+    if (answer === undefined) continue;
+    const width = figure.isWide?.(answer) ? 'full' : 'column';
+    const { svg, spec } = await renderAtWidth((px) => figure.spec(answer, px), { width });
+    refuseUnknownFields(spec, figure.name);
+    assertReadableNumbers(figure.name, svg);
+    assert.doesNotMatch(
+      JSON.stringify([captionsOf(figure, answer), figure.tables?.(answer)]),
+      /undefined|NaN/,
+    );
+    svgs.set(figure.name, svg);
+  }
+  assert.equal(svgs.size, count, [...svgs.keys()].join(', '));
+  for (const [figure, labels] of Object.entries(LEGENDS[name] ?? {}))
+    for (const label of labels)
+      assert.ok(textsIn(svgs.get(figure) ?? '').includes(label), `${figure}: ${label}`);
+});
 
 // former names draw the others again
 const figures = all.filter(({ drawnAs }) => !drawnAs);
@@ -54,10 +106,10 @@ test('no text of a wide figure is cut or lies on another', async (t) => {
 
 // verdicts has so many kinds of faults at once that a column is too narrow, which is said where one asks for it
 for (const [name, widths] of [
-  ['reference', ['column', ...WIDE]],
-  ['shipped/2022', ['column', ...WIDE]],
+  ['reference', ['column']],
+  ['shipped/2022', ['column']],
   ['shipped/study', ['column', ...WIDE]],
-  ['verdicts', WIDE],
+  ['verdicts', ['full']],
 ] as const) {
   const data = `data/${name}`;
   test(`no text of a figure of ${data} is cut or lies on another`, async (t) => {
