@@ -14,15 +14,17 @@ import {
   lacksDevelopmentTools,
   markInstalled,
 } from './install.mjs';
+import { finishPendingInstall, hasPendingInstall } from './staged-install.mjs';
 
 const [command = '', ...args] = process.argv.slice(2);
-// `prepare` must not wait for the lock: npm runs it at the end of `installPackages`, whose caller already holds the lock
 if (command === 'prepare') {
-  markInstalled();
-  await build();
+  await withBuildLock(() => {
+    markInstalled();
+    return build();
+  });
 } else {
   const isReady = onlyDraws() ? isInstalledForDrawing() && isBuiltForDrawing() : isInstalled() && isBuilt();
-  if (!isReady) await withBuildLock(installAndBuild);
+  if (!isReady || hasPendingInstall()) await withBuildLock(installAndBuild);
   const program = ['test', 'bench', 'readme'].includes(command) ? 'tools' : 'cli';
   if (command !== 'build') await import(pathToFileURL(join(root, `dist/src/${program}/main.js`)).href);
 }
@@ -34,6 +36,7 @@ function onlyDraws() {
 }
 
 async function installAndBuild() {
+  finishPendingInstall();
   if (onlyDraws()) {
     installForDrawing();
     await buildForDrawing();
