@@ -33,7 +33,7 @@ export async function listFaults(
     const list = [...severities].sort((a, b) => a - b).join(', ');
     const obstacles: string[] = [];
     for (const capability of needs) obstacles.push((await instance.whyUnavailable(capability)) ?? '');
-    const reasons = obstacles.filter(Boolean).join('; ');
+    const reasons = [...new Set(obstacles)].filter(Boolean).join('; ');
     const verdicts = stacks.map((stack) => {
       const refusals = faultObstaclesOf(kind, { release: stack.database, stack });
       return refusals.join('; ') || `available here for ${stack.label}`;
