@@ -1,7 +1,7 @@
 import { adaptCommands } from '../common/adapt-commands.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
-import { beyondPdflatex } from '../common/latex.js';
+import { pdflatexWarning } from '../common/latex.js';
 import { figures, MAIN_FIGURES } from '../figures/index.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
@@ -51,9 +51,7 @@ export function captionsWarning(outcomes: readonly FigureOutcome[]): string {
   const captions = outcomes.flatMap(({ figure, captions }) =>
     captions ? [figure.title, captions.long] : [],
   );
-  const characters = beyondPdflatex(captions.join(' '));
-  if (characters.length === 0) return '';
-  return `warning: pdflatex cannot set ${characters.join(' ')} in captions.tex: use LuaLaTeX or XeLaTeX with a font that has them\n`;
+  return pdflatexWarning(captions.join(' '), 'captions.tex');
 }
 
 /** Among all figures, only the main ones, the user's own and those with a warning get a line each. */

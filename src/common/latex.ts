@@ -23,10 +23,17 @@ const ESCAPES: Record<string, string> = {
 };
 
 /** Returns the characters of a text that pdflatex stops at, unless the document loads a package for them. */
-export function beyondPdflatex(text: string): string[] {
+function beyondPdflatex(text: string): string[] {
   // these letters of Latin-1 and Latin Extended-A are not in the default encoding, OT1
   const beyond = /[^\n -~\u00a1-\u017e‘“”—†‡•€]|[«»ÐðÞþĄąĐđĘęĦħĮįĸĿŀŉŊŋŦŧŲų]/gu;
   return [...new Set(escapeLatex(text).match(beyond))];
+}
+
+/** Returns a line that names the characters of `text` that pdflatex cannot set; empty if there are none. */
+export function pdflatexWarning(text: string, place: string): string {
+  const characters = beyondPdflatex(text);
+  if (characters.length === 0) return '';
+  return `warning: pdflatex cannot set ${characters.join(' ')} in ${place}: use LuaLaTeX or XeLaTeX with a font that has them\n`;
 }
 
 /** Escapes a text for LaTeX, and keeps each number on one line with its unit. */

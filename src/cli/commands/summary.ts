@@ -1,9 +1,12 @@
 import type { TableFormat } from '../../answers/tables/formats.js';
+import { pdflatexWarning } from '../../common/latex.js';
 import { chooseData, type DataOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { addLogOptions } from '../log-options.js';
 import { choice, type DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
+
+const LATEX_COMMENTS = /^%.*/gm;
 
 export const summary: DefineCommand = (program) => {
   const command = program
@@ -46,8 +49,12 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
       using chosen = await chooseData(options);
       const { data, database } = chosen;
       await printChangesWarning(data);
-      if (format !== 'csv' && format !== 'json')
-        return print(await withDataset(data, (dataset) => performanceText(dataset, format), database));
+      if (format !== 'csv' && format !== 'json') {
+        const text = await withDataset(data, (dataset) => performanceText(dataset, format), database);
+        print(text);
+        if (format === 'latex') printAside(pdflatexWarning(text.replace(LATEX_COMMENTS, ''), 'these tables'));
+        return;
+      }
       const [rows, columns, emptyRuns] = await withDataset(
         data,
         (dataset) => Promise.all([dataset.query(sql), dataset.columns(sql), runsWithoutOperations(dataset)]),
