@@ -2,7 +2,7 @@ import { cp } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { scratchFolder } from '../common/files.js';
 import { say } from '../common/say.js';
-import type { EarlierRelease } from '../compat/earlier-releases.js';
+import { EARLIER_RELEASES } from '../compat/earlier-releases.js';
 import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { isFormerDefault, licenceWords } from '../dataset/licence.js';
 import { datasetToRead } from '../dataset/places.js';
@@ -14,7 +14,7 @@ import { checkFolderName, pack } from '../sharing/pack.js';
 import { print } from './terminal.js';
 
 export interface PackOptions extends Pick<DescribeOptions, 'title' | 'by' | 'license'> {
-  for?: EarlierRelease;
+  for?: string;
   name?: string;
 }
 
@@ -24,7 +24,8 @@ export async function runDescribe(folder: string, options: DescribeOptions): Pro
 }
 
 export async function runPack(dir: string, file: string | undefined, options: PackOptions): Promise<void> {
-  const { for: release, name: folderName, ...changes } = options;
+  const { for: recipientRelease, name: folderName, ...changes } = options;
+  const release = EARLIER_RELEASES.find((earlier) => earlier === recipientRelease);
   checkFolderName(folderName);
   const name = basename(resolve(dir));
   const hasChanges = Object.keys(changes).length > 0;

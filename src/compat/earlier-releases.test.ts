@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { VERSION } from '../common/version.js';
 import { releasedColumns } from '../tools/testing/released-columns.js';
 import { EARLIER_RELEASES, isUpTo, unknownTo } from './earlier-releases.js';
 import { ALL_TABLES } from './tables.js';
@@ -31,3 +32,7 @@ test.for(EARLIER_RELEASES)(
     }
   },
 );
+
+test('the current version differs from every earlier release', () => {
+  assert.ok(EARLIER_RELEASES.every((release) => release !== VERSION));
+});

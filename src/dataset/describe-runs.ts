@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import { naturalOrder } from '../common/natural-order.js';
-import { packagePath } from '../common/paths.js';
+import { VERSION } from '../common/version.js';
 import { databaseDescription, databaseLabel, isBuiltIn, isStack } from '../vocabulary/databases.js';
 import { isClientWorkload, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Contributor } from './contributors.js';
@@ -17,7 +16,6 @@ export function describeRuns(
   overrides: { title?: string; contributors?: readonly Contributor[] } = {},
 ): DatasetMetadata {
   const campaigns = distinct(runs, 'campaign').map(String);
-  const { version } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8')) as { version: string };
   return {
     name: datasetNameOf(campaigns),
     title: overrides.title ?? defaultTitle(runs),
@@ -32,7 +30,7 @@ export function describeRuns(
       }),
     contributors: overrides.contributors ?? [],
     provenance: {
-      made_with: `dqlite-reliability ${version}`,
+      made_with: `dqlite-reliability ${VERSION}`,
       campaigns: campaigns.map((campaign) => provenanceOf(runs.filter((run) => run.campaign === campaign))),
     },
   };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
-import { recording } from '../../tools/testing/run-cli.js';
+import { recording, runCli } from '../../tools/testing/run-cli.js';
 import { newProgram } from '../program.js';
 
 const dataset = (...args: string[]) =>
@@ -52,4 +52,15 @@ test('an upgrade replaces the title that 0.2.0 gave to several databases', async
   await dataset('describe', data, '--title', 'Operations on a cluster of etcd or dqlite under faults: both');
   await dataset('upgrade', data);
   assert.match(await titleOf(data), /^dqlite under faults: /);
+});
+
+test('pack --for accepts the current release, and changes nothing for it', async (context) => {
+  const { folder, data } = await madeUpDataset(context);
+  const packed = async (name: string, ...options: string[]) => {
+    const { exitCode, stderr } = await runCli(['dataset', 'pack', data, join(folder, name), ...options]);
+    assert.equal(exitCode, 0, stderr);
+    return readFileSync(join(folder, name));
+  };
+  const { stdout: version } = await runCli(['--version']);
+  assert.ok((await packed('a.tar', '--for', version)).equals(await packed('b.tar')));
 });

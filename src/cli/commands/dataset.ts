@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { counted } from '../../common/counted.js';
+import { VERSION } from '../../common/version.js';
 import { EARLIER_RELEASES } from '../../compat/earlier-releases.js';
 import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import { datasetToChange, datasetToRead } from '../../dataset/places.js';
@@ -64,7 +65,12 @@ export const dataset: DefineCommand = (program) => {
     .option('--title <title>', 'first set the title of the dataset, as describe does')
     .option('--by <people...>', 'first set its authors, each as "Name" or "Name <ORCID iD>"')
     .option(...LICENSE_OPTION)
-    .addOption(choice('--for <release>', 'make a package that this release can unpack', EARLIER_RELEASES))
+    .addOption(
+      choice('--for <release>', 'make a package that this release can unpack', [
+        VERSION,
+        ...EARLIER_RELEASES,
+      ]),
+    )
     .action(async (dir: string, file: string | undefined, options: PackOptions) => {
       const { runPack } = await import('../pack.js');
       await runPack(dir, file, options);
