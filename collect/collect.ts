@@ -21,6 +21,7 @@ import { whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
 import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
 import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
+import { localMachine } from './observe/machine.js';
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
@@ -90,6 +91,7 @@ export async function collect(
       };
       const runOptions = {
         runtime,
+        machine: localMachine,
         retries,
         repeatDisturbed,
         halfWidths,

@@ -3,6 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { fakeMachine } from '../../src/tools/testing/fake-machine.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { Script } from '../../src/tools/testing/scripted-cluster.js';
 import { reuseNodes, ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
@@ -51,7 +52,16 @@ async function make(t: TestContext, scripts: (Script | Error)[], asked: Asked = 
   const signal = asked.signal ?? new AbortController().signal;
   const run = { surroundings: runtime.surroundings };
   const halfWidths = asked.halfWidths ?? (async () => []);
-  const options = { runtime, retries: 2, repeatDisturbed, progress, signal, run, halfWidths };
+  const options = {
+    runtime,
+    machine: fakeMachine(),
+    retries: 2,
+    repeatDisturbed,
+    progress,
+    signal,
+    run,
+    halfWidths,
+  };
   const work = runCampaign(campaign, folder, options);
   return { folder, runtime, notes, nodeSets, work: runtime.clock.advanceUntilDone(work) };
 }
@@ -314,7 +324,13 @@ test('a fault that this machine cannot make is refused before the first run', as
     end() {},
   };
   const { signal } = new AbortController();
-  const work = runCampaign(campaignOf(1, fault), folder, { runtime, retries: 0, progress, signal });
+  const work = runCampaign(campaignOf(1, fault), folder, {
+    runtime,
+    machine: fakeMachine(),
+    retries: 0,
+    progress,
+    signal,
+  });
   await assert.rejects(work, /:\n\s+"cpu-limit" needs cpu-limit: no control groups/);
   assert.equal(runtime.clusters.length, 0);
 });

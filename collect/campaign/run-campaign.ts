@@ -11,6 +11,7 @@ import { losesAddress } from '../model/cluster.js';
 import { type Load, requestRateOf } from '../model/load.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
+import type { Machine } from '../observe/machine.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
 import { canEndCampaign, type Until } from '../planning/until.js';
 import type { Findings } from '../run/findings.js';
@@ -28,6 +29,7 @@ import { faultsOfStudy } from './study-columns.js';
 
 export interface CampaignRunOptions {
   runtime: Runtime;
+  machine: Machine;
   retries: number;
   repeatDisturbed?: boolean;
   /**
@@ -50,7 +52,7 @@ export interface CampaignRunOptions {
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
 export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
-  const { runtime, retries, progress, signal } = options;
+  const { runtime, machine, retries, progress, signal } = options;
   const { until } = campaign;
   const { captures } = campaignPaths(folder);
   const cleanUp = async () => {
@@ -90,7 +92,8 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   /** The findings of runs that were made beside an earlier one, and wait for their turn to be stored. */
   const madeAhead = new Map<PlannedRun, Findings>();
   let crowded: Findings[] = [];
-  let jobs = options.jobs === 'auto' ? machineJobs() : (options.jobs ?? 1);
+  let jobs =
+    options.jobs === 'auto' ? machineJobs(machine.cpus, machine.freeMemoryBytes()) : (options.jobs ?? 1);
   const makeAhead = async (from: number) => {
     const batch = batchOf(campaign.runs.slice(from, from + jobs), captures, options);
     if (batch.length < 2) return;
@@ -129,7 +132,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
     const earlier = (await readdir(captures)).filter((name) => name.replace(/-a\d+$/, '') === planned.run_id);
     const lastTry = Math.max(0, ...earlier.map((name) => Number(name.split('-a').at(-1))));
     for (let tryNumber = lastTry + 1; ; tryNumber++) {
-      await requireFreeSpace(folder);
+      await requireFreeSpace(folder, machine);
       if (tryNumber === 1 && madeAhead.size === 0) await makeAhead(i);
       const ahead = madeAhead.get(planned);
       madeAhead.delete(planned);

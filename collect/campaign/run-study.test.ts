@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough, Transform } from 'node:stream';
 import { test } from 'vitest';
+import { fakeMachine } from '../../src/tools/testing/fake-machine.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { ClusterSpec } from '../model/cluster.js';
 import { stackLoadConfig } from '../model/load.js';
@@ -25,11 +26,15 @@ const STACK = {
 function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) {
   const values = new Map();
   const killed = new Set();
+  const cpu = { limit: null as number | null, limitedWrites: 0 };
   const stack = {
     nodes: STACK.nodes,
     connect: async () => ({
       read: async (key: string) => (isForgetful && key.startsWith('k') ? null : values.get(key)),
-      write: async (key: string, value: string) => killed.size === 0 && values.set(key, value),
+      async write(key: string, value: string) {
+        if (cpu.limit !== null) cpu.limitedWrites++;
+        return killed.size === 0 && values.set(key, value);
+      },
     }),
   };
   // a store in memory needs no warm-up, so each slice ends after 20 ms
@@ -57,6 +62,10 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
       attach: () => ({ stdin, stdout }),
       copyOutput: async (to: string) => cpSync(folder, to, { recursive: true }),
     },
+    cpu,
+    async limitCpu(_node: Node, cpus: number | null) {
+      cpu.limit = cpus;
+    },
     start: async () => {},
     async signal({ name }: Node) {
       killed.add(name);
@@ -82,12 +91,15 @@ function studyIn(
     disturbedClusters = 0,
     losesLeader = false,
     hasWrites = false,
+    limitsCpu = false,
+    machine = fakeMachine(),
   } = {},
 ) {
   const stack = { ...STACK, hasLeader: losesLeader };
+  const role = losesLeader ? 'follower' : 'node';
   const settings = [
     withoutFault(9),
-    withFault({ kind: 'crash', role: losesLeader ? 'follower' : 'node' }),
+    withFault(limitsCpu ? { kind: 'cpu-limit', role, amount: 0.5 } : { kind: 'crash', role }),
   ].map((one) => ({
     ...one,
     turns: { read: Number(!hasWrites), write: Number(hasWrites) },
@@ -108,6 +120,7 @@ function studyIn(
   const crashedJobs: unknown[] = [];
   const notes: string[] = [];
   const events: string[] = [];
+  const clusters: ReturnType<typeof memoryCluster>[] = [];
   const runtime = {
     allowsJobs: () => allowsJobs,
     removeLeftovers: async () => [],
@@ -120,6 +133,7 @@ function studyIn(
         return { totalNs, usedNs: number <= disturbedClusters ? totalNs / 2 : 0 };
       };
       const cluster = memoryCluster(spec, join(folder, `load${number}`), isForgetful);
+      clusters.push(cluster);
       const signal: typeof cluster.signal = (...args) => {
         crashedJobs.push(spec.job);
         events.push(`kill ${args[0].name}`);
@@ -135,6 +149,7 @@ function studyIn(
   mkdirSync(join(folder, 'captures'));
   const options = {
     runtime,
+    machine,
     retries: 0,
     progress: progressInto(notes),
     signal: new AbortController().signal,
@@ -145,6 +160,7 @@ function studyIn(
     crashedJobs,
     notes,
     events,
+    clusters,
     run: (trials: number) => runStudy(campaign as never, { ...study, trials }, folder, options as never),
   };
 }
@@ -208,7 +224,7 @@ test('a runtime that allows only one cluster at a time is named', async (context
   const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [], usual: { trixie: {} } };
   const signal = AbortSignal.abort();
   const runtime = { name: 'process', up: async () => signal.throwIfAborted() };
-  const options = { runtime, signal, progress: progressInto(notes) };
+  const options = { runtime, machine: fakeMachine(), signal, progress: progressInto(notes) };
   await assert.rejects(runStudy(campaign as never, study, folder, options as never));
   assert.match(notes[0]!, /only 1 of its 5 clusters at a time, because of the runtime process/);
 });
@@ -220,6 +236,31 @@ test('each run of writes has a new cluster to itself', async (context) => {
     events.filter((event) => event !== 'kill a'),
     ['up', 'down', 'up', 'down'],
   );
+});
+
+test('a CPU limit holds during its write run only', async (context) => {
+  const { run, clusters } = studyIn(temporaryFolder(context), { hasWrites: true, limitsCpu: true });
+  await run(1);
+  assert.equal(clusters.filter(({ cpu }) => cpu.limitedWrites > 0).length, 1);
+  assert.deepEqual(
+    clusters.map(({ cpu }) => cpu.limit),
+    [null, null],
+  );
+});
+
+test('with little free memory, clusters run one at a time', async (context) => {
+  const { run, jobs, notes } = studyIn(temporaryFolder(context), {
+    machine: fakeMachine({ memoryBytes: 3e9 }),
+  });
+  await run(1);
+  assert.deepEqual(jobs, [0, 0]);
+  assert.match(notes.join(), /only 1 of its 2 clusters at a time, because of the free memory/);
+});
+
+test('with a nearly full disk, no cluster starts', async (context) => {
+  const { run, jobs } = studyIn(temporaryFolder(context), { machine: fakeMachine({ diskBytes: 400e6 }) });
+  await assert.rejects(run(1), /less than 500 MB are free/);
+  assert.deepEqual(jobs, []);
 });
 
 test('4 GB have room for the nine clusters of dqlite, and too little memory still runs one', () => {

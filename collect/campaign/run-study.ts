@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
-import { freemem } from 'node:os';
 import { join } from 'node:path';
 import { counted } from '../../src/common/counted.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
@@ -9,6 +8,7 @@ import { createRandom } from '../../src/common/random.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
+import type { Machine } from '../observe/machine.js';
 import { writeCaptures } from '../study/capture.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
 import { countClusters, type Study, settingsOf } from '../study/settings.js';
@@ -31,6 +31,7 @@ const UNKNOWN_CLUSTER_MB = 1500;
 
 interface StudyRunOptions {
   readonly runtime: Runtime;
+  readonly machine: Machine;
   readonly retries: number;
   readonly progress: Pick<Progress, 'note' | 'status'>;
   readonly signal: AbortSignal;
@@ -112,14 +113,17 @@ function missingTrials(system: PlannedRun, { study, folder }: Context): PlannedT
 }
 
 /** Leaves a quarter of room for growth, and some for the engine's own processes and for this program. */
-export function clustersThatFit(clusterMB: number, freeBytes = freemem()): number {
+export function clustersThatFit(clusterMB: number, freeBytes: number): number {
   return Math.max(1, Math.floor((freeBytes / 2 ** 20 - 300) / (1.25 * clusterMB + 40)));
 }
 
-function chooseJobs(system: PlannedRun, { study, runtime, progress }: Context): number {
+function chooseJobs(system: PlannedRun, { study, runtime, machine, progress }: Context): number {
   const canRunTwice = runtime.allowsJobs?.(system.release);
   const jobs = canRunTwice
-    ? clustersThatFit(study.usual?.[system.release]?.clusterMB ?? UNKNOWN_CLUSTER_MB)
+    ? clustersThatFit(
+        study.usual?.[system.release]?.clusterMB ?? UNKNOWN_CLUSTER_MB,
+        machine.freeMemoryBytes(),
+      )
     : 1;
   const clusters = countClusters(slicedSettings(settingsOf(systemOf(system), study, jobs), study));
   const whyOnlyOne = system.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
@@ -135,10 +139,10 @@ async function makeWithRetries(
   context: Context,
   onStage: (stage: string) => void,
 ): Promise<void> {
-  const { folder, runtime, retries, progress, slots, signal } = context;
+  const { folder, runtime, machine, retries, progress, slots, signal } = context;
   const logs = join(campaignPaths(folder).logs, planned.system.release);
   for (let tryNumber = 1; ; tryNumber++) {
-    await requireFreeSpace(folder);
+    await requireFreeSpace(folder, machine);
     try {
       return await makeAndStore(planned, context, logs, onStage);
     } catch (error) {

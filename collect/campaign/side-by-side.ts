@@ -1,4 +1,3 @@
-import { availableParallelism, freemem } from 'node:os';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { shareOfCapacity } from '../model/client-settings.js';
@@ -21,8 +20,8 @@ const MAX_JOBS = 8;
 /** The share of other programs, which on a busy host include the runs beside it, from which the machine was too busy. */
 const CROWDED_SHARE = 0.4;
 
-/** Guesses how many copies of a system this machine holds. */
-export function machineJobs(cpus = availableParallelism(), freeBytes = freemem()): number {
+/** Guesses how many copies of a system a machine holds. */
+export function machineJobs(cpus: number, freeBytes: number): number {
   return Math.max(1, Math.floor(Math.min(cpus * JOBS_PER_CPU, freeBytes / BYTES_PER_JOB, MAX_JOBS)));
 }
 

@@ -1,0 +1,18 @@
+import { statfs } from 'node:fs/promises';
+import { availableParallelism, freemem } from 'node:os';
+
+/** The resources that decide how much a campaign can run. */
+export interface Machine {
+  readonly cpus: number;
+  freeMemoryBytes(): number;
+  freeDiskBytes(folder: string): Promise<number>;
+}
+
+export const localMachine: Machine = {
+  cpus: availableParallelism(),
+  freeMemoryBytes: freemem,
+  async freeDiskBytes(folder) {
+    const { bavail, bsize } = await statfs(folder);
+    return bavail * bsize;
+  },
+};
