@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { json } from 'node:stream/consumers';
 import { type TestContext, test } from 'vitest';
+import { fakeJsonServers } from '../../src/tools/testing/fake-json-server.js';
 import { freePorts } from '../runtimes/parts/free-ports.js';
 import { chooseFollower } from '../study/members.js';
 import { connectTo } from './connect.js';
@@ -56,22 +55,19 @@ test('a node that dies in the middle of its response does not count as a bug', a
   await assert.rejects(client.leader(), { name: 'Error' });
 });
 
-/** Answers as the etcd in which Patroni keeps its state. Its port is fixed, so each process takes a loopback address of its own. */
-async function patroni(t: TestContext, state: Record<string, object | string>) {
-  const host = `127.79.${(process.pid >> 8) & 255}.${process.pid & 255}`;
-  const server = createServer(async (asked, answer) => {
-    const { key, range_end } = (await json(asked)) as { key: string; range_end?: string };
+/** Answers as the etcd in which Patroni keeps its state. */
+function patroni(state: Record<string, object | string>) {
+  const readRange = ({ key, range_end }: { key: string; range_end?: string }) => {
     const kvs = Object.entries(state)
       .filter(([name]) => {
         const path = `/service/main/${name}`;
         return range_end ? path >= atob(key) && path < atob(range_end) : path === atob(key);
       })
       .map(([, value]) => ({ value: btoa(typeof value === 'string' ? value : JSON.stringify(value)) }));
-    answer.setHeader('connection', 'close').end(JSON.stringify(kvs.length > 0 ? { kvs } : {}));
-  });
-  await once(server.listen(2379, host), 'listening');
-  t.onTestFinished(() => server[Symbol.asyncDispose]());
-  return { host, port: 9001 };
+    return kvs.length > 0 ? { kvs } : {};
+  };
+  fakeJsonServers({ '10.0.0.1:2379': readRange });
+  return { host: '10.0.0.1', port: 9001 };
 }
 
 const member = (n: number, role: string, state: string, replication_state?: string) => ({
@@ -84,8 +80,8 @@ const member = (n: number, role: string, state: string, replication_state?: stri
 });
 const rolesOf = async (client: NodeClient) => [...(await client.members()).values()].map(({ role }) => role);
 
-test('a replica of PostgreSQL is ready only once it streams', async (t) => {
-  const address = await patroni(t, {
+test('a replica of PostgreSQL is ready only once it streams', async () => {
+  const address = patroni({
     leader: '10.0.0.1',
     ...member(1, 'primary', 'running'),
     ...member(2, 'replica', 'running', 'streaming'),
@@ -98,19 +94,19 @@ test('a replica of PostgreSQL is ready only once it streams', async (t) => {
   assert.deepEqual(await rolesOf(client), ['voter', 'voter', 'standby', 'standby', 'standby']);
 });
 
-test('synchronous PostgreSQL is ready only once it has a synchronous replica', async (t) => {
+test('synchronous PostgreSQL is ready only once it has a synchronous replica', async () => {
   const state = { ...member(1, 'primary', 'running'), ...member(2, 'replica', 'running', 'streaming') };
-  const client = connectTo({ ...(await patroni(t, state)), database: 'postgres-sync' }, 10_000);
+  const client = connectTo({ ...patroni(state), database: 'postgres-sync' }, 10_000);
   assert.deepEqual(await rolesOf(client), ['standby', 'standby']);
   Object.assign(state, { sync: { leader: '10.0.0.1', sync_standby: '10.0.0.2' } });
   assert.deepEqual(await rolesOf(client), ['voter', 'voter']);
 });
 
-test('a study puts its follower faults on the synchronous replica, if there is one', async (t) => {
+test('a study puts its follower faults on the synchronous replica, if there is one', async () => {
   const state = {};
   const leader = {
     name: 'n1',
-    address: { ...(await patroni(t, state)), database: 'postgres-sync' },
+    address: { ...patroni(state), database: 'postgres-sync' },
   } as const;
   const replicas = [2, 3].map((n) => ({ name: `n${n}`, address: { host: `10.0.0.${n}`, port: 9001 } }));
   assert.equal((await chooseFollower([leader, ...replicas], leader))?.name, 'n3');

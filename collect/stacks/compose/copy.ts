@@ -176,7 +176,7 @@ export async function logsOfCopy(
   return new Map(await Promise.all(logs));
 }
 
-const byName = ([a]: [string, unknown], [b]: [string, unknown]) => a.localeCompare(b);
+const byName = ([a]: [string, unknown], [b]: [string, unknown]) => a.localeCompare(b, 'en');
 
 function servicesIn(containers: readonly Container[]): [string, Container][] {
   const named = containers.flatMap((container): [string, Container][] => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { execa, execaNode } from 'execa';
 import { test } from 'vitest';
 import { COMMANDS } from '../../cli/commands/index.js';
 import { packagePath } from '../../common/paths.js';
@@ -31,11 +32,10 @@ test('the type of the figures’ names has each built-in figure', () => {
   assert.deepEqual(type.match(/(?<=')[a-z-]+(?=')/g), names.sort());
 });
 
-test('npx tsc is the compiler of the build', () => {
-  assert.equal(
-    realpathSync(packagePath('node_modules/.bin/tsc')),
-    realpathSync(packagePath('node_modules/@build/typescript/bin/tsc')),
-  );
+test('npx tsc is the compiler of the build', async () => {
+  const ofNpx = await execa(packagePath('node_modules/.bin/tsc'), ['--version']);
+  const ofBuild = await execaNode(packagePath('node_modules/@build/typescript/bin/tsc'), ['--version']);
+  assert.equal(ofNpx.stdout, ofBuild.stdout);
 });
 
 test('the map in CONTRIBUTING.md has each folder of the code, and no other', () => {
