@@ -21,7 +21,7 @@ import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { isAboutSpeed } from '../subject.js';
 import { withLicence } from './licence-line.js';
-import { emptyMarkers, fillMarkers, hasMarkers } from './markdown.js';
+import { emptyMarkers, fillMarkers, hasMarkers, linkTarget } from './markdown.js';
 
 export interface PageUpdate {
   path: string;
@@ -41,7 +41,7 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const hasLegend = before.includes(LEGEND_MARKER);
   const page = await fillMarkers(await withMarkers(before, data), async (name) => {
     if (name === 'legend')
-      return `[How to read these tables](${relativeWithSlashes(data.folder, LEGEND_PAGE)})`;
+      return `[How to read these tables](${linkTarget(relativeWithSlashes(data.folder, LEGEND_PAGE))})`;
     if (name === 'verdicts') return verdictsLine(data);
     if (name === 'title') return `# ${escapeMarkdown(dataPackage.title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))

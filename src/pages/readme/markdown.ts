@@ -10,6 +10,11 @@ function pathOf(target = ''): string | undefined {
   return path === '' || /^(\w+:|\/\/)/.test(path) ? undefined : posix.normalize(path);
 }
 
+/** Encodes a path for a Markdown link, which a space or parenthesis would end. */
+export function linkTarget(path: string): string {
+  return path.split('/').map(encodeURIComponent).join('/').replaceAll('(', '%28').replaceAll(')', '%29');
+}
+
 export function linkedPaths(page: string): string[] {
   return [...page.matchAll(CODE_OR_LINK)].flatMap(([, , , link, picture]) => pathOf(link ?? picture) ?? []);
 }
