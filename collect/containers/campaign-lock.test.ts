@@ -8,8 +8,8 @@ import { lockCampaign, wasKilled } from './campaign-lock.js';
 const isRoot = process.getuid!() === 0;
 
 test('a lock that another user has left says to choose another name', { skip: !isRoot }, () => {
-  // below the shared folder itself, because the other user may not read the folders of tests
-  const folder = mkdtempSync(join(tmpdir(), 'shared-'));
+  // not below TMPDIR, which the other user may be unable to enter
+  const folder = mkdtempSync('/tmp/shared-');
   chmodSync(folder, 0o1777);
   const path = join(folder, 'dqlite-reliability-mine.lock');
   writeFileSync(path, '1 1 another-boot');

@@ -13,7 +13,7 @@ const LEFT: Record<string, [leave: (path: string) => void, says: RegExp]> = {
     () => {},
     /^cannot read .*operations\.parquet: it is missing, but datapackage\.json lists it: fetch/,
   ],
-  'a link to nothing': [(path) => symlinkSync('../annex/content', path), /it is missing, but/],
+  'a link to nothing': [(path) => symlinkSync('../annex/content', path, 'junction'), /it is missing, but/],
   'a pointer of Git LFS': [
     (path) => writeFileSync(path, POINTER),
     /it is a pointer of Git LFS, .*"git lfs pull"/,

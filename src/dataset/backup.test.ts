@@ -16,7 +16,7 @@ const fail = async () => assert.fail('no new dataset');
 
 test('whatever meets a dataset that a killed command had moved aside puts it back', async (context) => {
   const { folder, data } = await madeUpDataset(context);
-  symlinkSync('data', join(folder, 'link'));
+  symlinkSync('data', join(folder, 'link'), 'junction');
   const uses = [
     () => readDataPackage(data),
     () => readDataPackage(join(folder, 'link')),

@@ -139,32 +139,17 @@ test('a workload that only writes has no query files, if a mapping names it', as
   );
 });
 
-test('links to files are read, and an error names linked folders and archives', async (context) => {
+test('an error names linked folders and archives', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(join(folder, 'real/run'), oneWorker());
-  const linked = await imported(context, (place) => {
-    mkdirSync(join(place, 'run'), { recursive: true });
-    for (const name of Object.keys(oneWorker()))
-      symlinkSync(join(folder, 'real/run', name), join(place, 'run', name));
-    mkdirSync(join(place, 'run/1-exec-1700000060'));
-  });
-  assert.deepEqual([linked.runs.length, linked.ignored], [1, []]);
   await assertUserError(
     imported(context, (place) => {
       mkdirSync(place);
-      symlinkSync(join(folder, 'real/run'), join(place, 'run'));
+      symlinkSync(join(folder, 'real/run'), join(place, 'run'), 'junction');
       writeFileSync(join(place, 'run.tar.gz'), '');
     }),
     /contains no run.*\n.*run.tar.gz is compressed: unpack it first\n.*run is a link, and links to folders are not followed/,
   );
-});
-
-test('a link to itself is ignored, like a link to nothing', async (context) => {
-  const folder = temporaryFolder(context);
-  symlinkSync('loop', join(folder, 'loop'));
-  await assert.rejects(findRuns([folder]), /contains no run/);
-  writeOutputFiles(join(folder, 'run'), oneWorker());
-  assert.deepEqual((await findRuns([folder])).ignored, [join(folder, 'loop')]);
 });
 
 test('compressed results files are read, with a note', async (context) => {

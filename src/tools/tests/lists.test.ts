@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
-import { execa, execaNode } from 'execa';
+import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { test } from 'vitest';
 import { COMMANDS } from '../../cli/commands/index.js';
 import { packagePath } from '../../common/paths.js';
@@ -32,10 +31,11 @@ test('the type of the figures’ names has each built-in figure', () => {
   assert.deepEqual(type.match(/(?<=')[a-z-]+(?=')/g), names.sort());
 });
 
-test('npx tsc is the compiler of the build', async () => {
-  const ofNpx = await execa(packagePath('node_modules/.bin/tsc'), ['--version']);
-  const ofBuild = await execaNode(packagePath('node_modules/@build/typescript/bin/tsc'), ['--version']);
-  assert.equal(ofNpx.stdout, ofBuild.stdout);
+test('npx tsc is the compiler of the build', () => {
+  const command = packagePath('node_modules/.bin/tsc');
+  // on Windows, npm writes a script that names the program
+  const target = lstatSync(command).isSymbolicLink() ? readlinkSync(command) : readFileSync(command, 'utf8');
+  assert.match(target, /\.\.\/@build\/typescript\/bin\/tsc\b/);
 });
 
 test('the map in CONTRIBUTING.md has each folder of the code, and no other', () => {
