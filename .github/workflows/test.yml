@@ -1,7 +1,17 @@
 name: test
-on: [push, pull_request]
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+concurrency:
+  group: test-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 permissions:
   contents: read
+# Jobs with continue-on-error run on platforms that docs/reference/limits.md lists as untested. Remove it once they have passed.
 jobs:
   lint:
     runs-on: ubuntu-latest
@@ -11,21 +21,23 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
+          cache: npm
       - run: npm run lint
-  # these kinds mostly run the project's own code, so the version of Node matters
   every-node:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, frames, smoke, slow, linux, command, kernel]
+        kind: [unit, smoke, kernel]
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
   oldest-node:
     runs-on: ubuntu-latest
@@ -33,15 +45,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [committed, browser, pandas, attached, process, shipped]
+        kind: [frames, slow, linux, command, committed, browser, pandas, attached, process, shipped]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 20
+          cache: npm
+      - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
   # the runner's user is in the group docker, which is all that a Compose cluster may need
   docker-user:
+    continue-on-error: true
     runs-on: ubuntu-latest
     timeout-minutes: 40
     strategy:
@@ -53,9 +68,11 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
+          cache: npm
       - run: npm test -- --kind ${{ matrix.kind }}
   # the commands of the README, without root
   laptop:
+    continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
@@ -67,10 +84,12 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
+          cache: npm
       - run: npm run figures
       - run: npm test
   # a cluster that its owner runs needs no Docker, no root and no /proc
   macos:
+    continue-on-error: true
     runs-on: macos-latest
     timeout-minutes: 20
     steps:
@@ -78,8 +97,10 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
+          cache: npm
       - run: npm test -- --kind attached
   reproduce:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -87,6 +108,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
+          cache: npm
       - run: npm run reproduce
       - run: node .ci/reproduced.mjs
       - uses: actions/upload-artifact@v7

@@ -9,7 +9,7 @@ const imagesWith = async (filter: string) =>
   (await execa('docker', ['images', '-aq', '--filter', filter], { lines: true })).stdout;
 const build = (name: string, ...lines: string[]) =>
   execa('docker', ['build', '-t', name, '-'], { input: lines.join('\n') });
-const removeImages = (name: string) => execa('bash', [packagePath('.ci/remove-images'), name]);
+const removeImages = (...args: string[]) => execa('bash', [packagePath('.ci/remove-images'), ...args]);
 
 test('CI removes the images of a project with their stages, and no other image', async (t) => {
   const other = `${NAME}-other`;
@@ -29,4 +29,17 @@ test('CI removes the images of a project with their stages, and no other image',
   assert.deepEqual(await imagesWith(`label=${NAME}.stage`), []);
   assert.equal((await imagesWith(`reference=${other}/*`)).length, 1);
   await removeImages(NAME); // as on a machine that has none
+});
+
+test('CI keeps the images until their inputs change', async (t) => {
+  t.onTestFinished(async () => {
+    await removeImages(NAME);
+  });
+  const remaining: number[] = [];
+  for (const inputs of ['a', 'a', 'b', 'a']) {
+    await build(`${NAME}/client:trixie`, 'FROM scratch', `LABEL ${NAME}.stage=true`);
+    await removeImages(NAME, inputs);
+    remaining.push((await imagesWith(`reference=${NAME}/client`)).length);
+  }
+  assert.deepEqual(remaining, [0, 1, 0, 0]);
 });

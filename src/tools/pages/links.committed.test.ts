@@ -10,11 +10,11 @@ import { brokenLinks } from '../testing/links.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 // `npm run lint` follows the links of the repository, and package.command.test.ts those in the npm package.
+// guides.command.test.ts packs the study, and follows its links.
 
 test.for([
   ['leader-lost', ['figure-outage-anatomy.png', 'campaign.yml']],
   ['shipped/2022', ['figure-overview.png', 'campaign.yml', 'scenarios/baseline.yml']],
-  ['shipped/study', ['figure-overview.png']],
 ] as const)('all links and pictures in the package of data/%s resolve', async ([name, named], context) => {
   const folder = temporaryFolder(context);
   await pack(packagePath('data', name), join(folder, 'a.tar'), packedPage);

@@ -17,28 +17,34 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
     return requireAll(await runKind(options.kind, ['--reporter=verbose', ...filters]));
   }
   if (filters.length > 0) return requireAll(await vitest(kinds, filters));
-  const passed = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
-  for (const kind of kinds) await installFor(kind);
+  const stages = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
+  if (kinds.some((kind) => describeKind(kind).needs))
+    stages.push(await stage('installation', () => installAll(kinds)));
   const untimed = kinds.filter((kind) => !describeKind(kind).alone);
   const timed = kinds.filter((kind) => describeKind(kind).alone);
-  passed.push(
-    ...(await Promise.all([
-      stage(untimed.join(', '), () => vitest(untimed, [])),
-      timed.length === 0 || stage('images and programs', buildForClusters),
-    ])),
-  );
+  const parallel = [stage(untimed.join(', '), () => vitest(untimed, []))];
+  if (timed.length > 0) parallel.push(stage('images and programs (in parallel)', buildForClusters));
+  stages.push(...(await Promise.all(parallel)));
   // busy cores would stall the nodes and their load, so nothing runs beside these
-  for (const kind of timed) passed.push(await stage(kind, () => runKind(kind, [])));
+  for (const kind of timed) stages.push(await stage(kind, () => runKind(kind, [])));
+  if (timed.length > 0) print(`\nTime by stage:\n${stages.map(({ line }) => `  ${line}`).join('')}`);
   if (!options.rest) print(notRunText(kinds));
-  if (!passed.every(Boolean)) print('A stage has FAILED: see above.\n');
-  requireAll(...passed);
+  const allPassed = stages.every(({ passed }) => passed);
+  if (!allPassed) print('A stage has FAILED: see above.\n');
+  requireAll(allPassed);
 }
 
-async function stage(name: string, work: () => Promise<boolean>): Promise<boolean> {
+async function stage(name: string, work: () => Promise<boolean>): Promise<{ passed: boolean; line: string }> {
   const start = performance.now();
   const passed = await work();
-  print(`${passed ? 'passed' : 'FAILED'} in ${Math.round((performance.now() - start) / 1000)} s: ${name}\n`);
-  return passed;
+  const line = `${passed ? 'passed' : 'FAILED'} in ${Math.round((performance.now() - start) / 1000)} s: ${name}\n`;
+  print(line);
+  return { passed, line };
+}
+
+async function installAll(kinds: readonly Kind[]): Promise<true> {
+  for (const kind of kinds) await installFor(kind);
+  return true;
 }
 
 async function buildForClusters(): Promise<boolean> {

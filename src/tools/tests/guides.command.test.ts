@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../index.js';
+import { brokenLinks } from '../testing/links.js';
 import { temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
 
@@ -92,6 +93,12 @@ test('the guide to datasets', async (context) => {
     printed.push(await type(command, cwd));
   assertShowsOutput('datasets', printed);
   assert.ok(existsSync(join(cwd, 'data/both/README.md')));
+  const received = temporaryFolder(context);
+  await execa('tar', ['-xf', join(cwd, 'study.tar'), '--strip-components=1'], { cwd: received });
+  const files = readdirSync(received, { recursive: true, encoding: 'utf8' });
+  for (const file of ['README.md', 'performance.csv', 'fault_labels.csv', 'figure-overview.png'])
+    assert.ok(files.includes(file), file);
+  assert.deepEqual(brokenLinks(received, files), []);
   const data = await openDataset(join(cwd, 'data/theirs'));
   context.onTestFinished(() => data.close());
   for (const query of blocksOf('reference/datasets', 'sql'))
