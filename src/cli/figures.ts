@@ -10,8 +10,9 @@ import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/place
 import { sourceOf } from '../dataset/source.js';
 import { figures, figuresOf, MAIN_FIGURES, shippedDataOf } from '../figures/index.js';
 import { cacheKey, lacksFurtherFigures, rememberNoFurtherFigures } from '../figures/output/cache.js';
+import { checkFigures } from '../figures/output/check.js';
 import { checkChoices } from '../figures/output/check-choices.js';
-import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
+import { chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
 import { added, compileErrors } from '../figures/parts/added.js';
@@ -72,10 +73,11 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     files.length === 0 &&
     !findDataset(REFERENCE);
   // beside the five plots, each figure names its own dataset, so no note tells of the default
-  const isMixed = files.length === 0 && !options.watch && studyBeside(REFERENCE) !== undefined;
-  const unnamed = isBareInPackage ? EXAMPLE : isMixed ? pathOf(REFERENCE) : undefined;
+  const defaultData = pathOf(REFERENCE) ?? EXAMPLE;
+  const isMixed = files.length === 0 && !options.watch && studyBeside(defaultData) !== undefined;
+  const silentDefault = isBareInPackage || isMixed ? defaultData : undefined;
   await using datasets = dataPool();
-  const source = await datasets.choose({ ...options, data: options.data ?? unnamed });
+  const source = await datasets.choose({ ...options, data: options.data ?? silentDefault });
   const { data, database } = source;
   if (options.watch) {
     await datasets.open(data, database); // fail now if the dataset cannot be opened
@@ -100,9 +102,16 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     study,
     hasOwnFiles: files.length > 0,
   };
+  if (study && data === EXAMPLE && !isBareInPackage) printAside(exampleNote(drawing.chosen, options.run));
   await (isBareInPackage ? drawInPackage : draw)(drawing, options);
   if (dataKey && existsSync(out) && drawing.chosen.every((figure) => figures.includes(figure)))
     await rememberNoFurtherFigures(out, dataKey);
+}
+
+function exampleNote(chosen: readonly Figure[], run: string | undefined): string {
+  const names = chosen.map(({ name }) => name).filter((name) => !shippedDataOf(name, run));
+  if (names.length === 0) return '';
+  return `note: there is no ${REFERENCE} here, so the command uses the example ${EXAMPLE} for ${names.join(', ')}. For another dataset, add --data DIR.\n`;
 }
 
 /** The figures of one folder. */

@@ -31,7 +31,10 @@ export const figures: DefineCommand = (program) => {
         'draw a Vega-Lite file (.vl.json) that you edited, instead of a dataset. The pictures are written next to the file, or to --out',
       ).conflicts([...CHOICE_NAMES]),
     )
-    .option('--check', 'draw nothing, but fail if a .vl.json file in --out does not match the dataset')
+    .option(
+      '--check',
+      'write nothing, but fail if a spec, picture or table in --out does not match the dataset',
+    )
     .option('--watch', 'redraw whenever the dataset or the code of a figure changes')
     .configureHelp(
       examples(

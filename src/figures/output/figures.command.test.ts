@@ -12,7 +12,8 @@ import { INTER, readFonts } from '../render/fonts.js';
 import { readPalette } from '../render/palette.js';
 import { svgSize } from '../render/svg.js';
 import { parseWidth } from '../render/width.js';
-import { checkFigures, chooseFigures, type FigureJob, renderFigures } from './figures.js';
+import { checkFigures } from './check.js';
+import { chooseFigures, type FigureJob, renderFigures } from './figures.js';
 
 const data = await openSynthetic(afterFile, { operations: 30_000 });
 let out: string;
@@ -37,6 +38,7 @@ const job = (changes: Partial<FigureJob> = {}): FigureJob => ({
 test('a figure is written as SVG, PDF, PNG and spec, with an index and captions', async () => {
   await renderFigures(job());
   assert.deepEqual((await readdir(out)).sort(), [
+    '.figure-cache.json',
     ...['csv', 'pdf', 'png', 'svg', 'vl.json'].map((ending) => `baseline.${ending}`),
     'captions.json',
     'captions.tex',

@@ -1,21 +1,13 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from '../../common/bundled/zod.js';
 import { UserError, unknownName } from '../../common/errors.js';
-import { writeFileWhole } from '../../common/files.js';
 import { containsInput, refuseOverwrite } from '../../common/inputs.js';
-import { parseJson } from '../../common/parse-json.js';
-import { readText } from '../../common/read-text.js';
 import type { Figure, Queryable } from '../parts/figure.js';
-import { STAND_INS } from '../parts/former-figures.js';
-import { type FigureCache, openCache } from './cache.js';
+import { cachedDrawing } from './cache.js';
 import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js';
-import { formerFilesOf, linkFormerNames } from './former-files.js';
+import { readFileList } from './file-list.js';
+import { OutputFolder } from './folder.js';
+import { formerNamesOf } from './former-files.js';
 import { captionsTex, entriesOf, type FigureOutcome, PAGE_FILES, type PagesJob, pagesOf } from './pages.js';
-
-const SPEC_EXTENSION = '.vl.json';
-
-type Files = Readonly<Record<string, string | Uint8Array>>;
 
 export interface FigureJob extends PagesJob {
   open(figure: Figure): Promise<Queryable>;
@@ -43,84 +35,75 @@ export function chooseFigures(all: readonly Figure[], names: readonly string[], 
   return run ? kept.filter((one) => one.ofRun) : kept;
 }
 
-/** Makes the specs again, and returns how the files in `out` differ from them. */
-export async function checkFigures(job: FigureJob): Promise<string[]> {
-  const differences: string[] = [];
-  const outcomes = await renderFigures(
-    { ...job, skipPictures: true, withFormerNames: false, cacheKeyOf: undefined },
-    async (path, content) => {
-      const difference = fileDifference(path, content);
-      if (difference) differences.push(difference);
-    },
-  );
-  for (const { figure, missing } of outcomes) {
-    const spec = join(job.out, `${fileStem(figure, job)}${SPEC_EXTENSION}`);
-    if (missing !== undefined && existsSync(spec) && !Object.hasOwn(STAND_INS, figure.name))
-      differences.push(`${spec}: exists, but the figure cannot be drawn from this dataset (${missing})`);
-  }
-  return differences;
-}
-
-/** Tells how a stored spec differs from `content`. Other files are not compared. */
-function fileDifference(path: string, content: unknown): string | undefined {
-  if (!path.endsWith(SPEC_EXTENSION)) return undefined;
-  const difference = existsSync(path)
-    ? specDifference(parseJson(readText(path), path, z.unknown()), JSON.parse(String(content)))
-    : 'is missing';
-  return difference && `${path}: ${difference}`;
-}
-
-/** Draws the figures with their index page and captions, and passes each file to `write` as soon as it is ready. */
-export async function renderFigures(job: FigureJob, write = writeFileWhole): Promise<FigureOutcome[]> {
+/** Draws the figures with their index page and captions, and writes each figure as soon as it is ready. */
+export async function renderFigures(job: FigureJob): Promise<FigureOutcome[]> {
   const outcomes: FigureOutcome[] = [];
-  const writeAll = (files: Files) =>
-    Promise.all(Object.entries(files).map(([name, content]) => write(join(job.out, name), content)));
-  const cache = openCache(job.out);
-  const drawings = drawChanged(job, cache);
-  const mayHitInput = write === writeFileWhole && containsInput(job.out);
-  for await (const { figure, drawn } of mayHitInput || job.paperFile
-    ? await checkedFirst(job, drawings)
-    : drawings) {
-    if (!drawn.isUnchanged) await writeAll(drawn.files);
+  const folder = new OutputFolder(job.out);
+  const mayBeRefused = job.paperFile || containsInput(job.out);
+  const drawings = mayBeRefused ? await checkedFirst(job, drawChanged(job)) : drawChanged(job);
+  for await (const { figure, drawn, key } of drawings) {
+    await folder.write(fileStem(figure, job), drawn, key);
     const outcome = outcomeOf({ figure, drawn });
     outcomes.push(outcome);
     job.onOutcome?.(outcome);
   }
-  if (outcomes.every(({ missing }) => missing !== undefined)) {
-    const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
-    throw new UserError(`no figure could be rendered:\n${reasons.join('\n')}`);
-  }
-  if (job.withFormerNames) await linkFormerNames(job.out, outcomes, job.exceptNames);
-  await writeAll(
-    job.paperFile
-      ? { 'captions.tex': captionsTex(entriesOf(job, outcomes), job.dataset) }
-      : pagesOf(job, outcomes),
-  );
-  await cache.save();
+  requireAnyFigure(outcomes);
+  for (const { name, target } of linksOf(job, outcomes)) await folder.link(name, target);
+  for (const [file, content] of Object.entries(pagesOfJob(job, outcomes)))
+    await folder.writePage(file, content);
   return outcomes;
+}
+
+export function pagesOfJob(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
+  return job.paperFile
+    ? { 'captions.tex': captionsTex(entriesOf(job, outcomes), job.dataset) }
+    : pagesOf(job, outcomes);
+}
+
+/** With `--run`, the names of both the link and its target end in the run. */
+function linksOf(job: FigureJob, outcomes: readonly FigureOutcome[]) {
+  return formerNamesOf(outcomes)
+    .filter(([former]) => job.withFormerNames && !job.exceptNames?.includes(former))
+    .map(([former, { figure, files }]) => ({
+      name: fileStem({ ...figure, name: former }, job),
+      target: fileStem(figure, job),
+      files: files.map((file) => former + file.slice(figure.name.length)),
+    }));
+}
+
+export function requireAnyFigure(outcomes: readonly FigureOutcome[]): void {
+  if (outcomes.some(({ missing }) => missing === undefined)) return;
+  const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
+  throw new UserError(`no figure could be rendered:\n${reasons.join('\n')}`);
+}
+
+export function requireWholePaper({ paperFile }: FigureJob, outcomes: readonly FigureOutcome[]): void {
+  const failed = paperFile && outcomes.find(({ missing }) => missing !== undefined);
+  if (failed) throw new UserError(`${paperFile}: ${failed.figure.name}: ${failed.missing}`);
 }
 
 interface DrawnFigure {
   figure: Figure;
   drawn: Drawing;
+  key?: string;
 }
 
-function outcomeOf({ figure, drawn }: DrawnFigure): FigureOutcome {
+export function outcomeOf({ figure, drawn }: DrawnFigure): FigureOutcome {
   return { ...drawn, figure, files: Object.keys(drawn.files) };
 }
 
 /** Yields all chosen figures in their order, but only draws those that the cache lacks. */
-async function* drawChanged(job: FigureJob, cache: FigureCache): AsyncGenerator<DrawnFigure> {
+async function* drawChanged(job: FigureJob): AsyncGenerator<DrawnFigure> {
+  const list = readFileList(job.out);
   const plans = job.chosen.map((figure) => {
-    const [name, key] = [fileStem(figure, job), job.cacheKeyOf?.(figure)];
-    return { figure, name, key, cached: cache.get(name, key) };
+    const key = job.cacheKeyOf?.(figure);
+    return { figure, key, cached: cachedDrawing(job.out, list.get(fileStem(figure, job)), key) };
   });
   const changed = plans.filter(({ cached }) => !cached).map(({ figure }) => figure);
   const drawings = drawFigures(job.open, changed, (figure) => ({ ...job, ...job.optionsOf?.(figure) }));
-  for (const { figure, name, key, cached } of plans) {
+  for (const { figure, key, cached } of plans) {
     const drawn: Drawing = cached ?? (await drawings.next()).value.drawn;
-    cache.set(name, key, drawn);
-    yield { figure, drawn };
+    yield { figure, drawn, key };
   }
 }
 
@@ -129,28 +112,8 @@ async function checkedFirst(job: FigureJob, drawings: AsyncIterable<DrawnFigure>
   const all: DrawnFigure[] = [];
   for await (const drawing of drawings) all.push(drawing);
   const outcomes = all.map(outcomeOf);
-  const failed = job.paperFile && outcomes.find(({ missing }) => missing !== undefined);
-  if (failed) throw new UserError(`${job.paperFile}: ${failed.figure.name}: ${failed.missing}`);
-  const links = job.withFormerNames ? formerFilesOf(outcomes, job.exceptNames) : [];
-  const names = [...outcomes.flatMap(({ files }) => files), ...links.map(({ link }) => link), ...PAGE_FILES];
-  refuseOverwrite(names.map((name) => join(job.out, name)));
+  requireWholePaper(job, outcomes);
+  const names = [...outcomes, ...linksOf(job, outcomes)].flatMap(({ files }) => files);
+  refuseOverwrite([...names, ...PAGE_FILES].map((name) => join(job.out, name)));
   return all;
-}
-
-/** Numbers this close count as equal, because a floating-point sum depends on the order of its terms. Above 1, the limit is relative. */
-const TOLERANCE = 1e-6;
-
-function specDifference(stored: unknown, expected: unknown, path = ''): string | undefined {
-  if (stored === expected) return undefined;
-  if (typeof stored === 'number' && typeof expected === 'number')
-    if (Math.abs(stored - expected) <= TOLERANCE * Math.max(1, Math.abs(expected))) return undefined;
-  if (isObject(stored) && isObject(expected))
-    return Object.keys({ ...stored, ...expected })
-      .map((key) => specDifference(stored[key], expected[key], path ? `${path}.${key}` : key))
-      .find(Boolean);
-  return `${path} is ${JSON.stringify(stored)}, but the dataset gives ${JSON.stringify(expected)}`;
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
 }

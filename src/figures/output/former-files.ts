@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { linkBeside } from '../../common/files.js';
 import { figures } from '../index.js';
 import { successorsAmong } from '../parts/former-figures.js';
 import { fileStem } from './draw.js';
@@ -8,29 +7,12 @@ import { type FigureOutcome, isOutdated, type PagesJob, readEntries } from './pa
 
 /** Returns each former name with the drawn figure that it stands for. */
 export function formerNamesOf(outcomes: readonly FigureOutcome[]) {
-  const drawn = outcomes.flatMap(({ figure: { name }, files }) => (files.length > 0 ? { name, files } : []));
+  const drawn = outcomes.flatMap(({ figure, files }) =>
+    files.length > 0 ? { name: figure.name, figure, files } : [],
+  );
   return successorsAmong(
     drawn,
     outcomes.flatMap(({ figure, lacksData }) => (lacksData ? figure.name : [])),
-  );
-}
-
-/** Returns the files that have former names, each with the drawn file that it links to. */
-export function formerFilesOf(outcomes: readonly FigureOutcome[], except: readonly string[] = []) {
-  return formerNamesOf(outcomes)
-    .filter(([former]) => !except.includes(former))
-    .flatMap(([former, { name, files }]) =>
-      files.map((target) => ({ link: former + target.slice(name.length), target })),
-    );
-}
-
-export async function linkFormerNames(
-  out: string,
-  outcomes: readonly FigureOutcome[],
-  except?: readonly string[],
-): Promise<void> {
-  await Promise.all(
-    formerFilesOf(outcomes, except).map(({ link, target }) => linkBeside(join(out, link), target)),
   );
 }
 

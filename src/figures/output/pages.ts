@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from '../../common/bundled/zod.js';
 import { html, htmlPage } from '../../common/html.js';
 import { escapeLatex } from '../../common/latex.js';
 import { readIfThere } from '../../common/read-if-there.js';
@@ -7,6 +8,7 @@ import { figures } from '../index.js';
 import { type Captions, type Figure, groupByReason } from '../parts/figure.js';
 import { successorsAmong } from '../parts/former-figures.js';
 import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
+import { FILE_NAME } from './file-list.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
 export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>, Partial<Captions> {
@@ -26,7 +28,7 @@ export interface Source {
   checksum: string;
 }
 
-const CAPTIONS_FILE = 'captions.json';
+export const CAPTIONS_FILE = 'captions.json';
 export const PAGE_FILES = ['index.html', 'captions.tex', CAPTIONS_FILE] as const;
 
 export interface PagesJob extends DrawOptions {
@@ -84,8 +86,18 @@ export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): En
   });
 }
 
+const ENTRIES = z.array(
+  z.object({ name: z.string(), title: z.string(), question: z.string(), files: z.array(FILE_NAME) }),
+);
+
+/** Returns no entries if captions.json is missing, damaged, or a file of the user. */
 export function readEntries(out: string): Entry[] {
-  return JSON.parse(readIfThere(join(out, CAPTIONS_FILE)) ?? '[]');
+  try {
+    const entries = JSON.parse(readIfThere(join(out, CAPTIONS_FILE)) ?? '[]');
+    return ENTRIES.safeParse(entries).success ? entries : [];
+  } catch {
+    return [];
+  }
 }
 
 /** Whether a figure was drawn from other data than it would be now. */

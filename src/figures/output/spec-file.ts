@@ -1,8 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { z } from '../../common/bundled/zod.js';
 import { UserError } from '../../common/errors.js';
-import { writeFileWhole } from '../../common/files.js';
-import { readInput, refuseOverwrite } from '../../common/inputs.js';
+import { readInput } from '../../common/inputs.js';
 import { parseJson } from '../../common/parse-json.js';
 import { say } from '../../common/say.js';
 import type { Spec } from '../parts/figure.js';
@@ -12,6 +11,7 @@ import { fontStack, INTER } from '../render/fonts.js';
 import { type RenderOptions, renderSpec } from '../render/render.js';
 import { restoreColourNames } from '../render/theme.js';
 import { renderPictures } from './draw.js';
+import { OutputFolder } from './folder.js';
 
 /** Draws a spec that the user edited, such as the `.vl.json` of a figure. Returns the paths of the pictures. */
 export async function drawSpecFile(file: string, out = dirname(file), options: RenderOptions = {}) {
@@ -26,8 +26,8 @@ export async function drawSpecFile(file: string, out = dirname(file), options: R
   if (rendered.note) say(`warning: ${file}: ${rendered.note}`);
   const name = basename(file).replace(/(\.vl)?\.json$/i, '');
   const pictures = Object.entries(await renderPictures(rendered, name, fonts));
-  const files = new Map(pictures.map(([extension, content]) => [join(out, `${name}.${extension}`), content]));
-  refuseOverwrite([...files.keys()]);
-  for (const [path, content] of files) await writeFileWhole(path, content);
-  return [...files.keys()];
+  const files = Object.fromEntries(pictures.map(([extension, content]) => [`${name}.${extension}`, content]));
+  // listed apart from a figure of the same name, whose other files must stay
+  await new OutputFolder(out).write(`(spec ${name})`, { files });
+  return Object.keys(files).map((picture) => join(out, picture));
 }

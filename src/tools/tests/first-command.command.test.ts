@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
 
 const SOURCES = [
   'src',
@@ -23,7 +23,13 @@ test('a new clone draws without the development tools, and draws again when its 
     execa('npm', ['run', 'figures', '--prefer-offline', '--', '--only', 'baseline'], { cwd });
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
 
-  await draw();
+  // a committed picture can differ from a new one, for example on another platform
+  writeOutputFiles(cwd, { 'figures/baseline.png': 'committed', 'figures/baseline.svg': 'committed' });
+  for (const args of ['init', 'add figures', '-c user.name=a -c user.email=a commit --no-gpg-sign -m a'])
+    await execa('git', args.split(' '), { cwd });
+  writeFileSync(join(cwd, 'figures/baseline.svg'), 'edited');
+
+  assert.deepEqual((await draw()).stderr.match(/\S+\.bak/g), ['baseline.svg.bak']);
   assert.equal(
     read('figures/baseline.vl.json'),
     readFileSync(packagePath('figures/baseline.vl.json'), 'utf8'),

@@ -109,6 +109,14 @@ test('a bare `figures` draws the README’s picture first, and still draws the e
   assertTells(read('figures/example/captions.tex'), '{example}{baseline}');
 });
 
+test('`figures --out` mentions the example only for figures that use it', async () => {
+  assert.doesNotMatch(await run('figures --only baseline --out chosen'), /example/);
+  assert.match(
+    await run('figures --only baseline,databases --out chosen'),
+    /uses the example \S+ for databases\./,
+  );
+});
+
 test('the five plots are of the user’s data/reference, if there is one', async () => {
   const folder = join(installed.folder, 'own');
   await cp(packagePath('data/shipped/example'), join(folder, 'data/reference'), { recursive: true });

@@ -1,0 +1,38 @@
+import { constants, copyFile } from 'node:fs/promises';
+import { basename, dirname, resolve } from 'node:path';
+import { UserError } from '../../common/errors.js';
+import { isCheckout, isInside, packagePath } from '../../common/paths.js';
+import { say } from '../../common/say.js';
+import { checksumOf, checksumOfFile } from './file-list.js';
+
+/** Copies a file to the first free name of `FILE.bak`, `FILE.2.bak` and so on. */
+export async function backUp(path: string): Promise<void> {
+  if (await isCommittedFigure(path)) return;
+  for (let number = 1; ; number++) {
+    const backup = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;
+    try {
+      await copyFile(path, backup, constants.COPYFILE_EXCL);
+      return say(`note: ${path} may be your own work, so it was backed up as ${basename(backup)}`);
+    } catch (cause) {
+      const { code } = cause as NodeJS.ErrnoException;
+      if (code === 'EEXIST') continue;
+      throw new UserError(
+        `${path} was not replaced, because it cannot be backed up as ${backup} (${code})\nMove the file, or choose another folder for the output`,
+        { cause },
+      );
+    }
+  }
+}
+
+/** The figures that come with a clone are in no list, but git has them. */
+async function isCommittedFigure(path: string): Promise<boolean> {
+  if (!isCheckout || !isInside(packagePath('figures'), resolve(path))) return false;
+  const { execa } = await import('execa');
+  const { failed, stdout } = await execa('git', ['cat-file', 'blob', `HEAD:./${basename(path)}`], {
+    cwd: dirname(path),
+    encoding: 'buffer',
+    stripFinalNewline: false,
+    reject: false,
+  });
+  return !failed && checksumOf(stdout) === checksumOfFile(path);
+}
