@@ -3,12 +3,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasStamp, root } from './checkout.mjs';
-import { discardPendingInstall, replacePackages } from './staged-install.mjs';
+import { discardPendingInstall, NPM_STAMP, replacePackages } from './staged-install.mjs';
 
 const STAMP = 'node_modules/.dqlite-reliability';
 const DRAWING_STAMP = `${STAMP}-for-drawing`;
-/** npm writes this at the end of an installation. */
-const NPM_STAMP = 'node_modules/.package-lock.json';
 
 /** Whether the installed packages are those of the lock file. */
 export function isInstalled() {

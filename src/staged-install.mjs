@@ -17,6 +17,8 @@ import {
 import { isAbsolute, join } from 'node:path';
 import { fail, root, say } from './checkout.mjs';
 
+/** npm writes this at the end of an installation. */
+export const NPM_STAMP = 'node_modules/.package-lock.json';
 const MODULES = join(root, 'node_modules');
 const STAGING = join(root, 'dist/.install');
 /** A complete installation that has not yet replaced node_modules. */
@@ -31,7 +33,7 @@ const PENDING = join(root, 'dist/.pending-modules');
 export function replacePackages(manifest, stamp, flags = []) {
   const folder = createStagingProject(manifest);
   if (!npmCi(folder, flags)) {
-    remove(STAGING);
+    remove(folder);
     fail('npm ci failed, so node_modules was left unchanged. Fix the error above, and run the command again');
   }
   redirectJunctions(folder);
@@ -78,9 +80,9 @@ function movePendingIntoPlace() {
 
 /** @param {object} manifest */
 function createStagingProject(manifest) {
-  remove(STAGING);
+  // npm outlives an interrupted command. If its folder were removed now, it would discard cache entries that the next npm is reading
   mkdirSync(STAGING, { recursive: true });
-  const folder = mkdtempSync(join(STAGING, 'project-')); // the npm of a killed command may still be writing to its own
+  const folder = mkdtempSync(join(STAGING, 'project-'));
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
   for (const path of ['package-lock.json', '.npmrc', ...localPackages().map(({ source }) => source)])
     if (existsSync(join(root, path)))
@@ -130,5 +132,5 @@ function npmCi(cwd, flags) {
     cwd,
     stdio: ['ignore', 2, 2],
   });
-  return status === 0;
+  return status === 0 && existsSync(join(cwd, NPM_STAMP));
 }

@@ -13,11 +13,13 @@ fs.rmSync('node_modules', { recursive: true, force: true });
 fs.mkdirSync('node_modules');
 if (process.env.TROUBLE === 'killed in npm') process.kill(Number(process.env.COMMAND_PID), 'SIGKILL');
 if (['offline', 'killed in npm'].includes(process.env.TROUBLE)) process.exit(1);
+if (process.env.TROUBLE === 'cut short with status 0') process.exit(0);
 const { dependencies, devDependencies } = JSON.parse(fs.readFileSync('package.json', 'utf8'));
 for (const name of Object.keys({ ...dependencies, ...devDependencies })) {
   if (name === 'local') fs.symlinkSync(fs.realpathSync('local'), 'node_modules/local', 'junction');
   else fs.writeFileSync('node_modules/' + name + '.js', '');
-}`;
+}
+fs.writeFileSync('node_modules/.package-lock.json', '');`;
 
 const PRELOAD = `
 const fs = require('node:fs');
@@ -38,7 +40,12 @@ const done = () => true;
 export const addedFigures = () => [];
 export { done as build, done as buildForDrawing, done as isBuilt, done as isBuiltForDrawing };`;
 
-type Trouble = 'offline' | 'killed in npm' | 'killed while replacing' | 'mount point';
+type Trouble =
+  | 'offline'
+  | 'cut short with status 0'
+  | 'killed in npm'
+  | 'killed while replacing'
+  | 'mount point';
 
 /** A clone with the real install scripts. Each of its commands only loads a package. */
 function newClone(context: TestContext, devDependencies: object = { vitest: '1' }) {
@@ -69,7 +76,7 @@ function newClone(context: TestContext, devDependencies: object = { vitest: '1' 
   return { root, run, has: (name: string) => existsSync(join(root, 'node_modules', `${name}.js`)) };
 }
 
-test.for(['offline', 'killed in npm', 'killed while replacing'] as const)(
+test.for(['offline', 'cut short with status 0', 'killed in npm', 'killed while replacing'] as const)(
   'figures still works offline after an install that was %s',
   async (trouble, context) => {
     const { root, run, has } = newClone(context);
@@ -82,6 +89,15 @@ test.for(['offline', 'killed in npm', 'killed while replacing'] as const)(
     assert.deepEqual(readdirSync(join(root, 'dist')), ['src']);
   },
 );
+
+test('a retry leaves the folder of an interrupted npm alone, because it may still be running', async (context) => {
+  const { root, run } = newClone(context);
+  const stagingFolders = () => readdirSync(join(root, 'dist/.install'));
+  await assert.rejects(run('summary', 'killed in npm'));
+  const [interrupted] = stagingFolders();
+  await assert.rejects(run('summary', 'offline'));
+  assert.deepEqual(stagingFolders(), [interrupted]);
+});
 
 test('a failed update keeps the full installation', async (context) => {
   const { root, run, has } = newClone(context);
