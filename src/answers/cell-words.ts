@@ -21,7 +21,7 @@ export interface ShortOutage {
   mean: string;
   /** `3.7–5.8`; empty if there is nothing to tell. */
   range: string;
-  /** What else the whole phrase says: `a third failed`, `only writes`, `until lifted`, `not recovered in 1 of 10`. */
+  /** What else the whole phrase says: `a third affected`, `only writes`, `until lifted`, `not recovered in 1 of 10`. */
   remarks: string[];
 }
 
@@ -70,7 +70,7 @@ export function matrixOutage(one: Impact): ShortOutage {
   return { mean: mean === NOT_BACK ? STILL_DOWN : mean, range, remarks: remarks.map(shorten) };
 }
 
-/** The same for a table: `40 s (39 to 40), a third failed`. */
+/** The same for a table: `40 s (39 to 40), a third affected`. */
 export function outageCell(one: Impact): string {
   const { mean, range, remarks } = shortOutage(one);
   return [range ? `${mean} (${range.replace('–', ' to ')})` : mean, ...remarks].join(', ');
@@ -78,7 +78,7 @@ export function outageCell(one: Impact): string {
 
 function depthRemark(runs: readonly RunValues[]): string | false {
   const { of, share } = depthOf(runs);
-  if (of === 'requests') return share !== undefined && `${share} ${wereOnlySlow(runs) ? 'slow' : 'failed'}`;
+  if (of === 'requests') return share !== undefined && `${share} ${wereOnlySlow(runs) ? 'slow' : 'affected'}`;
   return share ? `${share} of ${of}` : `only ${of}`;
 }
 

@@ -67,7 +67,28 @@ test('if no trial was back, no time is told, but the depth is', () => {
 test('over trials, a long disruption counts for more of the depth than a short one', () => {
   const trial = (disruption_s: number, share: number) => ({ disruption_s, requests_hit: share });
   // 0.1 + 0.1 + 1 of 10.2 s
-  assert.equal(depthWords([trial(0.1, 1), trial(0.1, 1), trial(10, 0.1)]), 'a tenth of the requests failed');
+  assert.equal(
+    depthWords([trial(0.1, 1), trial(0.1, 1), trial(10, 0.1)]),
+    'a tenth of the requests were late or failed',
+  );
+});
+
+test('late requests are not called failed because a few others failed', () => {
+  const run = { disruption_s: 10, longest_gap_s: 0.2, requests_hit: 0.5, failed: 1 };
+  assert.equal(depthWords([run]), 'half of the requests were late or failed');
+  const frozen = of('frozen');
+  const withFailure = { ...frozen, runs: frozen.runs.map((trial) => ({ ...trial, failed: 1 })) };
+  assert.match(outageCell(withFailure), /^12 s, a third affected/);
+});
+
+test('an outage without responses is down, although requests due in its last second succeed in time', () => {
+  const run = { disruption_s: 1.8, longest_gap_s: 1.6, requests_hit: 0.5, failed: 32 };
+  assert.equal(depthWords([run]), 'down');
+  assert.equal(depthWords([{ ...run, reads_hit: 0.3, writes_hit: 1 }]), 'down');
+  assert.equal(
+    depthWords([{ ...run, disruption_s: 0.2, longest_gap_s: 0.2 }]),
+    'half of the requests were late or failed',
+  );
 });
 
 test('a run of the oldest datasets has its longest gap', () => {

@@ -49,8 +49,20 @@ export interface Depth {
   readonly share?: string;
 }
 
+/** A shorter gap makes no request late, and may be a normal pause of the workload. */
+const MIN_SILENCE_S = 1;
+
+/** Requests that are due in the last second of a silence still succeed in time, so the error rate understates a short one. */
+function wereMostlySilent(runs: readonly RunValues[]): boolean {
+  const silencesS = runs.map(({ longest_gap_s: gapS, disruption_s: lengthS }) =>
+    gapS && gapS > MIN_SILENCE_S ? Math.min(gapS, lengthS ?? 0) : 0,
+  );
+  return sumOf(silencesS) > MIN_DOWN_SHARE * sumOf(runs.map((run) => run.disruption_s ?? 0));
+}
+
 /** Each run counts by the length of its disruption, so that a single failed request does not make a long and shallow one look deep. */
 export function depthOf(runs: readonly RunValues[]): Depth {
+  if (wereMostlySilent(runs) && !wereOnlySlow(runs)) return { of: 'requests' };
   const [reads, writes, all = 1] = (['reads_hit', 'writes_hit', 'requests_hit'] as const).map((name) => {
     const told = runs.filter((run) => run[name] != null && run.disruption_s);
     const totalS = sumOf(told.map((run) => run.disruption_s!));
@@ -76,16 +88,16 @@ function wasOnlySlow({ failed, longest_gap_s: gapS, disruption_s: lengthS }: Run
   return failed === 0 && gapS != null && (gapS <= MAX_SLOW_GAP_S || gapS < (lengthS ?? 0) / 2);
 }
 
-/** Tells how deep the disruption of some runs was: `down`, `writes down`, `slow`, or `a third of the requests failed`. */
+/** Tells how deep the disruption of some runs was: `down`, `writes down`, `slow`, or `a third of the requests were late or failed`. */
 export function depthWords(runs: readonly RunValues[]): string {
   const { of, share } = depthOf(runs);
   const isSlow = wereOnlySlow(runs);
-  if (share) return `${share} of the ${of} ${isSlow ? 'were slow' : 'failed'}`;
+  if (share) return `${share} of the ${of} were ${isSlow ? 'slow' : 'late or failed'}`;
   return `${of === 'requests' ? '' : `${of} `}${isSlow ? 'slow' : DOWN}`;
 }
 
 /**
- * The first answer for one run: `down for 5.3 s`, `a third of the requests failed for 40 s` or `not recovered: writes down for ≥ 30 s`.
+ * The first answer for one run: `down for 5.3 s`, `a third of the requests were late or failed for 40 s` or `not recovered: writes down for ≥ 30 s`.
  * Undefined if it is not measured.
  * @param limit a length above it gets the decimals that show that
  */

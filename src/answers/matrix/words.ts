@@ -49,7 +49,7 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
     ? '; their sum, and in how many of the trials'
     : '';
   return [
-    `Number: ${cells.every(hasOnlyGap) ? MEASURES.longest_gap_s.label : 'for how long reads or writes failed'}, ${trialsWordsOf(cells)}${cells.some(({ words }) => words.range) ? '; beside it their range' : ''}`,
+    `Number: ${cells.every(hasOnlyGap) ? MEASURES.longest_gap_s.label : 'for how long reads or writes were late or failed'}, ${trialsWordsOf(cells)}${cells.some(({ words }) => words.range) ? '; beside it their range' : ''}`,
     cells.some(hasOnlyGap) &&
       !cells.every(hasOnlyGap) &&
       `Of older runs: the ${MEASURES.longest_gap_s.label}`,

@@ -24,7 +24,7 @@ export async function comparisonTables(comparison: Comparison): Promise<Record<s
     'living-leader': slowLeaderTable(await livingLeaders(data)),
   }));
   return {
-    disruptions: timesTable(comparison, outageCell),
+    outages: timesTable(comparison, outageCell),
     downtimes: timesTable(comparison, (one) => timeText(one, 'downtime_s')),
     failovers: timesTable(comparison, (one) => timeText(one, 'failover_s')),
     restarts: restartsTable(comparison),

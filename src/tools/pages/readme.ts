@@ -48,6 +48,8 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
 async function fillTables(page: string, tables: Readonly<Record<string, string>>) {
   const path = packagePath(page);
   const before = await readFile(path, 'utf8');
+  const unplaced = Object.keys(tables).filter((name) => !before.includes(`<!-- ${name} -->`));
+  if (unplaced.length > 0) throw new Error(`${page} has no marker for ${unplaced.join(', ')}`);
   const after = await fillMarkers(before, async (name) => tables[name]);
   return { path, before, after };
 }

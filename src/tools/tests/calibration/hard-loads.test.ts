@@ -99,7 +99,7 @@ test.for<[string, RegExp]>([
     'early-errors',
     /not recovered: writes down for ≥ 29 s.*\n.*still worse.*: 50 % .* at the end, and 0 % before/,
   ],
-  ['early-errors-excuse-a-third', /not recovered: a third of the writes failed for ≥ 29 s/],
+  ['early-errors-excuse-a-third', /not recovered: a third of the writes were late or failed for ≥ 29 s/],
   ['only-answers', /inconclusive, because its file lacks many requests for 20 s/],
   ['only-answers-closed', /inconclusive, because its file lacks many requests for 20 s/],
   ['closed-and-slower', /^passes$/],
