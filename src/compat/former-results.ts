@@ -53,12 +53,13 @@ export const FORMER_RESULTS = {
     key: ['from_s', 'to_s', 'kind'],
     row: 'the reads, or the writes, in the window of a fault, in a run with the client (superseded by the table service_levels)',
     columns: [
-      ...pickColumns(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served'),
-      ...pickColumns(serviceLevels, 'offered', 'ok', 'fail', 'unknown', 'dropped').map(notNull),
+      ...pickColumns(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds'),
+      ...pickColumns(serviceLevels, 'served', 'offered', 'ok', 'fail', 'unknown', 'dropped').map(notNull),
       ...pickColumns(serviceLevels, 'within_100ms', 'within_1s').map(notNull),
       ...pickColumns(serviceLevels, 'p50_due_ms', 'p99_due_ms', 'p50_sent_ms', 'p99_sent_ms'),
     ],
-    perRun: `SELECT s.* FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)`,
+    perRun: `SELECT s.* FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)
+      AND served IS NOT NULL`,
   }),
   outages: formerResult({
     name: 'outages',
@@ -144,7 +145,7 @@ export const FORMER_RESULTS = {
       amount('read_mean_ms?', 'ms', 'Mean latency of the successful reads; null if there were none'),
     ],
     perRun: `SELECT run_id, seconds, served / seconds AS reads_per_s, mean_ms AS read_mean_ms
-      FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read'`,
+      FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read' AND served IS NOT NULL`,
   }),
   windows: formerResult({
     name: 'windows',
@@ -164,7 +165,7 @@ export const FORMER_RESULTS = {
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
         coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least
       FROM service_levels s JOIN (${TRIALS_WITH_WINDOW}) own USING (run_id) WHERE kind = 'read' AND driver_role <> 'client'
-        AND (fault = '${NO_FAULT}' OR (s.from_s = own.from_s AND s.to_s = own.to_s))`,
+        AND served IS NOT NULL AND (fault = '${NO_FAULT}' OR (s.from_s = own.from_s AND s.to_s = own.to_s))`,
   }),
 } as const;
 

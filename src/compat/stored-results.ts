@@ -14,6 +14,7 @@ import { RESULT_TABLES } from '../results/store/tables.js';
 import { createEstimates } from './estimates/create.js';
 import { declareFormerResults, FORMER_RESULTS } from './former-results.js';
 import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
+import { declareCorrectedWindows, withCorrectedWindows } from './overrun-windows.js';
 import { defineResultsOfFormat1 } from './results-1.js';
 import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 
@@ -48,7 +49,6 @@ export function declareStoredResults(
   const lacksRequests = untilSuccess(() => hasRows(catalog, RUNS_WITHOUT_REQUESTS));
 
   const sourceOf = async (result: Result): Promise<string> => {
-    if (hasOwnLateness && OF_LATENESS.includes(result)) return rowsSql(result);
     const { name, from, mayMixVersions } = result;
     const isUpToDate = !(await hasRows(catalog, `stored_${name} WHERE NOT ${isCurrentSql(result)}`));
     const stored = isUpToDate ? `FROM stored_${name}` : storedSql(result);
@@ -67,8 +67,10 @@ export function declareStoredResults(
   };
   for (const result of RESULT_TABLES) {
     if (result === RESULTS.impact) declareDisruptionOfSeconds(catalog);
+    if (result === RESULTS.service_levels) declareCorrectedWindows(catalog, sourceOf);
     catalog.declareView(result.name, async () => {
-      const sql = await sourceOf(result);
+      const sql = hasOwnLateness && OF_LATENESS.includes(result) ? rowsSql(result) : await sourceOf(result);
+      if (result === RESULTS.service_levels) return withCorrectedWindows(sql);
       return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
     });
   }
@@ -86,7 +88,8 @@ function declareEstimates(catalog: Catalog, folder: string): void {
     // up to release 0.4.0, estimates rested on other rules for the impact, and counted copies as trials
     const mayBeWrong =
       (await hasRows(earlier, `stored_impact WHERE NOT ${isCurrentSql(RESULTS.impact)}`)) ||
-      (await copiedRuns(earlier)).size > 0;
+      (await copiedRuns(earlier)).size > 0 ||
+      (await hasRows(earlier, 'corrected_windows'));
     if (!mayBeWrong && (await hasRows(earlier, currentRows)))
       await earlier.query(`CREATE VIEW estimates AS FROM ${currentRows}`);
     else await createEstimates(earlier);

@@ -1,5 +1,6 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Digest } from './core/digest.js';
+import { FAULT_ENDS, WINDOW } from './core/fault-ends.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, result } from './core/result.js';
 import { COUNTS_AS_TRIAL, SETTING_COLUMNS } from './core/setting.js';
@@ -11,10 +12,6 @@ const percentile = <const N extends string>(name: N, percent: number, since: str
     'ms',
     `${percent}th percentile of latency, from ${since}. Requests that did not succeed count as the slowest; null if the percentile falls on one of them`,
   );
-
-/** SQL for the window of a run: the planned time of its fault, or the whole run if there is none. */
-export const WINDOW =
-  'coalesce(inject_at_s, 0) AS from_s, least(coalesce(lift_at_s, return_at_s, duration_s), duration_s) AS to_s';
 
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
@@ -37,8 +34,11 @@ const COLUMNS = [
   amount('from_s', 's', 'Planned start of the window, from the start of the workload'),
   amount('to_s', 's', 'Planned end of the window. 0 to duration_s is the whole run'),
   kind,
-  amount('seconds', 's', 'Measured length of the window'),
-  count('served', 'Successes that ended in the window, however late'),
+  amount('seconds', 's', 'Measured length of the window. That of a fault ends when the fault is lifted'),
+  count(
+    'served?',
+    'Successes that ended in the window, however late; null if an earlier release counted past the lift, and they cannot be counted again',
+  ),
   count('offered?', 'Requests that were due in the window'),
   count('ok?', 'Requests due in the window that succeeded, however late'),
   count('fail?', 'Requests due in the window that failed, and had no effect'),
@@ -55,12 +55,12 @@ const COLUMNS = [
 
 const WINDOWS: Digest<PlannedWindow> = {
   name: 'digest_windows',
-  columns: COLUMNS,
+  columns: [...COLUMNS, { name: 'definition', type: 'INTEGER' }],
   inputs: `
-    SELECT run_id, from_s, to_s, ((to_s - from_s) * 1e9)::BIGINT::DOUBLE AS "lengthNs",
+    SELECT run_id, from_s, to_s, ((to_s - from_s) * 1e9)::BIGINT::DOUBLE AS "lengthNs", fault_end_ns::DOUBLE AS "faultEndNs",
       if(fault = '${NO_FAULT}' OR from_s <> coalesce(inject_at_s, 0), (from_s * 1e9)::BIGINT, fault_ns - start_ns)::DOUBLE AS "startNs"
     FROM (${PLANNED_WINDOWS} UNION SELECT run_id, 0, duration_s FROM runs WHERE status <> 'failed')
-      JOIN runs USING (run_id) JOIN load_times USING (run_id)`,
+      JOIN runs USING (run_id) JOIN load_times USING (run_id) LEFT JOIN (${FAULT_ENDS}) USING (run_id, from_s, to_s)`,
   rowsOf: measureWindows,
 };
 
@@ -77,7 +77,8 @@ const WINDOWS: Digest<PlannedWindow> = {
  */
 export const serviceLevels = result({
   name: 'service_levels',
-  version: 1,
+  version: 2,
+  minVersion: 1,
   row: 'a window of a run, for reads or for writes',
   key: ['from_s', 'to_s', 'kind'],
   columns: COLUMNS,

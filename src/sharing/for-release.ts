@@ -24,6 +24,9 @@ type CsvRow = Record<string, string>;
 /** No release takes this version of `impact` for its own, so each computes the missing columns, and none compares the others. */
 const PARTIAL_IMPACT_VERSION = 3;
 
+/** Without a row of `evidence`, `runs` still tells whether the fault was confirmed. Without one of `service_levels`, a trial is not measured. */
+const ROWS_MAY_BE_LEFT_OUT = ['evidence', 'service_levels'];
+
 /** @throws UserError if the dataset has runs that the release cannot read */
 export async function requireReadableBy(release: EarlierRelease, folder: string): Promise<void> {
   const unknown = unknownTo(release);
@@ -68,18 +71,20 @@ async function withoutUnknown(release: EarlierRelease, copy: string, resource: R
   const { name: table, schema } = resource;
   const unknown = unknownTo(release);
   const isKept = (column: string) => !unknown.column(table, column);
-  if (table !== 'evidence' && schema?.fields.every(({ name }) => isKept(name))) return resource;
+  if (!ROWS_MAY_BE_LEFT_OUT.includes(table) && schema?.fields.every(({ name }) => isKept(name)))
+    return resource;
   if (!resource.path.endsWith('.csv')) return resource;
   const path = join(copy, resource.path);
   const text = await readFile(path, 'utf8');
   const rows = parseRows(text);
   const columns = Object.keys(rows[0] ?? {});
-  // without a row of evidence, `runs` still tells whether the fault was confirmed
-  const isKeptRow = ({ metric = '' }: CsvRow) => !unknown.value(table, 'metric', metric);
+  const isKeptRow = (row: CsvRow) => !Object.entries(row).some((cell) => unknown.value(table, ...cell));
   if (columns.every(isKept) && rows.every(isKeptRow)) return resource;
   const leftOut = new Set([
     ...columns.filter((column) => !isKept(column) && rows.some((row) => row[column])),
-    ...rows.filter((row) => !isKeptRow(row)).map(({ metric }) => metric),
+    ...rows
+      .filter((row) => !isKeptRow(row))
+      .map(({ metric }) => metric ?? 'rows with a withdrawn throughput'),
   ]);
   if (leftOut.size > 0) say(`note: left out of ${resource.path} for ${release}: ${[...leftOut].join(', ')}`);
   const keptRows = rows.filter(isKeptRow).map((row) => ({

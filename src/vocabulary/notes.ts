@@ -4,6 +4,7 @@ export const NOTES = {
   idle: 'no writes, so the follower had nothing to replicate',
   outage: 'includes the outage, so it depends on the length of the run',
   late: 'over 5 % of the successes took more than 1 s',
+  withdrawn: 'throughput that was counted past the end of the fault is left out',
   disturbed: 'disturbed by other programs',
   behind: 'the load fell behind its schedule',
   loadIsLimit: 'the load’s own process was the limit, so the system can do more',

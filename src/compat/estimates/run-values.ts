@@ -27,8 +27,9 @@ export async function runValueFinder(data: Queryable) {
     const level = serviceLevelOf(trial, kind, comparedWith);
     if (!level) return undefined;
     const { served: successes, within_1s, seconds, mean_ms, p99_due_ms, offered } = level;
-    if (measure === 'served') return (trial.arrivals === 'open' ? within_1s! : successes) / seconds;
-    if (measure === 'answered') return successes / seconds;
+    const rateOf = (count: number | null) => (count === null ? undefined : count / seconds);
+    if (measure === 'served') return rateOf(trial.arrivals === 'open' ? within_1s : successes);
+    if (measure === 'answered') return rateOf(successes);
     if (measure === 'mean_ms') return mean_ms === null ? undefined : Math.max(mean_ms, MIN_LATENCY_MS);
     if (p99_due_ms === null) return offered ? null : undefined;
     return Math.max(p99_due_ms, MIN_LATENCY_MS);

@@ -10,6 +10,8 @@ export interface PlannedWindow {
   /** Null if the window is that of a fault whose time is not known. */
   readonly startNs: number | null;
   readonly lengthNs: number;
+  /** Null unless the window is that of the run's own fault. */
+  readonly faultEndNs: number | null;
 }
 
 interface Bounds {
@@ -27,10 +29,13 @@ const NEVER = Number.MAX_SAFE_INTEGER;
 export function measureWindows(run: RunRequests, windows: readonly PlannedWindow[]): object[] {
   const earliestNs = run.arrivals === 'open' || run.workload === OWN_WORKLOAD ? 0 : whenAllRead(run);
   if (earliestNs === null) return [];
-  return windows.flatMap(({ from_s, to_s, startNs, lengthNs }) => {
+  return windows.flatMap(({ from_s, to_s, startNs, lengthNs, faultEndNs }) => {
     const fromNs = Math.max(startNs ?? 0, earliestNs);
-    const toNs = startNs === null ? run.endNs : Math.min(startNs + lengthNs, run.endNs);
-    if (toNs - fromNs < MIN_WINDOW_NS) return [];
+    const plannedToNs = startNs === null ? run.endNs : Math.min(startNs + lengthNs, run.endNs);
+    const toNs = Math.min(plannedToNs, faultEndNs ?? Infinity);
+    if (plannedToNs - fromNs < MIN_WINDOW_NS || toNs <= fromNs) return [];
+    // version 1 always took the planned length
+    const definition = toNs < plannedToNs ? 2 : 1;
     const bounds = { fromNs, toNs };
     return run.kinds.map((requests) => {
       const sinceDue = latencyMs(run, requests, bounds, requests.due);
@@ -41,7 +46,7 @@ export function measureWindows(run: RunRequests, windows: readonly PlannedWindow
             ? latencyMs(run, requests, bounds, requests.sent)
             : sinceDue;
       const [[p50_due_ms, p99_due_ms], [p50_sent_ms, p99_sent_ms]] = [sinceDue, sinceSent];
-      const window = { from_s, to_s, kind: requests.kind, seconds: (toNs - fromNs) / 1e9 };
+      const window = { from_s, to_s, kind: requests.kind, seconds: (toNs - fromNs) / 1e9, definition };
       return {
         ...window,
         ...countRequests(requests, bounds),

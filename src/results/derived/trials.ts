@@ -2,10 +2,10 @@ import type { Row, Workers } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { copiedRuns } from '../core/copies.js';
+import { WINDOW } from '../core/fault-ends.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
 import { ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/setting.js';
-import { WINDOW } from '../service-levels.js';
 
 const COLUMNS = [
   'run_id',

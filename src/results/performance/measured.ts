@@ -2,8 +2,9 @@
 
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { NOTES } from '../../vocabulary/notes.js';
+import { WINDOW } from '../core/fault-ends.js';
 import { cached } from '../core/query.js';
-import { WINDOW } from '../service-levels.js';
 import type { PerformanceRow, Statistic } from './table.js';
 
 export interface Measured extends Pick<PerformanceRow, 'run_id' | 'kind' | 'seconds' | 'note' | Statistic> {
@@ -26,7 +27,7 @@ const FROM_REQUESTS = `
   SELECT run_id, kind, run_flags, s.seconds, served / s.seconds AS throughput_per_s,
     (offered - ok - least(unknown, if(to_s = duration_s, coalesce(cut, 0), 0))) / s.seconds AS failed_per_s,
     ${ifTimed('mean_ms')} AS mean_ms, ${ifTimed('p50_due_ms')} AS p50_ms, ${ifTimed('p99_due_ms')} AS p99_ms,
-    1 - within_1s / nullif(ok, 0) AS late
+    1 - within_1s / nullif(ok, 0) AS late, if(served IS NULL, '${NOTES.withdrawn}', NULL) AS note
   FROM planned JOIN service_levels s USING (run_id, from_s, to_s) LEFT JOIN cut_off USING (run_id, kind)
   WHERE NOT (workload = 'write100-then-read' AND kind = 'write') -- these writes only fill the store`;
 

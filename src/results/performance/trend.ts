@@ -1,8 +1,8 @@
 // Finds settings whose mean hides that throughput changed during their runs.
 
+import { FAULT_ENDS, WINDOW } from '../core/fault-ends.js';
 import { meanOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { WINDOW } from '../service-levels.js';
 import { pairedRatio } from './ratio.js';
 
 /** Successes per second in the first half, and in the last quarter, of the whole seconds that count. */
@@ -22,9 +22,10 @@ const MIN_CHANGE_OF_ONE_TRIAL = 0.3;
 
 const ENDS = `
   WITH counted AS (
-    SELECT run_id, kind, ceil(to_s - s.seconds) AS first, floor(to_s) AS stop,
+    SELECT run_id, kind, coalesce(fault_end_ns / 1e9, to_s) AS end_s, ceil(end_s - s.seconds) AS first, floor(end_s) AS stop,
       (stop - first)::INTEGER // 2 AS half, (stop - first)::INTEGER // 4 AS quarter
     FROM (SELECT run_id, ${WINDOW} FROM runs) JOIN service_levels s USING (run_id, from_s, to_s)
+      LEFT JOIN (${FAULT_ENDS}) USING (run_id, from_s, to_s)
     WHERE stop - first >= ${MIN_SECONDS}
   )
   SELECT run_id, kind,

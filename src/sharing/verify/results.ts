@@ -35,8 +35,8 @@ export async function checkResults(folder: string): Promise<Problem[]> {
     // Only runs with stored requests can be computed again. `errors` serves as their list, because it also has runs without any error
     const runFilter = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
     // a result with `minVersion` has changed for some runs only, and their stored rows may be from before
-    const changedRuns = `SELECT run_id FROM (SELECT DISTINCT run_id, definition FROM ${name}) computed
-      JOIN (SELECT DISTINCT run_id, definition FROM stored_${name}) kept USING (run_id) WHERE kept.definition < computed.definition`;
+    const changedRuns = `SELECT run_id FROM (SELECT run_id, max(definition) AS definition FROM ${name} GROUP BY ALL) computed
+      JOIN (SELECT run_id, max(definition) AS definition FROM stored_${name} GROUP BY ALL) kept USING (run_id) WHERE kept.definition < computed.definition`;
     const isComparable = result.minVersion ? `run_id NOT IN (${changedRuns})` : 'true';
     // a computed row counts 1 and a stored row -1, so equal rows cancel out
     const mismatches = await catalog.query<{ row_key: string; problem: string }>(

@@ -150,13 +150,6 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
         "fault = 'memory-limit' AND run_id IN (SELECT run_id FROM evidence WHERE metric = 'memory_kills')",
       ),
     ],
-    'stalls for 100 ms': async () => {
-      const servedBy = async (releases: string) => {
-        const slow = `fault = 'disk-slow' AND kind = 'write' AND debian_release IN (${releases})`;
-        return (await ratesDuringFault('releases', slow)).served;
-      };
-      return ['100 ms', await servedBy("'bookworm'"), await servedBy("'trixie', 'sid'")];
-    },
   },
   verdicts: {
     'no such table”, although': async () => [

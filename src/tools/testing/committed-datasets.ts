@@ -62,7 +62,7 @@ export async function ratesDuringFault(dataset: string, where: string) {
   );
   return {
     offered: formatRange(rows.map((row) => row.offered_rate!)),
-    served: formatRange(rows.map((row) => row.success_rate!)),
+    served: formatRange(rows.flatMap((row) => row.success_rate ?? [])),
     minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
   };
 }
@@ -71,7 +71,7 @@ export async function ratesDuringFault(dataset: string, where: string) {
 export async function medianWriteMs(dataset: string, where: string): Promise<number> {
   const [row] = await (await openCommitted(dataset)).query<{ ms: number }>(
     `SELECT median(done_ns - sent_ns) / 1e6 AS ms FROM requests JOIN runs USING (run_id) JOIN load_times USING (run_id)
-     WHERE kind = 'write' AND outcome = 'ok' AND sent_ns > fault_ns AND done_ns < fault_ns + (lift_at_s - inject_at_s) * 1e9 AND (${where})`,
+     WHERE kind = 'write' AND outcome = 'ok' AND sent_ns > fault_ns AND done_ns < lift_ns AND (${where})`,
   );
   return row!.ms;
 }

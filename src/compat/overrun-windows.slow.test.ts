@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
+import { literal, openDuck } from '../dataset/duck.js';
+import { convertFor } from '../sharing/for-release.js';
+import { rewrite } from '../sharing/rewrite/rewrite.js';
+import { upgrade } from '../sharing/rewrite/upgrade.js';
+import { verify } from '../sharing/verify/verify.js';
+import { afterFile } from '../tools/testing/after-file.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { NOTES } from '../vocabulary/notes.js';
+import { withDataset } from './open.js';
+import { ALL_TABLES } from './tables.js';
+
+/** 50 reads/s. The fault is planned from 5 to 15 s, and begins at 5.1 s. Nothing is answered from then until `toS`. */
+const stalled = (scenario: string, toS: number): MadeUpLoad => ({
+  outage: { fromS: 5.1, toS },
+  run: { scenario, fault: 'pause', target_role: 'follower', inject_at_s: 5, lift_at_s: 15 },
+});
+const current = await openDatasetOfLoads(afterFile, {
+  baseline: {},
+  frozen: stalled('frozen', 15),
+  harmless: stalled('harmless', 5.1),
+});
+
+/** Stores the runs as release 0.5.0 did: their windows last until 15.1 s, when all 500 reads have succeeded. */
+async function storeWithOverrun(kept: 'requests' | 'time series' | 'neither'): Promise<string> {
+  const folder = join(temporaryFolder(afterFile), 'data');
+  const description = await readDataPackage(current.folder);
+  await rewrite([current.folder], folder, {
+    describe: () => description,
+    keepsRequests: () => kept === 'requests',
+  });
+  using duck = await openDuck();
+  const update = (file: string, change: string) => {
+    const path = literal(join(folder, 'results', file));
+    return duck.connection.run(
+      `CREATE OR REPLACE TABLE rows AS FROM ${path}; UPDATE rows SET ${change}; COPY rows TO ${path}`,
+    );
+  };
+  await update(
+    'service_levels.csv',
+    'seconds = 10, served = 500, offered = 500, ok = 500, definition = 1 WHERE from_s = 5',
+  );
+  await update('estimates.csv', `value = 50 WHERE measure = 'answered'`);
+  if (kept === 'neither') await update('seconds.parquet', 'served = NULL');
+  await writeDataPackage(folder, description, ALL_TABLES);
+  return folder;
+}
+
+const readsOf = (folder: string, run: string) =>
+  withDataset(folder, async (data) => {
+    const [row] = await data.query(
+      `SELECT seconds, throughput_per_s, contains(note, $note) IS TRUE AS is_explained FROM performance WHERE run_id = $run AND kind = 'read'`,
+      { run, note: NOTES.withdrawn },
+    );
+    return row;
+  });
+
+test.for([
+  ['requests', { seconds: 9.9, throughput_per_s: 0, is_explained: false }],
+  ['time series', { seconds: 9, throughput_per_s: 0, is_explained: false }],
+  ['neither', { seconds: 10, throughput_per_s: null, is_explained: true }],
+] as const)(
+  'a stored window that overran the lift is corrected, with %s stored',
+  async ([kept, expected]) => {
+    const folder = await storeWithOverrun(kept);
+    assert.deepEqual(await readsOf(folder, 'frozen'), expected);
+    assert.equal((await readsOf(folder, 'harmless'))?.['throughput_per_s'], 50);
+    const answered = await withDataset(folder, (data) =>
+      data.query(
+        `SELECT DISTINCT configuration FROM estimates WHERE measure = 'answered' AND value = 50 AND fault = 'pause'`,
+      ),
+    );
+    assert.deepEqual(answered, [{ configuration: 'harmless' }]);
+
+    await upgrade(folder);
+    assert.deepEqual(await readsOf(folder, 'frozen'), expected);
+    assert.deepEqual(await verify(folder), []);
+  },
+);
+
+test('a package for an earlier release leaves out withdrawn rows, which that release would refuse', async () => {
+  const folder = await storeWithOverrun('neither');
+  await upgrade(folder);
+  await convertFor('0.5.0', folder);
+  const levels = readFileSync(join(folder, 'results/service_levels.csv'), 'utf8');
+  assert.match(levels, /^harmless,5/m);
+  assert.doesNotMatch(levels, /^frozen,5/m);
+});
