@@ -25,6 +25,9 @@ const notNull = <C extends Column>({ optional: _, ...column }: C) => column as N
 
 const formerResult: typeof result = (declaration) => result({ ...declaration, from: 'results' });
 
+/** A window that the lift has shortened gets the next version, so that no release verifies it against the planned length. */
+const windowDefinition = (version: number) => `if(definition < 2, ${version}, ${version + 1}) AS definition`;
+
 // no earlier version had runs of an own load, and they lack values that its tables require
 const CLIENT_RUNS = `JOIN runs USING (run_id) WHERE driver_role = 'client' AND workload <> '${OWN_WORKLOAD}'`;
 const BENCHMARK_RUNS = `JOIN runs USING (run_id) WHERE driver_role <> 'client'`;
@@ -49,7 +52,8 @@ export const FORMER_RESULTS = {
   }),
   client_windows: formerResult({
     name: 'client_windows',
-    version: 2,
+    version: 3,
+    minVersion: 2,
     key: ['from_s', 'to_s', 'kind'],
     row: 'the reads, or the writes, in the window of a fault, in a run with the client (superseded by the table service_levels)',
     columns: [
@@ -58,7 +62,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(serviceLevels, 'within_100ms', 'within_1s').map(notNull),
       ...pickColumns(serviceLevels, 'p50_due_ms', 'p99_due_ms', 'p50_sent_ms', 'p99_sent_ms'),
     ],
-    perRun: `SELECT s.* FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)
+    perRun: `SELECT s.* REPLACE (${windowDefinition(2)}) FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)
       AND served IS NOT NULL`,
   }),
   outages: formerResult({
@@ -136,7 +140,8 @@ export const FORMER_RESULTS = {
   }),
   steady: formerResult({
     name: 'steady',
-    version: 2,
+    version: 3,
+    minVersion: 2,
     key: [],
     row: 'a run of the 2022 benchmark in which each worker made at least one read (superseded by the table service_levels)',
     columns: [
@@ -144,12 +149,13 @@ export const FORMER_RESULTS = {
       double('reads_per_s', 'Number of successful reads, divided by seconds', { minimum: 0 }),
       amount('read_mean_ms?', 'ms', 'Mean latency of the successful reads; null if there were none'),
     ],
-    perRun: `SELECT run_id, seconds, served / seconds AS reads_per_s, mean_ms AS read_mean_ms
+    perRun: `SELECT run_id, seconds, served / seconds AS reads_per_s, mean_ms AS read_mean_ms, ${windowDefinition(2)}
       FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read' AND served IS NOT NULL`,
   }),
   windows: formerResult({
     name: 'windows',
-    version: 2,
+    version: 3,
+    minVersion: 2,
     key: ['from_s', 'to_s'],
     row: 'the window of a fault in a run of the 2022 benchmark (superseded by the table service_levels)',
     columns: [
@@ -163,7 +169,7 @@ export const FORMER_RESULTS = {
       boolean('p99_at_least', 'True if over 1 % of the reads never succeeded, so that p99_ms has no value'),
     ],
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
-        coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least
+        coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least, ${windowDefinition(2)}
       FROM service_levels s JOIN (${TRIALS_WITH_WINDOW}) own USING (run_id) WHERE kind = 'read' AND driver_role <> 'client'
         AND served IS NOT NULL AND (fault = '${NO_FAULT}' OR (s.from_s = own.from_s AND s.to_s = own.to_s))`,
   }),
