@@ -1,16 +1,16 @@
 import { orEmpty, type Queryable } from '../results/core/query.js';
-import { impacts } from '../results/derived/impacts.js';
+import { type Impact, impacts } from '../results/derived/impacts.js';
 import { meanDisruptionWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
-import { faultLabels } from './labels.js';
+import { faultAndRoleLabel, faultLabels } from './labels.js';
 import { headingOf, NOT_MEASURED } from './measures.js';
 
 export const TOTALS_NOTE = `The dataset has only totals, so outages and lost writes are ${NOT_MEASURED}.`;
 
 /** The outage and the lost writes of each configuration. It has no rows if the dataset has only totals. */
-export async function outageTable(data: Queryable) {
-  const all = await orEmpty(impacts(data));
-  const labelOf = faultLabels(all, true);
+export async function outageTable(data: Queryable, isShown: (impact: Impact) => boolean = () => true) {
+  const all = (await orEmpty(impacts(data))).filter(isShown);
+  const labelOf = faultLabels(all, faultAndRoleLabel);
   const rows = all.map((one) => ({
     configuration: labelOf(one),
     trials: one.trials.length,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { Configuration } from '../results/derived/configurations.js';
-import { faultLabels } from './labels.js';
+import { faultAndRoleLabel, faultLabels } from './labels.js';
 
 const group = (own: Partial<Configuration>) =>
   ({
@@ -79,12 +79,15 @@ test('if labels would be equal, they get the length of the fault or the scenario
 
 test('a label can also have the role of the node', () => {
   const all = [delay(10), group({ target_role: 'follower' })];
-  assert.deepEqual(all.map(faultLabels(all, true)), ['Network delay, leader, 10 ms', 'Crash, follower']);
+  assert.deepEqual(all.map(faultLabels(all, faultAndRoleLabel)), [
+    'Network delay, 10 ms, leader',
+    'Crash, follower',
+  ]);
 });
 
 test('a fault on all nodes has no role, although its run says “leader”', () => {
   const all = [group({ fault: 'power-cut' }), group({ fault: 'rolling-restart' })];
-  assert.deepEqual(all.map(faultLabels(all, true)), ['Power cut', 'Rolling restart']);
+  assert.deepEqual(all.map(faultLabels(all, faultAndRoleLabel)), ['Power cut', 'Rolling restart']);
 });
 
 test('a severity without an effect is labelled as the control', () => {

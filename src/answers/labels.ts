@@ -3,6 +3,7 @@ import { groupBy } from '../common/group.js';
 import { meanOf } from '../results/core/interval.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { faultDurationS } from '../results/derived/trials.js';
+import { faultName, namedRole } from '../results/performance/names.js';
 import {
   databaseKey,
   databaseLabel,
@@ -11,11 +12,10 @@ import {
   type OfDatabase,
   upstreamVersion,
 } from '../vocabulary/databases.js';
-import { CONTROL_FAULT, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { OWN_WORKLOAD, RUN_WORKLOADS } from '../vocabulary/workloads.js';
-import { capitalize, commaList, faultVariantWords, levelWords, number, uncapitalize } from './words.js';
+import { capitalize, commaList, faultLabel, number, uncapitalize } from './words.js';
 
 /** Formats the value of each setting that labels can name; other settings are left out. The nodes' settings have the prefix `nodes.`. */
 const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
@@ -223,15 +223,21 @@ const TIE_BREAKERS = [
   ({ driver_role }: Configuration) => `load from the ${driver_role}`,
 ];
 
+export const faultAndRoleLabel = (configuration: Configuration): string =>
+  commaList(faultLabel(configuration), namedRole(configuration));
+
+/** The label of the fault, followed by all else that the column `setting` needs to tell the configuration from the others. */
+export function configurationLabel(configuration: Configuration & { setting: string }): string {
+  return configuration.setting.replace(faultName(configuration), () => faultAndRoleLabel(configuration));
+}
+
 /** Returns a function that labels a configuration with its fault, its severity, and the settings in which it differs from the others. */
-export function faultLabels(all: readonly Configuration[], withRole = false) {
+export function faultLabels(
+  all: readonly Configuration[],
+  nameOf: (configuration: Configuration) => string = faultLabel,
+) {
   const settings = settingLabels(all, ['workers', 'campaign']);
-  const shortLabel = (one: Configuration) => {
-    // a fault on all nodes is stored as one on the leader
-    const hitsOne = ![NO_FAULT, CONTROL_FAULT].includes(one.fault) && !faultDescription(one.fault)?.hitsAll;
-    const role = withRole && hitsOne && one.target_role !== NOT_KNOWN && one.target_role;
-    return commaList(faultVariantWords(one), role, levelWords(one), settings(one));
-  };
+  const shortLabel = (one: Configuration) => commaList(nameOf(one), settings(one));
   const keyOf = (one: Configuration) => `${one.target_role}\n${shortLabel(one)}`;
   const byLabel = groupBy(all, keyOf);
   return (one: Configuration) => {

@@ -23,7 +23,7 @@ export function commaList(...words: (string | number | false | null | undefined)
   return words.filter(Boolean).join(', ');
 }
 
-type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>;
+type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit' | 'severity_share'>;
 type FaultOnRole = FaultVariant &
   FaultSeverity & { target_role: string } & Partial<Pick<Configuration, 'inject_at_s'>>;
 
@@ -31,6 +31,25 @@ type FaultOnRole = FaultVariant &
 export function levelWords(one: FaultSeverity): string {
   const isBareNumber = one.severity != null && one.severity_unit === null && !faultDescription(one.fault);
   return isBareNumber ? String(one.severity) : severityWords(one);
+}
+
+/** A relative limit is a fraction, because a percentage beside a bar would be read as throughput: `1/2 (40 MB)`. */
+export function levelLabel(level: FaultSeverity): string {
+  const { severity_share: share } = level;
+  if (share == null) return levelWords(level);
+  const denominator = [2, 4, 5, 8, 10].find((divisor) => Number.isInteger(share * divisor));
+  const fraction = denominator ? `${share * denominator}/${denominator}` : String(share);
+  const amount = levelWords({ ...level, severity_share: null });
+  return amount ? `${fraction} (${amount})` : fraction;
+}
+
+const isHogCount = ({ fault, severity, severity_unit }: FaultSeverity): boolean =>
+  fault === 'cpu-contention' && severity !== null && Boolean(severity_unit?.startsWith('burners'));
+
+/** A fault with its level, as every text and figure names it: `Network delay, 10 ms` or `3 CPU hogs (whole host)`. */
+export function faultLabel(fault: FaultVariant & FaultSeverity): string {
+  if (isHogCount(fault)) return `${levelLabel(fault)} (whole host)`;
+  return commaList(faultVariantWords(fault), levelLabel(fault));
 }
 
 export function onRole(role: string): string {
@@ -47,8 +66,7 @@ export function onRole(role: string): string {
 export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';
   if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
-  if (target.target_role === NOT_KNOWN)
-    return capitalize(commaList(faultVariantWords(target), levelWords(target)));
+  if (target.target_role === NOT_KNOWN) return capitalize(faultLabel(target));
   const description = faultDescription(target.fault);
   const ofRole = `${onRole(target.target_role).replace('on', 'of')}${hostSuffix(target)}`;
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;
@@ -58,8 +76,8 @@ export function faultOnRole(target: FaultOnRole): string {
   if (label.startsWith('Cut off')) return label.replace('Cut off', `Network cut ${ofNode}`);
   // a label with a comma needs a second one: `Network cut, inbound, of the leader`
   if (description?.unavailable) return `${label.replace(/,.*/, '$&,')} ${ofNode}`;
-  const severity = levelWords(target);
-  return `${capitalize(faultVariantWords(target))}${severity && `, ${severity},`} ${onRole(target.target_role)}`;
+  if (isHogCount(target)) return faultLabel(target);
+  return `${capitalize(faultLabel(target))}${levelLabel(target) && ','} ${onRole(target.target_role)}`;
 }
 
 /** A user may tell when a fault came, and on which role, without giving it a name. */
@@ -75,8 +93,8 @@ export function roleAndFaultWords(target: FaultOnRole): string {
   if (target.target_role === NOT_KNOWN) return faultOnRole(target);
   // a user's own name of a fault may begin with a proper noun
   const isOurs = faultDescription(target.fault.split('+')[0]!) !== undefined;
-  const fault = isOurs ? uncapitalize(faultVariantWords(target)) : target.fault;
-  return `${capitalize(target.target_role)}: ${commaList(fault, severityWords(target))}`;
+  const fault = isOurs ? uncapitalize(faultLabel(target)) : commaList(target.fault, levelLabel(target));
+  return `${capitalize(target.target_role)}: ${fault}`;
 }
 
 export const LATENCY_LABELS = {
@@ -110,12 +128,6 @@ export function percent(share: number): string {
   if (share === 0) return '0 %';
   if (share < 0.01) return '< 1 %';
   return share > 0.99 ? '> 99 %' : `${(100 * share).toFixed(0)} %`;
-}
-
-/** Formats a value as a share of its baseline, which it may exceed: `45 %`, `771 %` or `× 130`. */
-export function shareWords(share: number): string {
-  if (share >= 9.995) return `× ${number(round(share, 2))}`;
-  return share > 0 && share < 0.005 ? '< 1 %' : `${Math.round(100 * share)} %`;
 }
 
 /** Whether a ratio has an interval that includes 1, so that a caption must not tell it as an effect. */

@@ -4,6 +4,7 @@ import { campaignAdvice } from '../results/core/setting.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { bySystem } from '../results/derived/systems.js';
+import { isMeasured } from '../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
 import { captionsFrom } from './parts/captions.js';
@@ -99,7 +100,7 @@ export default [...ROLE_FIGURES, ...LEVELS_OF_2022].map(faultFigure);
 /** The figures that only some datasets have: the levels of each fault, and the faults on other nodes than the leader or a follower. */
 export async function furtherFigures(data: Queryable): Promise<Figure[]> {
   const all = await faultsOf(data);
-  const faults = [...new Set(all.means.map(({ fault }) => fault))].sort();
+  const faults = [...new Set(all.means.filter(isMeasured).map(({ fault }) => fault))].sort();
   const stems = faults.map(
     (fault) => typedName(formerFaultWords(fault)).slice(0, 80).replace(/^-|-$/g, '') || 'fault',
   );
@@ -201,7 +202,9 @@ export function plotOf(
       (mean) => roleOf(mean) === 'control' && ofRole.means.some(({ baseline }) => baseline === mean.baseline),
     );
     const available = { ...ofRole, means: [...controls, ...ofRole.means] };
-    const hasLevels = bySystem(ofRole.means).some((system) => new Set(system.map(levelKey)).size > 1);
+    const hasLevels = bySystem(ofRole.means.filter(isMeasured)).some(
+      (system) => new Set(system.map(levelKey)).size > 1,
+    );
     const chosen = chooseFaults(available, choices);
     const statistic = comparableStatistic(chosen, choices.statistic && levelsOf ? ['latency'] : measures);
     if (statistic && (!levelsOf || hasLevels)) return { ...chosen, statistic, levelsOf };
@@ -239,7 +242,7 @@ async function whyMissing(data: Queryable, { role, measures, faults }: Definitio
   if (faults)
     return `fewer than two severities of ${faults[0]} ${onRole(role)}, or no run without a fault to compare with`;
   const { means, outages } = await faultsOf(data);
-  if (means.some((one) => roleOf(one) === role && one.baseline))
+  if (means.some((one) => roleOf(one) === role && isMeasured(one) && one.baseline))
     return `no ${measures[0]} of both a fault ${onRole(role)} and its baseline`;
   if (outages.some((one) => roleOf(one) === role))
     return `no fault ${onRole(role)} with a ratio to runs without a fault (outage-anatomy shows the loss of the leader)`;

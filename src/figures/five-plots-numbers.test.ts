@@ -202,7 +202,7 @@ test('variants at one load get a bar each, and a table of medians gives the plot
   assert.deepEqual(cellTextsIn(await specOf(data, 'baseline')), [['3 nodes: 2 ms', '5 nodes: 3 ms']]);
   const { spec } = await renderSpec(await specOf(data, 'leader-latency'));
   assert.deepEqual(cellTextsIn(spec), [
-    ['No fault, 3 nodes: 2 ms', '$strong: 2.00×', 'No fault, 5 nodes: 3 ms', '$strong: 3.00×'],
+    ['No fault, 3 nodes: 2 ms', '$strong: 2.0×', 'No fault, 5 nodes: 3 ms', '$strong: 3.0×'],
   ]);
   await assert.rejects(specOf(data, 'leader-throughput'), /no throughput/);
 });

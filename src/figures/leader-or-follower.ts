@@ -2,6 +2,7 @@ import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { systemKey } from '../results/derived/systems.js';
+import { countExcluded } from '../results/performance/excluded-runs.js';
 import type { Mean } from '../results/performance/means.js';
 import { faultVariantWords } from '../vocabulary/fault-labels.js';
 import { type CaptionParts, captionsFrom } from './parts/captions.js';
@@ -46,7 +47,10 @@ function caption(faults: ChosenFaults): CaptionParts {
 
 async function query(data: Queryable): Promise<ChosenFaults> {
   const { means, outages } = await faultsOf(data);
-  const measured = { means: means.filter(({ ratios }) => ratios.throughput_per_s), outages, failures: [] };
+  const hasResult = (mean: Mean) =>
+    mean.ratios.throughput_per_s ||
+    (mean.baseline?.means.throughput_per_s && countExcluded(mean, 'system') > 0);
+  const measured = { means: means.filter(hasResult), outages };
   const keyOf = (fault: Mean | Remark) =>
     [systemKey(fault), faultVariantWords(fault), levelKey(fault)].join();
   const keysOn = (role: Role) =>

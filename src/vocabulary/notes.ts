@@ -10,6 +10,7 @@ export const NOTES = {
   loadIsLimit: 'the load’s own process was the limit, so the system can do more',
   otherSession: 'the baseline is of another session',
   otherMachine: 'no ratio, because the baseline is from another machine',
+  baselineFailed: 'no ratio, because no run of the baseline completed',
   severalMachines: 'the mean is over several machines',
   generatorWaits: 'workers spent over 10% of their time in the load generator, so the system can do more',
   queued: 'write latency is mostly queueing in the client, which sends one write at a time',

@@ -19,7 +19,7 @@ import { hasFlag } from '../../vocabulary/flags.js';
 import { isSpecialCaseOf, lossPosition } from '../../vocabulary/node-losses.js';
 import { FLAGGED, matrixOutage, type ShortOutage } from '../cell-words.js';
 import { lostInTrialsText } from '../impact-words.js';
-import { faultLabels, settingLabels, shortDatabaseLabels } from '../labels.js';
+import { faultAndRoleLabel, faultLabels, settingLabels, shortDatabaseLabels } from '../labels.js';
 import { faultVariantWords } from '../words.js';
 
 /** One fault on one system. */
@@ -188,6 +188,7 @@ function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[]
     (column) => column.length > 1 || column[0]!.leaderless || hostOf(column, ofFaults),
   );
   const faults = columns.filter(hurts).map(([one]) => asFault(one!));
-  const faultLabel = faultLabels(faults, new Set(faults.map(({ target_role }) => target_role)).size > 1);
+  const hasRoles = new Set(faults.map(({ target_role }) => target_role)).size > 1;
+  const faultLabel = hasRoles ? faultLabels(faults, faultAndRoleLabel) : faultLabels(faults);
   return columns.map((column) => column.map((one) => ({ ...one, heading: faultLabel(asFault(column[0]!)) })));
 }

@@ -1,7 +1,7 @@
 import { STATISTIC_NAMES } from '../../results/performance/beside-2022.js';
 import { claims } from '../../results/performance/claims.js';
-import { LATENCY_LABELS, severityWords, shareWords } from '../words.js';
-import { shareAndInterval } from './performance.js';
+import { formatRatio, ratioUnitOf } from '../format-ratio.js';
+import { LATENCY_LABELS, levelLabel } from '../words.js';
 import type { FindingsTable } from './table.js';
 
 export const claimsTable: FindingsTable = {
@@ -14,13 +14,15 @@ export const claimsTable: FindingsTable = {
     return judged.flatMap(({ claim, parts, verdict }) =>
       parts.map((part, i) => {
         const statistic = STATISTIC_NAMES[part.measure];
+        const unit = ratioUnitOf(statistic);
+        const format = (value: number) => formatRatio({ value }, unit);
         return {
           claim: i === 0 ? claim : '',
-          ratio: [part.words, ...part.substitutes.map(severityWords)].join('; here '),
+          ratio: [part.words, ...part.substitutes.map(levelLabel)].join('; here '),
           of: statistic === 'mean_ms' ? LATENCY_LABELS.mean_ms : 'throughput',
-          'in 2022': [part.published, part.recomputed ?? []].flat().map(shareWords).join('; recomputed '),
-          'holds if': `${part.direction} ${shareWords(part.bound)}`,
-          here: part.ours && shareAndInterval(part.ours),
+          'in 2022': [part.published, part.recomputed ?? []].flat().map(format).join('; recomputed '),
+          'holds if': `${part.direction} ${format(part.bound)}`,
+          here: part.ours && formatRatio(part.ours, unit),
           source: part.origin,
           verdict: i === 0 ? verdict : '',
         };

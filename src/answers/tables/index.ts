@@ -11,7 +11,7 @@ import { databaseLabels, settingLabels } from '../labels.js';
 import { commaList, faultVariantWords, faultWords, percent, severityWords } from '../words.js';
 import { claimsTable } from './claims.js';
 import { impactTable } from './impact.js';
-import { meansTable, shareAndInterval, sharesTable } from './performance.js';
+import { meansTable, sharesTable } from './performance.js';
 import { settingTable } from './setting.js';
 import type { FindingsTable } from './table.js';
 
@@ -122,6 +122,9 @@ export const FINDINGS_TABLES = {
   claims: claimsTable,
 } as const satisfies Record<string, FindingsTable>;
 
-function lateCell(share?: Estimate | null): string | null {
-  return share ? shareAndInterval(share, percent) : null;
+/** A fraction of the requests, which is no ratio to a baseline: only none is 0 %, and only all are 100 %. */
+function lateCell(late?: Estimate | null): string | null {
+  if (!late) return null;
+  if (late.low === null || late.high === null) return percent(late.value);
+  return `${percent(late.value)} (${percent(late.low).replace(' %', '')} to ${percent(late.high)})`;
 }

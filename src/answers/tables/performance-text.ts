@@ -5,34 +5,49 @@ import type { Row } from '../../dataset/schema.js';
 import { copiedRuns } from '../../results/core/copies.js';
 import type { Estimate } from '../../results/core/interval.js';
 import type { Queryable } from '../../results/core/query.js';
-import { type Mean, performanceMeans } from '../../results/performance/means.js';
+import { countExcluded, type ExclusionCause } from '../../results/performance/excluded-runs.js';
+import { configurationSummaries, isMeasured, type Mean } from '../../results/performance/means.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { LATENCY_STATISTICS, type Metric } from '../../results/performance/table.js';
 import { allRuns } from '../../results/runs/run.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { outageTable, TOTALS_NOTE } from '../answers-of-configurations.js';
+import { formatNoTrials } from '../failed-runs.js';
+import {
+  decimalsForDigits,
+  decimalsForMargin,
+  formatRatio,
+  ratioUnitOf,
+  withDecimals,
+} from '../format-ratio.js';
+import { configurationLabel } from '../labels.js';
 import { commaList } from '../words.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
 import { byRoleAndFault, failedWords, hasShares } from './performance.js';
 import type { FindingsRow } from './table.js';
 
-/** Returns the tables of `summary`: outages, throughput and latency, and then the runs that are in no mean. */
+/** Returns the tables of `summary`: outages, throughput, latency and failed runs, and then the runs that are in no mean. */
 export async function performanceText(data: Queryable, format: TableFormat = 'table'): Promise<string> {
-  const all = (await performanceMeans(data)).toSorted(byRoleAndFault);
-  const tables = [await outageTable(data), throughputTable(all), latencyTable(all)];
+  const all = (await configurationSummaries(data)).toSorted(byRoleAndFault);
+  const tables = [await outageTable(data), throughputTable(all), latencyTable(all), failureTable(all)];
   const remarks = [...((await hasOnlyTotals(data)) ? [TOTALS_NOTE] : []), ...(await leftOutLines(data, all))];
   const { table, remark } = TABLE_FORMATS[format];
   return [...tables.filter(({ rows }) => rows.length > 0).map(table), ...remarks.map(remark)].join('\n');
 }
 
+const FRACTIONS_NOTE = 'A limit such as 1/2 is a fraction of what the node uses without a fault.';
 const METHOD = 'mean of n trials ± 95% confidence interval';
 
-function throughputTable(all: readonly Mean[]): CaptionedTable {
-  const measured = all.filter(({ means }) => means.throughput_per_s);
+export function throughputTable(
+  all: readonly Mean[],
+  furtherCells: (mean: Mean) => FindingsRow = () => ({}),
+): CaptionedTable {
+  const measured = havingAny(all, ['throughput_per_s']);
   const hasFailures = measured.some(({ means }) => means.failed_per_s?.value);
   const cells = (mean: Mean) => ({
-    'per second': meanCell(mean, 'throughput_per_s'),
+    'per second': isMeasured(mean) ? meanCell(mean, 'throughput_per_s') : formatNoTrials(mean),
     relative: ratioCell(mean, 'throughput_per_s'),
+    ...furtherCells(mean),
     'failed/s': hasFailures && mean.means.failed_per_s ? number(mean.means.failed_per_s.value) : null,
   });
   return {
@@ -43,21 +58,46 @@ function throughputTable(all: readonly Mean[]): CaptionedTable {
 }
 
 function latencyTable(all: readonly Mean[]): CaptionedTable {
-  const measured = all.filter((mean) => LATENCY_STATISTICS.some((name) => meanCell(mean, name)));
+  const measured = havingAny(all, LATENCY_STATISTICS);
   const cells = (mean: Mean) =>
     Object.fromEntries(LATENCY_STATISTICS.map((name) => [name.replace('_ms', ''), meanCell(mean, name)]));
   return { name: 'latency', caption: `Latency in ms: ${METHOD}.`, ...rowsWithNotes(measured, cells) };
 }
 
+/** The configurations with a value for one of these metrics. If there are any, those without a trial keep their row too. */
+function havingAny(all: readonly Mean[], metrics: readonly Metric[]): Mean[] {
+  const hasValue = (mean: Mean) => metrics.some((metric) => meanCell(mean, metric));
+  return all.some(hasValue) ? all.filter((mean) => hasValue(mean) || !isMeasured(mean)) : [];
+}
+
+export function failureTable(all: readonly Mean[]): CaptionedTable {
+  const rows = all.flatMap((mean) => {
+    const failedBy = (cause: ExclusionCause) => mean.excluded.find((run) => run.cause === cause);
+    const first = failedBy('system') ?? failedBy('toolkit');
+    if (!first) return [];
+    return {
+      configuration: configurationLabel(mean),
+      type: `${mean.kind}s`,
+      runs: mean.rows.length + mean.excluded.length,
+      system: countExcluded(mean, 'system'),
+      toolkit: countExcluded(mean, 'toolkit'),
+      'first reason': first.reason?.split('\n')[0] ?? null,
+    };
+  });
+  const caption = 'Failed runs: how often the system under test failed, and how often the toolkit did.';
+  return { name: 'failures', caption, rows, notes: [] };
+}
+
 function rowsWithNotes(all: readonly Mean[], cellsOf: (mean: Mean) => FindingsRow) {
   const { marksOf, lines } = footnotes(all);
   const rows = all.map((mean) => ({
-    configuration: `${mean.setting} ${marksOf(mean)}`.trimEnd(),
+    configuration: `${configurationLabel(mean)} ${marksOf(mean)}`.trimEnd(),
     type: `${mean.kind}s`,
     n: mean.rows.length,
     ...cellsOf(mean),
   }));
-  return { rows, notes: lines.split('\n').filter(Boolean) };
+  const hasFractions = all.some(({ severity_share }) => severity_share != null);
+  return { rows, notes: hasFractions ? [...lines, FRACTIONS_NOTE] : lines };
 }
 
 function meanCell(mean: Mean, metric: Metric): string | null {
@@ -67,34 +107,25 @@ function meanCell(mean: Mean, metric: Metric): string | null {
 
 function ratioCell(mean: Mean, metric: Metric): string | null {
   const ratio = hasShares(mean) ? mean.ratios[metric] : null;
-  if (!ratio) return null;
-  // whole points, as in the figures, but no small value or margin is rounded to 0
-  const points = (fraction: number) =>
-    fraction >= 0.01
-      ? Math.round(100 * fraction)
-      : Number(Number((100 * fraction).toFixed(6)).toPrecision(1));
-  const margin = ratio.high === null ? '' : ` ± ${points(ratio.high - ratio.value)}`;
-  return `${points(ratio.value)} %${margin}`;
+  return ratio && formatRatio(ratio, ratioUnitOf(metric));
 }
 
-/** Returns `0.580 ± 0.023`: three digits of the value, and as many decimals of the margin. */
+/** Returns `0.580 ± 0.023`: three digits of the value, or more if the margin is smaller than the last of them. */
 function plusMinus({ value, high }: Pick<Estimate, 'value' | 'high'>): string {
-  const rounded = Number(value.toPrecision(3));
-  const decimals = rounded === 0 ? 0 : Math.min(9, Math.max(0, 2 - Math.floor(Math.log10(rounded))));
-  const format = (amount: number) =>
-    amount.toLocaleString('en-US', { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
-  if (high === null) return format(rounded);
-  const margin = high - value;
-  return `${format(rounded)} ± ${format(rounded >= 1000 ? Number(margin.toPrecision(2)) : margin)}`;
+  const margin = (high ?? value) - value;
+  const decimals = value === 0 ? 0 : Math.max(decimalsForDigits(value, 3), decimalsForMargin(value, margin));
+  const rounded = withDecimals(Math.round(value * 10 ** decimals) / 10 ** decimals, decimals);
+  if (high === null) return rounded;
+  return `${rounded} ± ${withDecimals(decimals < 0 ? Number(margin.toPrecision(2)) : margin, decimals)}`;
 }
 
 /** Numbers the notes of some rows, because they are too long for a line of a table. */
-export function footnotes(all: readonly Pick<Mean, 'notes'>[]) {
+function footnotes(all: readonly Pick<Mean, 'notes'>[]) {
   const distinct = [...new Set(all.flatMap(({ notes }) => notes))];
   const markOf = (note: string) => `[${distinct.indexOf(note) + 1}]`;
   return {
     marksOf: ({ notes }: Pick<Mean, 'notes'>) => notes.map(markOf).join(' '),
-    lines: distinct.map((note) => `${markOf(note)} ${note}\n`).join(''),
+    lines: distinct.map((note) => `${markOf(note)} ${note}`),
   };
 }
 

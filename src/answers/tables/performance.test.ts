@@ -3,24 +3,20 @@ import { test } from 'vitest';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { SLOW_DISK } from '../../tools/testing/slow-disk.js';
-import { shareAndInterval, sharesTable } from './performance.js';
+import { sharesTable } from './performance.js';
 import { performanceText } from './performance-text.js';
 
 const data = await openDatasetOfLoads(afterFile, SLOW_DISK);
 
 test('a share is the mean of a fault over the mean of its baseline', async () => {
   const writes = (await sharesTable.rows(data)).find((row) => row['of'] === 'writes');
-  assert.match(String(writes?.['throughput']), /^50 % \(/);
-  assert.match(String(writes?.['mean latency']), /^300 % \(/);
+  assert.match(String(writes?.['throughput']), /^50% \(/);
+  assert.match(String(writes?.['mean latency']), /^3.0× \(/);
 });
 
 test('the summary has the means, and names a run that is in none', async () => {
   const text = await performanceText(data);
-  assert.match(text, /leader, 5 ms +writes +2 +25.0 ± \S+ +50 % ± /);
-  assert.match(text, /leader, 5 ms +writes +2( +15.0 ± \S+){3}/);
+  assert.match(text, /5 ms, leader +writes +2 +25.0 ± \S+ +50% \(/);
+  assert.match(text, /5 ms, leader +writes +2( +15.0 ± \S+){3}/);
   assert.match(text, /^Left out.*not confirmed.*: missed$/m);
-});
-
-test('an interval keeps its unit if its ends are written differently', () => {
-  assert.equal(shareAndInterval({ value: 12, low: 9.5, high: 14 }), '× 12 (950 % to × 14)');
 });

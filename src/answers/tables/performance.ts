@@ -1,15 +1,21 @@
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
-import type { Estimate } from '../../results/core/interval.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import { countUnbounded, type Mean, performanceMeans } from '../../results/performance/means.js';
+import {
+  configurationSummaries,
+  countUnbounded,
+  isMeasured,
+  type Mean,
+} from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { LATENCY_STATISTICS, type Statistic } from '../../results/performance/table.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
-import { faultLabels } from '../labels.js';
+import { formatNoTrials } from '../failed-runs.js';
+import { formatRatio, ratioUnitOf } from '../format-ratio.js';
+import { configurationLabel, faultLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
-import { commaList, faultWords, LATENCY_LABELS, number, shareWords } from '../words.js';
+import { commaList, faultWords, LATENCY_LABELS, number } from '../words.js';
 import type { FindingsRow, FindingsTable } from './table.js';
 
 const LATENCY_NOTE =
@@ -19,16 +25,16 @@ export const meansTable: FindingsTable = {
   title: 'Throughput and latency of each configuration',
   about: `Each value is the mean over the rows of a configuration in the table \`performance\`: while the fault lasted, and without the phase that fills the store. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
   rows: async (data) =>
-    (await performanceMeans(data))
+    (await configurationSummaries(data))
       .toSorted(byRoleAndFault)
       .map((one) => ({ ...meanCells(one), note: noteCell(one) })),
 };
 
 export const sharesTable: FindingsTable = {
   title: 'What each fault costs while it lasts',
-  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. 100 % is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault has a “control”, in which its tool ran but was set to do nothing, that is the baseline. ${LATENCY_NOTE} The loss of a leader under load is an outage, and is not in this table.`,
+  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault has a “control”, in which its tool ran but was set to do nothing, that is the baseline. ${LATENCY_NOTE} The loss of a leader under load is an outage, and is not in this table.`,
   rows: async (data) => {
-    const all = (await performanceMeans(data)).filter(hasShares).sort(byRoleAndFault);
+    const all = (await configurationSummaries(data)).filter(hasShares).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);
     const latencies = LATENCY_STATISTICS.filter(
       (name) => name !== 'p50_ms' || all.some(({ means }) => means.p50_ms && !means.mean_ms),
@@ -56,23 +62,13 @@ function meanCells(one: Mean): FindingsRow {
     return failedWords(one, name) ?? (mean ? number(mean.value) : NOT_MEASURED);
   };
   return {
-    setting: one.setting,
+    setting: configurationLabel(one),
     of: `${one.kind}s`,
     trials: one.rows.length,
     'per second': cell('throughput_per_s'),
     'failed per second': cell('failed_per_s'),
     ...Object.fromEntries(LATENCY_STATISTICS.map((name) => [`${LATENCY_LABELS[name]}, ms`, cell(name)])),
   };
-}
-
-/** Returns `28 % (24 to 33 %)`, or `× 12 (950 % to × 14)`. */
-export function shareAndInterval(
-  { value, low, high }: Omit<Estimate, 'trials'>,
-  wordsOf = shareWords,
-): string {
-  if (low === null || high === null) return wordsOf(value);
-  const interval = `${wordsOf(low)} to ${wordsOf(high)}`.replace(/ %(?= to .*%)/, '');
-  return `${wordsOf(value)} (${interval})`;
 }
 
 /** No fault comes first, then the leader, and each fault from its mildest level. */
@@ -90,7 +86,7 @@ function shareCell(one: Mean, name: Statistic): string {
   const share = one.ratios[name];
   const ofBaseline = one.baseline && failedWords(one.baseline, name);
   if (ofBaseline) return `baseline ${ofBaseline}`;
-  return failedWords(one, name) ?? (share ? shareAndInterval(share) : NOT_MEASURED);
+  return failedWords(one, name) ?? (share ? formatRatio(share, ratioUnitOf(name)) : NOT_MEASURED);
 }
 
 /** Stands in place of a percentile that falls on requests which did not succeed. */
@@ -100,8 +96,8 @@ export function failedWords(one: Pick<Mean, 'rows'>, name: Statistic): string | 
   return failed === one.rows.length ? 'failed' : `failed in ${failed} of ${one.rows.length} trials`;
 }
 
-function noteCell({ notes }: Mean): string | null {
-  return notes.join(NOTE_SEPARATOR) || null;
+function noteCell(mean: Mean): string | null {
+  return isMeasured(mean) ? mean.notes.join(NOTE_SEPARATOR) || null : formatNoTrials(mean);
 }
 
 /** Settings that the usual label does not tell apart, such as those of two sessions, also get their variants. */

@@ -2,7 +2,7 @@
 
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
-import type { Mean } from '../../results/performance/means.js';
+import { isMeasured, type Mean } from '../../results/performance/means.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Choices } from './choices.js';
@@ -48,7 +48,8 @@ export function captionsFrom<A>(
 }
 
 /** @param scope what the error bars are of, if not of each mean */
-export function methodSentences(means: readonly Mean[], choices: Choices, scope = ''): Method {
+export function methodSentences(all: readonly Mean[], choices: Choices, scope = ''): Method {
+  const means = all.filter(isMeasured);
   const counts = means.map(({ trials }) => trials.length);
   const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
   const trials =

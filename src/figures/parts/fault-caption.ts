@@ -1,4 +1,6 @@
 import { NOT_BACK } from '../../answers/disruption-words.js';
+import { formatSystemFailures } from '../../answers/failed-runs.js';
+import { formatRatioValue, ratioUnitOf } from '../../answers/format-ratio.js';
 import {
   meanOutcomeWords,
   meanTrialsWords,
@@ -6,14 +8,15 @@ import {
   trialsWordsOf,
 } from '../../answers/impact-words.js';
 import { commaList, isUnclear, onRole } from '../../answers/words.js';
+import { counted } from '../../common/counted.js';
 import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
-import type { Mean } from '../../results/performance/means.js';
+import { isMeasured, type Mean } from '../../results/performance/means.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { type CaptionParts, caveats, methodSentences } from './captions.js';
+import { type CaptionParts, caveats, methodSentences, sentences } from './captions.js';
 import { labelFor } from './choices.js';
 import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './fault-choice.js';
 import { rowLabels } from './fault-labels.js';
@@ -23,7 +26,6 @@ import {
   failedWords,
   isUnbounded,
   metricWords,
-  ratioText,
   type Statistic,
   statisticWords,
   THROUGHPUT,
@@ -50,7 +52,7 @@ export function faultCaption(
   };
   const [loss] = outages.toSorted(worstFirst);
   const findings = [
-    effectSentence(means, statistic, nameOf),
+    sentences(failureSentence(means, nameOf), effectSentence(means, statistic, nameOf)),
     loss ? `${nameOf(loss)}: ${meanOutcomeWords(loss)}${meanTrialsWords([loss])}.` : '',
   ];
   if (loss && someLostWords(loss.runs)) findings.reverse();
@@ -86,6 +88,13 @@ function fractionsNote(means: readonly Mean[]): string {
   return hasAbsolute ? 'Fractions are of normal use.' : 'Limits are fractions of normal use.';
 }
 
+function failureSentence(means: readonly Mean[], nameOf: (mean: Mean) => string): string {
+  const [first, ...others] = means.filter((mean) => !isMeasured(mean) && formatSystemFailures(mean));
+  if (!first) return '';
+  const more = others.length > 0 ? `, and no run completed in ${counted(others.length, 'more case')}` : '';
+  return `${nameOf(first)}, ${first.kind}s: ${formatSystemFailures(first)}${more}.`;
+}
+
 function effectSentence(
   means: readonly Mean[],
   statistic: Statistic,
@@ -102,10 +111,10 @@ function effectSentence(
     .filter(({ ratio }) => !isUnclear(ratio))
     .sort((a, b) => direction * (a.ratio.value - b.ratio.value));
   if (!worst)
-    return tested.length === means.length
+    return tested.length === means.filter((mean) => isMeasured(mean) || formatSystemFailures(mean)).length
       ? `No ${statisticWords(statistic)} differs significantly from its baseline.`
       : '';
-  const amount = ratioText(statistic, worst.ratio.value).replace('%', '% of');
+  const amount = formatRatioValue(worst.ratio, ratioUnitOf(statistic)).replace('%', '% of');
   return `${nameOf(worst.mean)}: ${metricWords(statistic, worst.mean.kind)} is ${amount} the baseline.`;
 }
 

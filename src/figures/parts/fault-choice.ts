@@ -1,21 +1,21 @@
 // Which configurations a plot of faults shows.
 
 import { meanDisruptionWords } from '../../answers/disruption-words.js';
+import { formatSystemFailures } from '../../answers/failed-runs.js';
 import { someLostWords } from '../../answers/impact-words.js';
 import { commaList } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
 import { cached, MissingData, orEmpty } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/setting.js';
 import { isControl } from '../../results/derived/baseline.js';
-import { type Configuration, configurations, levelKey } from '../../results/derived/configurations.js';
+import { type Configuration, levelKey } from '../../results/derived/configurations.js';
 import { type LeaderOutage, leaderOutages } from '../../results/derived/impacts.js';
 import { systemKey } from '../../results/derived/systems.js';
+import { countExcluded } from '../../results/performance/excluded-runs.js';
 import { levelRanks, mildness } from '../../results/performance/levels.js';
 import { loadOf } from '../../results/performance/load-curve.js';
-import { type Mean, performanceMeans } from '../../results/performance/means.js';
+import { configurationSummaries, isMeasured, type Mean } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
-import { uncountedRuns } from '../../results/performance/settings.js';
-import { allRuns } from '../../results/runs/run.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type Choices, isAmong } from './choices.js';
@@ -39,20 +39,21 @@ export function roleOf({
 export type Remark = Configuration & Pick<Mean, 'origin'> & { text: string };
 
 export interface Faults {
+  /** Also those without a trial, whose row says why. */
   means: readonly Mean[];
   /** Leaders that were lost under load. A bar would only show how long their runs were. */
   outages: readonly (LeaderOutage & Remark)[];
-  /** Their runs failed, or their fault was not confirmed. */
-  failures: readonly Remark[];
 }
 
 export const faultsOf = cached(async (data): Promise<Faults> => {
-  const all = await performanceMeans(data);
+  const all = await configurationSummaries(data);
   const isFault = (configuration: Configuration) =>
     configuration.fault !== NO_FAULT && !isControl(configuration);
-  const originsOf = ({ trials }: Configuration) => {
-    const isBeside = (mean: Mean) => trials.some(({ sitting }) => sitting === mean.sitting);
-    const own = all.filter((mean) => trials.some(({ run_id }) => run_id === mean.trials[0]?.run_id));
+  const summariesOf = ({ trials }: Configuration) =>
+    all.filter((mean) => trials.some(({ run_id }) => run_id === mean.trials[0]?.run_id));
+  const originsOf = (configuration: Configuration) => {
+    const isBeside = (mean: Mean) => configuration.trials.some(({ sitting }) => sitting === mean.sitting);
+    const own = summariesOf(configuration);
     return own.length > 0
       ? [...new Set(own.map(({ origin }) => origin))]
       : [all.find(isBeside)?.origin ?? null];
@@ -60,34 +61,22 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   const losses = all.some(hasOutage) ? (await orEmpty(leaderOutages(data))).filter(hasOutage) : [];
   const outages = losses.flatMap((loss) => {
     const text = commaList(someLostWords(loss.runs, false), meanDisruptionWords(loss, { isShort: true }));
-    return originsOf(loss).map((origin) => ({ ...loss, origin, text }));
+    return originsOf(loss).map((origin) => {
+      const summary = summariesOf(loss).find((mean) => mean.origin === origin);
+      return { ...loss, origin, text: commaList(text, summary && formatSystemFailures(summary)) };
+    });
   });
-  const failures: Remark[] = [];
-  for (const failure of configurations(await uncountedRuns(data)).filter(isFault)) {
-    const runs = (await allRuns(data)).filter((run) =>
-      failure.trials.some(({ run_id }) => run_id === run.run_id),
-    );
-    const text = runs.some(({ status }) => status === 'complete') ? 'fault not confirmed' : 'runs failed';
-    failures.push({ ...failure, origin: originsOf(failure)[0] ?? null, text });
-  }
   const inOutage = new Set(losses.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const means = all.filter(
     (mean) => isFault(mean) && !mean.trials.some(({ run_id }) => inOutage.has(run_id)),
   );
-  return { means, outages, failures };
+  return { means, outages };
 });
 
-export const everyFault = ({ means, outages, failures }: Faults): (Mean | Remark)[] => [
-  ...means,
-  ...outages,
-  ...failures,
-];
+export const everyFault = ({ means, outages }: Faults): (Mean | Remark)[] => [...means, ...outages];
 
-export function filterFaults(
-  { means, outages, failures }: Faults,
-  keep: (fault: Mean | Remark) => boolean,
-): Faults {
-  return { means: means.filter(keep), outages: outages.filter(keep), failures: failures.filter(keep) };
+export function filterFaults({ means, outages }: Faults, keep: (fault: Mean | Remark) => boolean): Faults {
+  return { means: means.filter(keep), outages: outages.filter(keep) };
 }
 
 export interface ChosenFaults extends Faults {
@@ -115,22 +104,26 @@ export function comparableStatistic(
     .flatMap((measure) => statisticsFor(measure, means, choices))
     .find((statistic) => {
       const hasBaseline = (mean: Mean) =>
-        mean.baseline?.means[statistic] && (mean.means[statistic] || isUnbounded(mean, statistic));
+        mean.baseline?.means[statistic] &&
+        (mean.means[statistic] ||
+          isUnbounded(mean, statistic) ||
+          (!isMeasured(mean) && countExcluded(mean, 'system') > 0));
       const ownLoads = means.filter((mean) => isOwnLoad(mean) && mean.means[statistic]);
       return means.some(hasBaseline) || new Set(ownLoads.map(({ setting }) => setting)).size > 1;
     });
 }
 
-/** Keeps each fault's most severe level, for each system and role. Of several loads, it takes the one that most faults have, or else the highest. */
+/** Keeps each fault's most severe level, for each system and role, and those with failed runs. Of several loads, it takes the one that most faults have, or else the highest. */
 export function mostSevere(faults: ChosenFaults): ChosenFaults {
   const peers = groupBy(faults.means, ({ baseline }) => baseline?.setting);
   const rivals = groupBy(faults.means, (mean) =>
     [systemKey(mean), roleOf(mean), faultVariantWords(mean), isOwnLoad(mean) && mean.variant].join(),
   );
   const means = [...rivals.values()].flatMap((group) => {
-    const rankOf = levelRanks(group);
+    const measured = group.filter(isMeasured);
+    const rankOf = levelRanks(measured);
     const peerCount = ({ baseline }: Mean) => peers.get(baseline?.setting)?.length ?? 0;
-    const [chosen] = group.toSorted(
+    const [chosen] = measured.toSorted(
       (a, b) =>
         Number(!a.baseline) - Number(!b.baseline) ||
         rankOf(b) - rankOf(a) ||
@@ -139,7 +132,9 @@ export function mostSevere(faults: ChosenFaults): ChosenFaults {
         mildness(a) - mildness(b),
     );
     const isNamed = (mean: Mean) => faults.choices.faults?.some((name) => isAmong(name, levelNames(mean)));
-    return group.filter((mean) => mean.setting === chosen?.setting || isNamed(mean));
+    const failing = group.filter((mean) => !isMeasured(mean) || countExcluded(mean, 'system') > 0);
+    const kept = new Set([chosen, ...failing].map((mean) => mean?.setting));
+    return group.filter((mean) => kept.has(mean.setting) || isNamed(mean));
   });
   return { ...faults, means };
 }

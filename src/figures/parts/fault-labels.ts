@@ -1,13 +1,12 @@
 // The labels of faults and their baselines in the main figures.
 
 import { faultLabels } from '../../answers/labels.js';
-import { commaList, levelWords } from '../../answers/words.js';
+import { commaList, faultLabel, levelLabel } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
 import { formerLabels } from '../../compat/figure-labels.js';
-import { levelKey } from '../../results/derived/configurations.js';
+import { type Configuration, levelKey } from '../../results/derived/configurations.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
 import type { Mean } from '../../results/performance/means.js';
-import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { isAmong, labelFor, type Names, type Offer } from './choices.js';
 import { type ChosenFaults, everyFault, type Remark, roleOf, withBaselines } from './fault-choice.js';
 import { allNames, faultNames, faultsNamed, levelNames, NO_FAULT_NAMES, systemNames } from './names.js';
@@ -17,7 +16,7 @@ type Labelled = Mean | Remark;
 
 /** Returns a function that labels a configuration, differently from the others of its system, role and baseline. So systems share their rows. */
 export function rowLabels(faults: ChosenFaults): (configuration: Labelled) => string {
-  const all = [...withBaselines(faults.means), ...faults.outages, ...faults.failures];
+  const all = [...withBaselines(faults.means), ...faults.outages];
   const groupOf = (item: Labelled) =>
     [systemKey(item), roleOf(item), 'text' in item || item.baseline?.setting].join();
   const labels = new Map<Labelled, string>();
@@ -26,9 +25,12 @@ export function rowLabels(faults: ChosenFaults): (configuration: Labelled) => st
   return (configuration) => labels.get(configuration) ?? '';
 }
 
-export function distinctLabelsOf<T extends Labelled>(all: readonly T[]): [T, string][] {
+function distinctLabelsOf<T extends Labelled>(
+  all: readonly T[],
+  nameOf: (item: Configuration) => string = faultLabel,
+): [T, string][] {
   const partsOf = (item: Labelled) => ('setting' in item ? item.setting.split(', ') : []);
-  return [...groupBy(all, faultLabels(all))].flatMap(([label, tied]) => {
+  return [...groupBy(all, faultLabels(all, nameOf))].flatMap(([label, tied]) => {
     const isShared = (part: string) => tied.every((item) => partsOf(item).includes(part));
     return tied.map((item): [T, string] => [
       item,
@@ -37,47 +39,44 @@ export function distinctLabelsOf<T extends Labelled>(all: readonly T[]): [T, str
   });
 }
 
+/** The fault and its level as the dataset spells them, which the option `labels` accepts too. */
+const storedName = (item: Configuration): string => allNames(item)[0];
+
 /** Shortens a label, or replaces it with the user's. A fault with several levels keeps its level after a new name. */
 export function finalLabel(item: Labelled, label: string, { choices, available }: ChosenFaults): string {
-  const name = faultVariantWords(item);
   const all = everyFault(available);
   const siblings = all.filter((other) => other.fault === item.fault && roleOf(other) === roleOf(item));
-  const withLevel = label.replace(levelWords(item), () => levelText(item, siblings));
-  const usual = withLevel.replace(/^CPU contention, (\d+\sCPU\shogs?)/, '$1 (whole host)');
+  const level = withCommonAmount(item, siblings);
+  const details = label.slice(faultLabel(item).length);
+  const usual = faultLabel(level) + details;
   if (!choices.labels) return usual;
-  const ofRow = labelFor(choices, [usual, label, ...levelNames(item)]);
+  const ofRow = labelFor(choices, [usual, storedName(item) + details, ...levelNames(item)]);
   const ofFault = labelFor(
     choices,
     faultNames(item).filter((text) => faultsNamed([item, ...all], text).includes(item)),
   );
   if (ofRow !== undefined || ofFault === undefined) return ofRow ?? usual;
-  const isAlone =
-    label === commaList(name, levelWords(item)) &&
-    siblings.every((other) => levelKey(other) === levelKey(item));
-  return isAlone ? ofFault : withLevel.replace(name, () => ofFault);
+  const isAlone = !details && siblings.every((other) => levelKey(other) === levelKey(item));
+  return isAlone ? ofFault : commaList(ofFault, levelLabel(level)) + details;
 }
 
-/** A relative limit is a fraction, because a percentage beside a bar would be read as throughput. */
-function levelText(item: Labelled, siblings: readonly Labelled[]): string {
-  const { severity_share: share, severity } = item;
-  if (share == null) return levelWords(item);
-  const denominator = [2, 4, 5, 8, 10].find((divisor) => Number.isInteger(share * divisor));
-  const fraction = denominator ? `${share * denominator}/${denominator}` : String(share);
-  const hasOneAmount =
-    severity !== null &&
-    siblings.every((other) => other.severity_share !== share || other.severity === severity);
-  return hasOneAmount
-    ? `${fraction} (${levelWords({ ...item, severity_share: null } as Labelled)})`
-    : fraction;
+/** Systems share the row of a relative limit, so it has an amount only if they all had the same. */
+function withCommonAmount(item: Labelled, siblings: readonly Labelled[]): Labelled {
+  const differs = siblings.some(
+    (other) => levelKey(other) === levelKey(item) && other.severity !== item.severity,
+  );
+  return differs ? { ...item, severity: null } : item;
 }
 
 /** The names that the options `faults` and `labels` accept for these faults. */
 export function faultOffer(faults: ChosenFaults, statistics: readonly Statistic[]): Omit<Offer, 'options'> {
   const available = everyFault(faults.available);
-  const drawn = [...withBaselines(faults.means), ...faults.outages, ...faults.failures];
+  const drawn = [...withBaselines(faults.means), ...faults.outages];
   const labelOf = rowLabels({ ...faults, choices: {} });
   const namesOf = (item: Labelled): Names => [labelOf(item) || allNames(item)[0], ...allNames(item)];
-  const fullLabels = bySystem(drawn).flatMap((system) => distinctLabelsOf(system).map(([, label]) => label));
+  const fullLabels = bySystem(drawn).flatMap((system) =>
+    distinctLabelsOf(system, storedName).map(([, label]) => label),
+  );
   const axes = statistics.flatMap((statistic) =>
     faults.means.flatMap(({ kind }) => [axisNames(statistic, kind), axisNames(statistic, kind, true)]),
   );

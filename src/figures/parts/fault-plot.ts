@@ -1,6 +1,6 @@
 // Lays out the plots of faults: bars, and curves for the faults that were measured at several loads.
 
-import { commaList } from '../../answers/words.js';
+import { commaList, faultLabel } from '../../answers/words.js';
 import { capitalize, uncapitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
 import { loadCurveKey } from '../../results/derived/baseline.js';
@@ -25,7 +25,7 @@ import { barAxis, barRow, cellsIn, faultRows, headingRow } from './fault-rows.js
 import { kindsIn } from './kinds.js';
 import type { Strip } from './layout.js';
 import { type LoadSeries, loadPanels, variantOf } from './load-panels.js';
-import { allNames, systemLabel } from './names.js';
+import { systemLabel } from './names.js';
 import { axisNames, metricWords, type Statistic, THROUGHPUT } from './statistic.js';
 
 export interface FaultPlot extends ChosenFaults {
@@ -38,14 +38,15 @@ export function faultStrips(plot: FaultPlot, width: number): Strip[] {
   const curves = faultCurves(plot);
   const onCurve = new Set(curves.flatMap(({ points }) => points));
   const bars = { ...plot, means: plot.means.filter((mean) => !onCurve.has(mean)) };
-  const labelOf = rowLabels(bars);
+  // a load without a value has no point on its curve, so its row must name it
+  const labelOf = rowLabels(plot);
   const systems = bySystem<Mean | Remark>(bars.means.length > 0 ? bars.means : everyFault(bars)).map(
     ([first]) => first,
   );
   const hasColumn = (fault: Mean | Remark) =>
     systems.some((system) => systemKey(system) === systemKey(fault));
   // a system without any bar would waste a column
-  const otherSystems = [...bars.outages, ...bars.failures]
+  const otherSystems = bars.outages
     .filter((fault) => !hasColumn(fault))
     .map((fault) => ({
       label: commaList(labelOf(fault), systemLabel(fault, everyFault(bars), choices)),
@@ -66,7 +67,7 @@ export function faultStrips(plot: FaultPlot, width: number): Strip[] {
         means: bars.means.filter((mean) => mean.kind === kind),
         outages: [],
       });
-      if (i === length - 1) rows.push(...section(hasHeading && 'All requests', { means: [], failures: [] }));
+      if (i === length - 1) rows.push(...section(hasHeading && 'All requests', { means: [] }));
       const cuts = systems.map((system) => ({ system: systemKey(system), kind, statistic, isRelative }));
       return { kind, rows: rows.map((row) => barRow(row, cuts)) };
     },
@@ -112,7 +113,7 @@ export function faultCurves(plot: FaultPlot): LoadSeries[] {
   return curves.flatMap((points) => {
     const [first] = points;
     if (!first) return [];
-    const fault = finalLabel(first, allNames(first)[0], plot);
+    const fault = finalLabel(first, faultLabel(first), plot);
     return {
       label: commaList(
         hasSystems && systemLabel(first, onCurves, plot.choices),

@@ -1,5 +1,7 @@
 // Turns faults into the rows and cells of a table of bars.
 
+import { formatSystemFailures } from '../../answers/failed-runs.js';
+import { formatRatioValue, ratioUnitOf } from '../../answers/format-ratio.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
 import { commaList, onRole } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
@@ -17,7 +19,7 @@ import { type Choices, isAmong, relabel } from './choices.js';
 import { type ChosenFaults, type Remark, ROLES, roleOf } from './fault-choice.js';
 import { faultsNamed, levelNames } from './names.js';
 import { exactly, scaleEstimate } from './scale-estimate.js';
-import { absenceText, amountText, axisNames, ratioText, type Statistic, THROUGHPUT } from './statistic.js';
+import { absenceText, amountText, axisNames, type Statistic, THROUGHPUT } from './statistic.js';
 import { type Axis, scaleFor } from './ticks.js';
 
 /** What a column shows. */
@@ -43,7 +45,7 @@ export function faultRows(
   labelOf: (item: Mean | Remark) => string,
   withRoles = false,
 ): FaultRow[] {
-  const { means, outages, failures } = faults;
+  const { means, outages } = faults;
   // without a baseline, a fault joins the row that it has in another system
   const baselineOf = (mean: Mean) =>
     mean.baseline ??
@@ -60,7 +62,7 @@ export function faultRows(
   if (groups.length === 0) groups.push(['', []]);
   return groups.flatMap(([label, group], i) => {
     const baselines = [...new Set(group.flatMap(({ baseline }) => baseline ?? []))];
-    const items = inOrder([...group, ...(i === 0 ? [...failures, ...outages] : [])], faults);
+    const items = inOrder([...group, ...(i === 0 ? outages : [])], faults);
     const rows = (['control', ...ROLES] as const).flatMap((role) => {
       const ofRole = mergeRows(
         items.filter((item) => roleOf(item) === role),
@@ -124,14 +126,14 @@ function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRe
   if (!item || 'text' in item) return { text: item?.text ?? NOT_MEASURED };
   const [mean, ratio] = [item.means[statistic], item.ratios[statistic]];
   if (!mean) return { text: absenceText(item, statistic) };
-  const amount = amountText(statistic, mean.value);
+  const amount = commaList(amountText(statistic, mean.value), formatSystemFailures(item));
   const unit = statistic === THROUGHPUT ? 100 : 1;
   if (isBaseline) return { text: amount, colour: '$ended', bar: exactly(isRelative ? unit : mean.value) };
   if (!ratio) return { text: `${amount}, no baseline`, bar: isRelative ? undefined : mean };
   // on an axis in units too, the error bar is that of the ratio, which the changing speed of the machine does not widen
   const reference = isRelative ? unit : ratio.value && mean.value / ratio.value;
   return {
-    text: ratioText(statistic, ratio.value),
+    text: commaList(formatRatioValue(ratio, ratioUnitOf(statistic)), formatSystemFailures(item)),
     bar: scaleEstimate(ratio, reference),
     reference,
     ...(item.fault === CONTROL_FAULT && { colour: '$ended' }),
@@ -159,7 +161,7 @@ export function barAxis(
     relabel(choices, ...axisNames(statistic, kind, isRelative)),
     scale.isLog && 'log scale',
   );
-  return { ...scale, title, suffix: isRelative ? (statistic === THROUGHPUT ? '%' : '×') : '' };
+  return { ...scale, title, suffix: isRelative ? ratioUnitOf(statistic) : '' };
 }
 
 export const cellsIn = (rows: readonly BarRow[]): BarCell[] => rows.flatMap(({ cells = [] }) => cells);

@@ -1,5 +1,7 @@
 // The runs without a fault, as `baseline`, `load-curve` and `overview` show them.
 
+import { formatNoTrials } from '../../answers/failed-runs.js';
+import { configurationLabel } from '../../answers/labels.js';
 import { commaList } from '../../answers/words.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { number } from '../../common/quantities.js';
@@ -9,8 +11,13 @@ import { campaignAdvice } from '../../results/core/setting.js';
 import type { Kind } from '../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
-import { eachStatistic, type Mean, performanceMeans, ratioOf } from '../../results/performance/means.js';
-import { uncountedRuns } from '../../results/performance/settings.js';
+import {
+  configurationSummaries,
+  eachStatistic,
+  isMeasured,
+  type Mean,
+  ratioOf,
+} from '../../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { caveats } from './captions.js';
@@ -28,6 +35,8 @@ export interface LoadPlot {
   latency: Statistic;
   /** The names of the configurations without a fault that are not drawn. */
   leftOut: string[];
+  /** Those that have no trial. */
+  failed?: Mean[];
 }
 
 /** Takes the latency that most loads have: one at which over 1 % of the requests fail has no p99, but a mean. */
@@ -49,18 +58,16 @@ export async function loadPlot(data: Queryable, choices: Choices, preferred?: St
   const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
   const isComplete = ({ means }: Mean) =>
     [THROUGHPUT as Statistic, latency].every((name) => means[name] || count(name) === 0);
-  const others = (await performanceMeans(data)).filter(
+  const others = (await configurationSummaries(data)).filter(
     (mean) => mean.fault === NO_FAULT && !all.flat().includes(mean),
   );
   const incomplete = hasSeveralLoads({ curves }) ? points.filter((mean) => !isComplete(mean)) : [];
-  const failed = (await uncountedRuns(data))
-    .filter(({ fault }) => fault === NO_FAULT)
-    .map(({ run_id }) => ({ setting: `${run_id}, which failed` }));
   return {
     curves,
     latency,
     choices,
-    leftOut: [...new Set([...others, ...incomplete, ...failed].map(({ setting }) => setting))],
+    leftOut: [...new Set([...others.filter(isMeasured), ...incomplete].map(configurationLabel))],
+    failed: others.filter((mean) => !isMeasured(mean) && mean.kind === (choices.kind ?? mean.kind)),
   };
 }
 
@@ -98,10 +105,13 @@ export function baselinePanels(plot: LoadPlot): CurvePanel[] {
   return loadPanels(series, second ? THROUGHPUT : 'load', second ?? first, plot.choices);
 }
 
-export function loadNotes({ curves, leftOut }: LoadPlot): string[] {
+export function loadNotes({ curves, leftOut, failed = [] }: LoadPlot): string[] {
   const named =
     leftOut.length > 2 ? `${leftOut.length} other configurations without a fault` : leftOut.join('; ');
-  return [...caveats(curves.flat(), loadText), named && `Not drawn: ${named}.`];
+  const failures = failed.map(
+    (mean) => `${configurationLabel(mean)}, ${mean.kind}s: ${formatNoTrials(mean)}.`,
+  );
+  return [...failures, ...caveats(curves.flat(), loadText), named && `Not drawn: ${named}.`];
 }
 
 /** A further load may add this much throughput, at the upper end of its interval, to a curve that has levelled off. */

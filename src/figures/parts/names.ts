@@ -1,7 +1,14 @@
 // The names by which the options `faults` and `labels` find a fault or a system.
 
 import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
-import { commaList, faultVariantWords, faultWords, levelWords } from '../../answers/words.js';
+import {
+  commaList,
+  faultLabel,
+  faultVariantWords,
+  faultWords,
+  levelLabel,
+  levelWords,
+} from '../../answers/words.js';
 import { formerStudyLevels } from '../../compat/figure-labels.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { bySystem } from '../../results/derived/systems.js';
@@ -25,6 +32,7 @@ export function levelNames(one: Configuration): string[] {
   return [
     ...faultNames(one).flatMap((name) => details.map((detail) => `${name}, ${detail}`)),
     ...levels.slice(0, 1),
+    ...(levelLabel(one) ? [faultLabel(one)] : []),
   ];
 }
 

@@ -1,6 +1,6 @@
+import { formatRatio, ratioUnitOf } from '../../answers/format-ratio.js';
 import { round } from '../../answers/words.js';
 import { escapeLatex } from '../../common/latex.js';
-import type { Ratio } from '../../results/core/interval.js';
 import type { Comparison } from '../../results/performance/beside-2022.js';
 /** Returns CSV rows with the published and the measured values, rounded to six significant digits. Missing values are null. */
 export function publishedRows(all: readonly Comparison[]) {
@@ -33,8 +33,8 @@ export function publishedTex(rows: readonly Comparison[]): string {
       row.unit,
       formatValue(row.value),
       row.ours ? formatValue(row.ours.value) : '–',
-      row.ratio.toFixed(2),
-      row.oursRatio ? ratioWords(row.oursRatio) : '–',
+      formatRatio({ value: row.ratio }, ratioUnitOf(row.measure)),
+      row.oursRatio ? formatRatio(row.oursRatio, ratioUnitOf(row.measure)) : '–',
     ];
     const rule = i > 0 && cells[0] !== '' ? '\\midrule\n' : '';
     return `${rule}${cells.map(escapeLatex).join(' & ')} \\\\`;
@@ -51,11 +51,6 @@ ${lines.join('\n')}
 \\bottomrule
 \\end{tabular}}
 `;
-}
-
-function ratioWords({ value, low, high }: Ratio): string {
-  const interval = low === null || high === null ? '' : ` [${low.toFixed(2)}, ${high.toFixed(2)}]`;
-  return `${value.toFixed(2)}${interval}`;
 }
 
 function formatValue(value: number): string {

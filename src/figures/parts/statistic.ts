@@ -1,11 +1,12 @@
 // Which statistic of the table `performance` a plot shows, and what it is called.
 
+import { formatNoTrials } from '../../answers/failed-runs.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
-import { LATENCY_LABELS, round } from '../../answers/words.js';
+import { LATENCY_LABELS } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { number } from '../../common/quantities.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/setting.js';
-import { countUnbounded, type Mean } from '../../results/performance/means.js';
+import { countUnbounded, isMeasured, type Mean } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, type Names, UnmetChoice } from './choices.js';
@@ -58,13 +59,6 @@ export function axisNames(statistic: Statistic, kind: string, isRelative = false
 export const amountText = (statistic: Statistic, value: number): string =>
   `${number(value)}${statistic === THROUGHPUT ? '/s' : ' ms'}`;
 
-/** Throughput is a percentage, and latency a factor. */
-export function ratioText(statistic: Statistic, ratio: number): string {
-  if (statistic === THROUGHPUT && ratio < 10)
-    return `${ratio < 0.1 ? round(100 * ratio, 2) : Math.round(100 * ratio)}%`;
-  return `${ratio >= 0.1 && ratio < 10 ? ratio.toFixed(2) : number(ratio)}×`;
-}
-
 /** @throws UnmetChoice if none of `all` has the chosen kind of request, or the chosen statistic */
 export function requireMeasured(all: readonly Mean[], { kind, statistic }: Choices): void {
   const ofKind = all.filter((one) => !kind || one.kind === kind);
@@ -90,5 +84,7 @@ export function metricWords(statistic: Statistic, kind: string): string {
 }
 
 /** Why a mean has no value. */
-export const absenceText = (mean: Mean, statistic: Statistic): string =>
-  isUnbounded(mean, statistic) ? `${failedWords(statistic)} failed` : NOT_MEASURED;
+export function absenceText(mean: Mean, statistic: Statistic): string {
+  if (!isMeasured(mean)) return formatNoTrials(mean);
+  return isUnbounded(mean, statistic) ? `${failedWords(statistic)} failed` : NOT_MEASURED;
+}

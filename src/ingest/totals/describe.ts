@@ -122,6 +122,7 @@ function describeRun(location: TotalsLocation, mapping: Mapping, options: Option
       client_version: tool ?? null,
       ...columns,
       scenario: told.scenario ?? location.name,
+      ...(failure && { status_reason: failure }),
       ...(totals.length === 0 && {
         status: 'failed',
         status_reason: failure ?? `the output of ${tool} has no totals`,

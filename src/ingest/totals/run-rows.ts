@@ -1,9 +1,10 @@
 // Which rows of a table are runs, and which of these failed.
 
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Columns } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { isResult } from './headings.js';
-import { kindNamed } from './run.js';
+import { type Kind, kindNamed, type Total } from './run.js';
 import { meansFailed } from './status.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
@@ -34,3 +35,17 @@ export function isRun({ fields, hasGap }: GridRow, { measures, described, others
 
 export const isMarkedFailed = ({ fields }: GridRow, { status = '' }: Columns): boolean =>
   status !== '' && meansFailed(fields[status]);
+
+/** The operation types that failed: the row's own if it has no totals, or else those whose columns have a word such as “crashed”. */
+export function failedKindsIn(
+  row: GridRow,
+  columns: Columns,
+  rowKind: Kind,
+  totals: readonly Total[],
+): Kind[] {
+  if (totals.length === 0) return [rowKind];
+  return columns.measures
+    .filter(({ name, heading }) => isResult(name) && meansFailed(row.fields[heading]))
+    .map(({ kind }) => kind)
+    .filter((kind) => kind !== ANY_REQUEST && !totals.some((total) => total.kind === kind));
+}

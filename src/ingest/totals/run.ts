@@ -16,7 +16,7 @@ export interface TotalsRun {
   totals: Total[];
   /** What its file tells. `fault` is missing if the file does not tell that. */
   settings: RunSettings;
-  /** Why it has no totals. */
+  /** Why it has no totals, or none for one operation type. */
   failure?: string;
   /** Whether it had a target rate, which its file does not state. */
   lacksRate?: boolean;

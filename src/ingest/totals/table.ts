@@ -3,6 +3,7 @@
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { operationFailure } from '../../vocabulary/failures.js';
 import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
@@ -24,11 +25,12 @@ import {
   type TotalsRun,
   withoutSum,
 } from './run.js';
-import { isMarkedFailed, isRun, withoutSumRows } from './run-rows.js';
+import { failedKindsIn, isMarkedFailed, isRun, withoutSumRows } from './run-rows.js';
 
 interface ReadRow {
   row: GridRow;
   totals: Total[];
+  failedKinds: Kind[];
   settings: RunSettings;
 }
 
@@ -130,7 +132,7 @@ function readRows(grid: Grid, columns: Columns, told: Told): ReadRow[] {
     // inserts are no trials of updates, and an unknown operation is no sum of the others
     const isUnknown = kindOf(op) === ANY_REQUEST && !kindNamed(op);
     if (isUnknown || opsByKind.get(kindOf(op))?.length !== 1) settings.facts = { ...settings.facts, op };
-    return { row, totals, settings };
+    return { row, totals, settings, failedKinds: failedKindsIn(row, columns, kindOf(op), totals) };
   });
 }
 
@@ -165,17 +167,23 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
       throw new UserError(
         `${first.row.place(columns.described.kind ?? 'kind')}: both this column and the headings tell reads from writes. Add --columns kind=none`,
       );
+    const failure = failureOf(own, columns);
     return {
       runName: hasIds ? idOf(first) : `line-${first.row.line}`,
       totals,
-      ...(totals.length === 0 && {
-        failure: isMarkedFailed(first.row, columns)
-          ? `as its column ${columns.status} says`
-          : 'its row has no throughput or latency',
-      }),
+      ...(failure && { failure }),
       settings: first.settings,
     };
   });
+}
+
+function failureOf(rows: readonly ReadRow[], columns: Columns): string | undefined {
+  const [kind, otherKind] = new Set(rows.flatMap(({ failedKinds }) => failedKinds));
+  if (kind && kind !== ANY_REQUEST && !otherKind) return operationFailure(kind);
+  if (rows.some(({ totals }) => totals.length > 0)) return undefined;
+  return rows.some(({ row }) => isMarkedFailed(row, columns))
+    ? `as its column ${columns.status} says`
+    : 'its row has no throughput or latency';
 }
 
 function columnNotes(columns: Columns, measures: readonly MeasureColumn[]): string[] {

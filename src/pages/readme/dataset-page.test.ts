@@ -20,7 +20,7 @@ const row = (start: string) => page.split('\n').find((line) => line.startsWith(`
 // writes take 12 ms with the throttle and 5 ms without; nothing is answered for 5 s after the crash
 test('a new page has a title and all tables', () => {
   assert.match(page, /^<!-- .* -->\n\n<!-- title -->\n# .+\n<!-- \/title -->/);
-  assert.match(row('Disk throttle, 100 kB/s | follower | writes'), /\| 240 % \(\d+ to \d+ %\) \|/);
+  assert.match(row('Disk throttle, 100 kB/s | follower | writes'), /\| 2\.4× \([\d.]+ to [\d.]+\) \|/);
   assert.equal(
     row('Crash, 50 % | leader'),
     '| Crash, 50 % | leader | 3 | down for 5.0 s | 4.0 | 5.0 | 2.0 |',

@@ -12,14 +12,7 @@ import { bareText, costReading } from '../../answers/readings.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { failedWords } from '../../answers/tables/performance.js';
 import type { FindingsRow } from '../../answers/tables/table.js';
-import {
-  commaList,
-  evidenceWords,
-  faultWords,
-  LATENCY_LABELS,
-  number,
-  severityWords,
-} from '../../answers/words.js';
+import { commaList, evidenceWords, faultLabel, LATENCY_LABELS, number } from '../../answers/words.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
@@ -32,6 +25,7 @@ import { isOwnLoad, isStated } from '../../results/core/setting.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun } from '../../results/derived/impacts.js';
+import { queryTrials } from '../../results/derived/trials.js';
 import { performanceMeans } from '../../results/performance/means.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
@@ -104,6 +98,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
     (await performanceMeans(data)).flatMap(({ rows }) => rows),
     ({ run_id }) => run_id,
   );
+  const trials = new Map((await queryTrials(data, 'true')).map((trial) => [trial.run_id, trial]));
   const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
   const runs = await allRuns(data);
   const releaseOf = releaseLabels(runs);
@@ -125,7 +120,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
       return {
         run: run.run_id,
         scenario: run.scenario,
-        fault: joinOrNull(faultWords(run.fault), severityWords(run)),
+        fault: faultLabel(trials.get(run.run_id) ?? run),
         'on the': run.target_role === 'none' ? null : run.target_role,
         workers: run.workers,
         workload: run.workload,

@@ -1,7 +1,7 @@
 import { shortRunOutage } from '../../answers/cell-words.js';
 import { meanDisruptionWords } from '../../answers/disruption-words.js';
 import { lostInTrialsText, someLostWords, trialsWords } from '../../answers/impact-words.js';
-import { faultLabels } from '../../answers/labels.js';
+import { configurationLabel, faultAndRoleLabel, faultLabels } from '../../answers/labels.js';
 import type { Cell } from '../../answers/matrix/columns.js';
 import { meanOutage } from '../../answers/readings.js';
 import { commaList } from '../../answers/words.js';
@@ -52,7 +52,7 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
     runs: entries(one.trials),
   });
   const all = await orEmpty(impacts(data));
-  const labelOf = faultLabels(all, true);
+  const labelOf = faultLabels(all, faultAndRoleLabel);
   // a file of requests counts as a run without a fault unless its owner states one
   const isUnstated = (one: Impact) => one.source === 'imported' && isOwnLoad(one) && one.fault === NO_FAULT;
   const inCells = new Set(cells.map(({ trials }) => trials[0]!.run_id));
@@ -67,9 +67,10 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
   ];
   const counted = new Set(groups.flatMap(({ runs }) => runs.map(({ id }) => id)));
   // totals, and runs below their limit, are in the means of `performance` alone
-  for (const { setting, trials } of await performanceMeans(data)) {
-    const rest = trials.filter(({ run_id }) => !counted.has(run_id));
-    if (rest.length > 0) groups.push({ label: setting, shelf: otherShelf, summary: '', runs: entries(rest) });
+  for (const mean of await performanceMeans(data)) {
+    const rest = mean.trials.filter(({ run_id }) => !counted.has(run_id));
+    if (rest.length > 0)
+      groups.push({ label: configurationLabel(mean), shelf: otherShelf, summary: '', runs: entries(rest) });
     for (const { run_id } of rest) counted.add(run_id);
   }
   const others = (await allRuns(data)).filter(({ run_id }) => !counted.has(run_id));

@@ -1,6 +1,8 @@
 declare module 'jstat' {
   const jstat: {
     median(values: readonly number[]): number;
+    /** The logarithm of the binomial coefficient. */
+    combinationln(n: number, k: number): number;
     /** The regularized incomplete beta function. */
     ibeta(x: number, a: number, b: number): number;
     /** Student's t distribution. The degrees of freedom may be a fraction. */

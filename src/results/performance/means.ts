@@ -6,16 +6,14 @@ import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
-import { sourceNames } from './names.js';
+import { type Attempted, attemptedConfigurations } from './attempted.js';
+import { countExcluded } from './excluded-runs.js';
 import { type BlockValue, pairedBlocks, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
-import { failedRuns, isTrialOf, type Setting, settings } from './settings.js';
+import { baselineAmong } from './settings.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
-/** The reads, or the writes, of a configuration: a bar, or a point of a curve. `trials` has the run of each of `rows`. */
-export interface Mean extends Setting, Pick<PerformanceRow, 'setting' | 'kind' | 'rate' | 'variant'> {
-  /** The campaign or machine, in a dataset that has a configuration from several. */
-  origin: string | null;
-  rows: PerformanceRow[];
+/** The reads, or the writes, of a configuration: a bar, or a point of a curve. */
+export interface Mean extends Attempted {
   /** Null if no row has the statistic, or if a percentile falls on failed requests. */
   means: Record<Statistic, Estimate | null>;
   baseline: Mean | null;
@@ -24,23 +22,16 @@ export interface Mean extends Setting, Pick<PerformanceRow, 'setting' | 'kind' |
   notes: string[];
 }
 
-export const performanceMeans = cached(async (data): Promise<Mean[]> => {
-  const allSettings = await settings(data);
-  const originOf = sourceNames(allSettings);
-  const rowsByRun = groupBy(await data.query<PerformanceRow>('FROM performance'), ({ run_id }) => run_id);
-  const all = allSettings.flatMap((setting) => {
-    const rows = setting.trials.flatMap(({ run_id }) => rowsByRun.get(run_id) ?? []);
-    const byKind = [...groupBy(rows, ({ kind }) => kind).values()];
-    return byKind.map((ofKind) => meanOfRows(setting, ofKind, originOf(setting)));
-  });
-  const failed = await failedRuns(data);
+/** Every configuration and operation type that was attempted, also if all of its runs failed. */
+export const configurationSummaries = cached(async (data): Promise<Mean[]> => {
+  const all = (await attemptedConfigurations(data)).map(summarize);
   for (const mean of all) {
-    const failures = failed.filter((run) => isTrialOf(run, mean)).length;
-    if (failures > 0) mean.notes.push(`the mean leaves out ${counted(failures, 'failed run')}`);
-    const baseline = all.find(
-      ({ setting, kind }) => setting === mean.rows[0]?.baseline && kind === mean.kind,
-    );
+    const baseline = findBaseline(mean, all);
     if (!baseline) continue;
+    if (!isMeasured(baseline)) {
+      mean.notes.push(NOTES.baselineFailed);
+      continue;
+    }
     mean.baseline = baseline;
     mean.ratios = eachStatistic((statistic) => ratioOf(mean, baseline, statistic));
     mean.notes.push(...pairingNotes(mean, baseline));
@@ -49,10 +40,24 @@ export const performanceMeans = cached(async (data): Promise<Mean[]> => {
   return all;
 });
 
-function meanOfRows(setting: Setting, rows: PerformanceRow[], origin: string | null): Mean {
-  const { setting: name, kind, rate, variant } = rows[0]!;
-  const runIds = new Set(rows.map(({ run_id }) => run_id));
-  const trials = setting.trials.filter(({ run_id }) => runIds.has(run_id));
+export const isMeasured = ({ rows }: Pick<Mean, 'rows'>): boolean => rows.length > 0;
+
+/** The summaries that have rows in `performance`. */
+export const performanceMeans = cached(async (data) =>
+  (await configurationSummaries(data)).filter(isMeasured),
+);
+
+function findBaseline(mean: Mean, all: readonly Mean[]): Mean | undefined {
+  const ofKind = all.filter(({ kind }) => kind === mean.kind);
+  const measured = ofKind.filter(isMeasured);
+  const [row] = mean.rows;
+  if (!row) return baselineAmong(mean, measured);
+  const failed = ofKind.filter((other) => !isMeasured(other));
+  return measured.find(({ setting }) => setting === row.baseline) ?? baselineAmong(mean, failed);
+}
+
+function summarize(attempted: Attempted): Mean {
+  const { rows } = attempted;
   const means = eachStatistic((statistic) => {
     const values = rows.flatMap((row) => row[statistic] ?? []);
     return values.length > 0 && countUnbounded({ rows }, statistic) === 0 ? meanEstimate(values) : null;
@@ -62,20 +67,21 @@ function meanOfRows(setting: Setting, rows: PerformanceRow[], origin: string | n
     return missing > 0 ? `no ${metric} in ${missing} of ${rows.length} trials` : [];
   });
   return {
-    ...setting,
-    setting: name,
-    trials,
-    fault_confirmed: trials[0]?.fault_confirmed ?? null,
-    kind,
-    rate,
-    variant,
-    origin,
-    rows,
+    ...attempted,
     means,
-    notes: [...notesOf(rows), ...gaps],
+    notes: [...notesOf(rows), ...gaps, ...failureNotes(attempted)],
     baseline: null,
     ratios: eachStatistic(() => null),
   };
+}
+
+function failureNotes(attempted: Attempted): string[] {
+  if (!isMeasured(attempted)) return [];
+  const [system, toolkit] = [countExcluded(attempted, 'system'), countExcluded(attempted, 'toolkit')];
+  return [
+    system > 0 && `the mean leaves out ${counted(system, 'failed run')}`,
+    toolkit > 0 && `the mean leaves out ${counted(toolkit, 'run')} that the toolkit could not measure`,
+  ].filter((note) => note !== false);
 }
 
 /** Divides one mean by another. Null if one is missing, or the divisor is 0. */

@@ -6,7 +6,7 @@ import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { configurationKey } from '../derived/configurations.js';
+import { type Configuration, configurationKey } from '../derived/configurations.js';
 import type { Setting } from './settings.js';
 import type { PerformanceRow } from './table.js';
 
@@ -46,14 +46,18 @@ export function settingNames(all: readonly Setting[]): (one: Setting) => Names {
   };
 }
 
-function faultName(one: Setting): string {
-  const description = faultDescription(one.fault);
+/** The role that names and labels state. Empty if the fault has no single known target. */
+export function namedRole({ fault, target_role }: Pick<Setting, 'fault' | 'target_role'>): string {
   // a fault on all nodes is stored as one on the leader
-  const hasRole =
-    ![NO_FAULT, CONTROL_FAULT].includes(one.fault) && one.target_role !== NOT_KNOWN && !description?.hitsAll;
+  const hitsOneNode = ![NO_FAULT, CONTROL_FAULT].includes(fault) && !faultDescription(fault)?.hitsAll;
+  return hitsOneNode && target_role !== NOT_KNOWN ? target_role : '';
+}
+
+/** The start of the column `setting`. */
+export function faultName(one: Configuration): string {
   const isBareNumber = one.severity !== null && one.severity_unit === null;
   const severity = isBareNumber ? String(one.severity) : severityWords(one);
-  return join(faultVariantWords(one), hasRole && one.target_role, severity);
+  return join(faultVariantWords(one), namedRole(one), severity);
 }
 
 function rateOf({ arrivals, client_settings }: Setting): string | null {

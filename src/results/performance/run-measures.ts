@@ -6,7 +6,7 @@ import { KINDS, type Kind, serviceLevelFinder } from '../derived/find-service-le
 import { impactByRun } from '../derived/impacts.js';
 import { leaderLosses, losesLeaderOrPeer } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
-import { countUnbounded, type Mean, performanceMeans } from './means.js';
+import { configurationSummaries, countUnbounded, type Mean } from './means.js';
 import { hasOutage } from './notes.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
 
@@ -27,7 +27,24 @@ export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   lost_writes: number | null;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
   censored: readonly TimeMeasure[];
+  /** Set if the run failed. It then has no values. */
+  failure?: 'system' | 'toolkit';
 }
+
+const NO_VALUES = {
+  served: null,
+  onTime: null,
+  lost_writes: null,
+  mean_ms: null,
+  median_ms: null,
+  p99_ms: null,
+  disruption_s: null,
+  downtime_s: null,
+  longest_gap_s: null,
+  first_write_s: null,
+  back_s: null,
+  censored: [],
+};
 
 type Time = { time: number | null; censored: boolean } | null | undefined;
 
@@ -75,10 +92,19 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       censored: names.filter((name) => times[name]?.censored),
     };
   };
-  return (await performanceMeans(data)).flatMap((mean) =>
-    mean.rows.flatMap((row, i) => measureRun(mean, mean.trials[i]!, row)),
-  );
+  return (await configurationSummaries(data)).flatMap((mean) => [
+    ...mean.rows.flatMap((row, i) => measureRun(mean, mean.trials[i]!, row)),
+    ...failedRuns(mean),
+  ]);
 });
+
+function failedRuns(configuration: Mean): MeasuredValues[] {
+  return configuration.excluded.flatMap(({ run, kind, cause }) =>
+    cause === 'unconfirmed'
+      ? []
+      : { ...NO_VALUES, configuration, run_id: run.run_id, block: run.in_block, kind, failure: cause },
+  );
+}
 
 function latency(configuration: Mean, row: PerformanceRow, statistic: LatencyStatistic): Time {
   // a closed loop sends nothing during an outage, and a mean leaves out the requests that failed in it

@@ -59,24 +59,6 @@ export const settings = cached(async (data): Promise<Setting[]> => {
   );
 });
 
-/** The runs of the settings that have no row, because they failed or their fault was not confirmed. */
-export const uncountedRuns = cached(async (data): Promise<Trial[]> => {
-  // a failed run has only the amount of its limit
-  const keysOf = (run: Trial) => [run, { ...run, severity_share: null }].map(configurationKey);
-  const counted = new Set((await settings(data)).flatMap(({ trials }) => trials.flatMap(keysOf)));
-  const runs = await queryTrials(data, `${NOT_REPLACED} AND ${NOT_CALIBRATION}`);
-  return runs.filter((run) => !counted.has(configurationKey(run)));
-});
-
-export const failedRuns = cached((data) =>
-  queryTrials(data, `status = 'failed' AND ${NOT_REPLACED} AND ${NOT_CALIBRATION}`),
-);
-
-export function isTrialOf(failed: Trial, { trials }: Setting): boolean {
-  const keyOf = (run: Trial) => `${sessionOf(run)} ${configurationKey({ ...run, severity_share: null })}`;
-  return trials.some((run) => keyOf(run) === keyOf(failed));
-}
-
 export function isBelowLimit({ fault, fault_confirmed }: Trial): boolean {
   return isLimit(fault) && fault_confirmed === false;
 }
@@ -89,7 +71,7 @@ function groupSessions(runs: readonly Trial[]): Trial[][] {
 }
 
 /** A baseline is of the same campaign and machine. One of the same session is preferred, and otherwise the one with the most trials. */
-export function baselineAmong(setting: Setting, all: readonly Setting[]): Setting | undefined {
+export function baselineAmong<T extends Setting>(setting: Setting, all: readonly T[]): T | undefined {
   if (setting.fault === NO_FAULT) return undefined;
   const ofMachine = all.filter(({ machine }) => machine === setting.machine);
   const together = ofMachine.filter(({ session }) => session === setting.session);

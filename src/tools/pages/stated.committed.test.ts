@@ -26,7 +26,7 @@ const FINDINGS = passagesOf('README.md', 'Findings').filter((one) => one.startsW
 
 testNumbersOnPage('README.md', FINDINGS, {
   '**A slow leader': async () => [
-    await studyShare('cpu-limit-leader'),
+    await studyShare('cpu-limit-leader', 'read', 1),
     await studyShare('cpu-limit-leader', 'write'),
   ],
   '**A slow follower does': async () => {

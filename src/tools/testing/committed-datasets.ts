@@ -92,9 +92,10 @@ function formatRange(values: readonly number[], digits = 0): string {
 }
 
 /** The throughput of a setting of the shipped study in per cent of “No fault”, from its slices. @param name the start of its runs' names */
-export async function studyShare(name: string, kind = 'read'): Promise<string> {
+export async function studyShare(name: string, kind = 'read', decimals = 0): Promise<string> {
   const rateOf = (start: string) => studyMean(start, 'sum(ok) / sum(seconds)', kind);
-  return `${Math.round((100 * (await rateOf(name))) / (await rateOf(kind === 'read' ? 'no-fault-w09' : 'no-fault-writes-w09')))} %`;
+  const baseline = await rateOf(kind === 'read' ? 'no-fault-w09' : 'no-fault-writes-w09');
+  return `${((100 * (await rateOf(name))) / baseline).toFixed(decimals)} %`;
 }
 
 /** The mean over the trials of a setting of the shipped study. @param ofTrial SQL that sums up the slices of a trial */

@@ -20,6 +20,7 @@ export interface MadeUpSetting {
   /** Default: reads and writes in one run. */
   readonly only?: Kind;
   readonly lacksEvidence?: boolean;
+  readonly failure?: Outcome['failure'];
 }
 
 const SLICE_MS = 100;
@@ -86,7 +87,7 @@ export async function writeStudyTrial(
     join(source, 'results/client.json'),
     `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
   );
-  const outcomes = all.map(({ setting, severity = null, lacksEvidence }, i): Outcome => {
+  const outcomes = all.map(({ setting, severity = null, lacksEvidence, failure }, i): Outcome => {
     const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
     const evidence =
       target && !lacksEvidence
@@ -99,6 +100,7 @@ export async function writeStudyTrial(
       target,
       turns: turns[i] ?? [],
       evidence,
+      failure,
       otherCpuFraction: 0,
       folder: source,
     };

@@ -5,7 +5,7 @@ import { beforeAll, describe, test } from 'vitest';
 import { withDataset } from '../../compat/open.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { writeStudyTrial } from '../testing/made-up-study.js';
+import { type MadeUpSetting, writeStudyTrial } from '../testing/made-up-study.js';
 import { runCli } from '../testing/run-cli.js';
 
 // One experiment in every form that a dataset takes, through every command. A CPU limit on a follower halves 800 writes/s.
@@ -52,14 +52,22 @@ async function totals(name: string, runs: typeof RUNS): Promise<void> {
 
 async function slices(
   name: string,
-  { host = 'desktop', speed = 1, severity = 0.1, firstTrial = 1 } = {},
+  {
+    host = 'desktop',
+    speed = 1,
+    severity = 0.1,
+    firstTrial = 1,
+    failure = undefined as MadeUpSetting['failure'],
+  } = {},
 ): Promise<void> {
   const limit = { ...withFault({ kind: 'cpu-limit', role: 'follower', share: 0.25 }), workers: WORKERS };
+  const fatal = { ...withFault({ kind: 'memory-limit', role: 'follower', share: 0.5 }), workers: WORKERS };
   for (const [i, rate] of BASELINE_RATES.entries()) {
     const ms = latencyAt(speed * rate);
     const settings = [
       { setting: withoutFault(WORKERS), latencyMs: () => ms },
       { setting: limit, severity, latencyMs: () => 2 * ms },
+      ...(failure ? [{ setting: fatal, severity: 20, latencyMs: () => ms, failure }] : []),
     ];
     await writeStudyTrial(join(cwd, `${name}-in`), settings, { trial: firstTrial + i, host });
   }
@@ -98,6 +106,7 @@ async function logs(name: string): Promise<void> {
 beforeAll(async () => {
   await wholeRuns('whole-runs');
   await slices('slices');
+  await slices('failed-runs', { failure: { kind: 'killed_for_memory', reason: 'raft3 was killed' } });
   await logs('logs');
   await totals('totals', RUNS);
   await totals('missing-trial', RUNS.slice(0, -1));
@@ -110,90 +119,131 @@ beforeAll(async () => {
   );
 });
 
-describe.for(['whole-runs', 'slices', 'logs', 'totals', 'two-machines', 'subset', 'missing-trial'])(
-  '%s',
-  (form) => {
-    const baselines = form === 'two-machines' ? [800, 400] : [800];
-    const halves = baselines.map(() => 0.5);
+describe.for([
+  'whole-runs',
+  'slices',
+  'logs',
+  'totals',
+  'two-machines',
+  'subset',
+  'missing-trial',
+  'failed-runs',
+])('%s', (form) => {
+  const baselines = form === 'two-machines' ? [800, 400] : [800];
+  const halves = baselines.map(() => 0.5);
 
-    test('summary', async () => {
-      const [throughput = ''] = (await run(`summary --data ${form}`)).split('Latency in ms');
-      const rows = [...throughput.matchAll(/ writes +\d +(\S+) ± \S+ +(\S+)/g)];
-      assert.deepEqual(
-        rows.map(([, rate, percent]) => near(percent === '–' ? rate : Number(percent) / 100)),
-        [...baselines, ...halves],
-      );
-    });
+  test('summary', async () => {
+    const [throughput = ''] = (await run(`summary --data ${form}`)).split('Latency in ms');
+    const rows = [...throughput.matchAll(/ writes +\d +(\S+) ± \S+ +(\S+)/g)];
+    assert.deepEqual(
+      rows.map(([, rate, percent]) => near(percent === '–' ? rate : Number.parseFloat(percent ?? '') / 100)),
+      [...baselines, ...halves],
+    );
+  });
 
-    test('figures', async () => {
-      await run(`figures --data ${form} --only follower-throughput --kind write`);
-      const ratios = readCsv(`figures/${form}/follower-throughput.csv`).filter(({ baseline }) => baseline);
-      assert.deepEqual(
-        ratios.map(({ without }) => near(without)),
-        baselines,
-      );
-      assert.deepEqual(
-        ratios.map(({ value }) => near(value)),
-        halves,
-      );
-      assert.match(read(`figures/${form}/follower-throughput.svg`), />50\s?%/);
-    });
+  test('figures', async () => {
+    await run(`figures --data ${form} --only follower-throughput --kind write`);
+    const ratios = readCsv(`figures/${form}/follower-throughput.csv`).filter(({ baseline }) => baseline);
+    assert.deepEqual(
+      ratios.map(({ without }) => near(without)),
+      baselines,
+    );
+    assert.deepEqual(
+      ratios.map(({ value }) => near(value)),
+      halves,
+    );
+    assert.match(read(`figures/${form}/follower-throughput.svg`), />50\s?%/);
+  });
 
-    test('plot', async () => {
-      const rows = await withDataset(join(cwd, form), (data) =>
-        data.query<PerformanceRow>(`from performance where kind = 'write'`),
-      );
-      const { svg } = await plot(rows, {
-        mark: 'bar',
-        x: 'throughput_per_s',
-        y: 'fault',
-        baseline: 'none',
-        labels: true,
-      });
-      assert.match(svg, /mark-text role-mark.*>50\s?%/s);
-      assert.equal(svg.includes('mix rows that differ in setting'), form === 'two-machines');
+  test('plot', async () => {
+    const rows = await withDataset(join(cwd, form), (data) =>
+      data.query<PerformanceRow>(`from performance where kind = 'write'`),
+    );
+    const { svg } = await plot(rows, {
+      mark: 'bar',
+      x: 'throughput_per_s',
+      y: 'fault',
+      baseline: 'none',
+      labels: true,
     });
+    assert.match(svg, /mark-text role-mark.*>50\s?%/s);
+    assert.equal(svg.includes('mix rows that differ in setting'), form === 'two-machines');
+  });
 
-    test('compare', async () => {
-      await run(`compare ${form} fragile`);
-      const rows = readCsv(`figures/compare/${form}-fragile/comparison.csv`);
-      const healthy = rows.filter(
-        ({ measure, fault }) => measure === 'served' && fault?.startsWith('No fault'),
-      );
-      assert.deepEqual(
-        healthy.map(({ ratio }) => near(800 / Number(ratio))),
-        baselines,
-      );
-      const costs = rows.filter(({ measure }) => measure === 'relative_served');
-      assert.deepEqual(
-        costs.map(({ ratio }) => near(ratio)),
-        halves,
-      );
-    });
+  test('compare', async () => {
+    await run(`compare ${form} fragile`);
+    const rows = readCsv(`figures/compare/${form}-fragile/comparison.csv`);
+    const healthy = rows.filter(
+      ({ measure, fault }) => measure === 'served' && fault?.startsWith('No fault'),
+    );
+    assert.deepEqual(
+      healthy.map(({ ratio }) => near(800 / Number(ratio))),
+      baselines,
+    );
+    const costs = rows.filter(({ measure }) => measure === 'relative_served');
+    assert.deepEqual(
+      costs.map(({ ratio }) => near(ratio)),
+      halves,
+    );
+  });
 
-    test('report', async () => {
-      await run(`report --data ${form} --out ${form}.html`);
-      const [, packed = ''] = /id="block\/sections">([^<]*)/.exec(read(`${form}.html`)) ?? [];
-      const page = gunzipSync(Buffer.from(packed, 'base64')).toString();
-      assert.deepEqual(
-        [...page.matchAll(/"follower","writes",\d,"(\d+)\s%/g)].map(([, percent]) => Number(percent) / 100),
-        halves,
-      );
-    });
+  test('report', async () => {
+    await run(`report --data ${form} --out ${form}.html`);
+    const [, packed = ''] = /id="block\/sections">([^<]*)/.exec(read(`${form}.html`)) ?? [];
+    const page = gunzipSync(Buffer.from(packed, 'base64')).toString();
+    assert.deepEqual(
+      [...page.matchAll(/"follower","writes",\d,"([\d.]+)%/g)].map(([, percent]) => Number(percent) / 100),
+      halves,
+    );
+  });
 
-    test('pack, then unpack', async () => {
-      await run(`dataset pack ${form} ${form}.tar`);
-      await run(`dataset unpack ${form}.tar --out ${form}-sent`);
-      const rows = readCsv(`${form}-sent/performance_summary.csv`).filter(
-        ({ kind, metric }) => kind === 'write' && metric === 'throughput_per_s',
-      );
-      assert.deepEqual(
-        rows.map(({ ratio, mean }) => near(ratio || mean)),
-        [...halves, ...baselines],
-      );
-    });
-  },
-);
+  test('pack, then unpack', async () => {
+    await run(`dataset pack ${form} ${form}.tar`);
+    await run(`dataset unpack ${form}.tar --out ${form}-sent`);
+    const rows = readCsv(`${form}-sent/performance_summary.csv`).filter(
+      ({ kind, metric }) => kind === 'write' && metric === 'throughput_per_s',
+    );
+    assert.deepEqual(
+      rows.map(({ ratio, mean }) => near(ratio || mean)),
+      [...halves, ...baselines],
+    );
+  });
+});
+
+test('a configuration whose runs all failed has its row in every output', async () => {
+  await run('dataset merge failed-runs laptop --out failed-merged');
+  for (const name of ['failed-runs', 'failed-merged']) {
+    await run(`figures --data ${name} --format svg --out ${name}-figures`);
+    assert.match(read(`${name}-figures/follower-latency.svg`), /3\sruns failed/);
+    assert.match(await run(`summary --data ${name} --format latex`), /writes & 0 & 3 runs failed/);
+  }
+  await run('dataset page failed-runs');
+  assert.match(read('failed-runs/README.md'), /Memory limit, 1\/2 .*3 runs failed/);
+});
+
+test('compare fails a build that crashes under a fault, and draws that', async () => {
+  writeFileSync(
+    join(cwd, 'crashing.csv'),
+    read('totals.csv').replace(/^(cpu-limit.*write),.*/gm, '$1,crashed,'),
+  );
+  const { exitCode, stdout } = await runCli('compare slices crashing.csv --fail-if-worse'.split(' '), {
+    cwd,
+  });
+  assert.equal(exitCode, 1);
+  assert.match(stdout, /follower +writes +0 of 3 +3 of 3 +worse/);
+  assert.match(read('figures/compare/slices-crashing/follower-throughput.svg'), /3\sruns failed/);
+  assert.match(
+    read('figures/compare/slices-crashing/comparison.csv'),
+    /"CPU limit, follower, 25 % = 0.1 CPU",write,failed_runs,,,,worse,0,3/,
+  );
+});
+
+test('compare backs up a comparison.csv that it did not write', async () => {
+  mkdirSync(join(cwd, 'figures/compare/fragile-totals'), { recursive: true });
+  writeFileSync(join(cwd, 'figures/compare/fragile-totals/comparison.csv'), 'mine');
+  await run('compare fragile totals');
+  assert.equal(read('figures/compare/fragile-totals/comparison.csv.bak'), 'mine');
+});
 
 const limitsIn = (name: string, columns: string) =>
   withDataset(join(cwd, name), (data) =>
@@ -243,7 +293,7 @@ test('a p99 that falls on failed requests in one trial has no mean, in the table
           labels: true,
         })
       ).svg;
-    assert.doesNotMatch(await draw('from performance'), />170\s?%/);
+    assert.doesNotMatch(await draw('from performance'), />1\.70×/);
     assert.match(await draw('select fault, p99_ms from performance'), /Left out of the mean: 1 of 3 rows/);
   });
 });

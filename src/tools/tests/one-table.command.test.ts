@@ -48,23 +48,30 @@ function shareOf(one: Group, column: Column, all: Group[]): number {
   );
 }
 
-/** Asserts that a text begins with the value, as far as its digits go: `14,500`, `0.578`, `28 %` or `× 12`. */
+/** Asserts that a text begins with the value, as far as its digits go: `14,500`, `0.578`, `28%` or `12×`. */
 function assertSays(text: string, value: number, where: string): void {
-  const [, whole = '', decimals = '', percent] = /^(?:× )?([\d,]+)\.?(\d*)( %)?/.exec(plain(text)) ?? [];
+  const [, whole = '', decimals = '', percent] = /^([\d,]+)\.?(\d*)( ?%)?/.exec(plain(text)) ?? [];
   const digits = whole.replaceAll(',', '');
   const step = decimals ? 10 ** -decimals.length : 10 ** Math.max(0, digits.length - 3);
   const error = Math.abs(Number(`${digits}.${decimals}`) - value * (percent ? 100 : 1));
   assert.ok(error <= 0.5001 * step + 1e-5 * value, `${where}: ${text}, but the table gives ${value}`);
 }
 
+/** Tables put the role after the level. */
+const shownName = ({ setting }: Group) =>
+  setting
+    .replace(/, (leader|follower), ([\d.,]+ (?!worker)[^,]+)/, ', $2, $1')
+    .replace(/^CPU contention, (\d CPU hogs?)/, '$1 (whole host)');
+
 /** Checks the rows that name a setting, or a fault on a role. Returns the number of values. */
 function checkRows(rows: Cells[], all: Group[]): number {
   const ofSpeed = rows.filter((row) => row['of'] && (row['setting'] || row['on the']));
   return ofSpeed.flatMap((row) => {
     const isFault = (one: Group) =>
-      one.target_role === row['on the'] && plain(row['fault']!).startsWith(labelOf(one));
+      one.target_role === row['on the'] &&
+      plain(row['fault']!).startsWith(labelOf(one).replace('CPU contention, ', ''));
     const group = all.find(
-      (one) => `${one.kind}s` === row['of'] && (one.setting === row['setting'] || isFault(one)),
+      (one) => `${one.kind}s` === row['of'] && (shownName(one) === row['setting'] || isFault(one)),
     );
     assert.ok(group, JSON.stringify(row));
     const cells = Object.entries(row).filter(([name, text]) => columnNamed(name) && /^[\d×]/.test(text));

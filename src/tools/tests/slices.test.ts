@@ -92,7 +92,7 @@ test('slices keep their true times, and the pauses between them are no outage', 
 });
 
 test('the summary has the ratios of reads and of writes', async () => {
-  assert.match(await summarise(data), /^Leader: memory limit, 50 % = 24 MB .* 22 % .* 22 %/m);
+  assert.match(await summarise(data), /^Memory limit.* reads .* 22% .*\n.*\nMemory limit.* writes .* 22% /m);
 });
 
 test('a relative limit is labelled with its fraction and its amount', async () => {
@@ -100,7 +100,7 @@ test('a relative limit is labelled with its fraction and its amount', async () =
     cellTextsIn(await specOf(data, 'leader-throughput'))[0]?.[1],
     'Memory limit, 1/2 (24 MB): 22%',
   );
-  assert.match(await summarise(data), /= 24 MB +68 % at 30 MB/);
+  assert.match(await summarise(data), /Memory limit, 1\/2 \(24 MB\).* 68% at 30 MB/);
 });
 
 test('systems share the row of a limit, whatever its amounts', async () => {
@@ -113,7 +113,7 @@ test('systems share the row of a limit, whatever its amounts', async () => {
     rows.map(({ label }) => label.replace(/\s/g, ' ').replace(',', '')),
     ['No fault', 'Memory limit 1/2'],
   );
-  assert.match(await summarise(both), /^etcd[\s\S]*24 MB[\s\S]*^PostgreSQL[\s\S]*110 MB/m);
+  assert.match(await summarise(both), /\(24 MB\), leader, etcd[\s\S]*\(110 MB\), leader, postgres/);
 });
 
 test('a part of a study keeps its slices, and is a valid dataset', async (context) => {

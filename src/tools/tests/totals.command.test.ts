@@ -122,6 +122,9 @@ test('plots say which runs failed', async (context) => {
   const cwd = writeFiles(context, { 'a.csv': `fault,threads,tps\n${rows.join('\n')}\n` });
   await run(cwd, 'figures --data a.csv --only baseline,leader-throughput --out drawn');
   const drawn = (name: string) => readFileSync(join(cwd, 'drawn', name), 'utf8');
-  assert.match(drawn('leader-throughput.svg'), /runs failed/);
-  assert.match(drawn('captions.json'), /line-4, which failed.*leaves out 1 failed run/s);
+  assert.match(
+    drawn('leader-throughput.svg'),
+    /1\srun failed.*1\sof\s2\sruns failed|1\sof\s2\sruns failed.*1\srun failed/s,
+  );
+  assert.match(drawn('captions.json'), /64\sworkers, requests: 1\srun failed.*leaves out 1 failed run/s);
 });

@@ -1,12 +1,13 @@
 import { basename, join, relative, resolve } from 'node:path';
-import { faultLabels } from '../../answers/labels.js';
-import { commaList } from '../../answers/words.js';
+import { formatSystemFailures } from '../../answers/failed-runs.js';
+import { configurationLabel, faultAndRoleLabel, faultLabels } from '../../answers/labels.js';
+import { commaList, faultVariantWords, levelWords } from '../../answers/words.js';
 import { UserError } from '../../common/errors.js';
-import { writeFileWhole } from '../../common/files.js';
 import { groupBy } from '../../common/group.js';
 import { withDataset } from '../../compat/open.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
+import { OutputFolder } from '../../figures/output/folder.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { faultsOf, filterFaults } from '../../figures/parts/fault-choice.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -14,11 +15,13 @@ import type { Configuration } from '../../results/derived/configurations.js';
 import { leaderOutages } from '../../results/derived/impacts.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import type { Mean } from '../../results/performance/means.js';
+import { namedRole } from '../../results/performance/names.js';
 import { measures } from '../../results/performance/run-measures.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
+import { judgeFailures } from './failures.js';
 import { comparisonFigures, type FigureData } from './figures.js';
 import { comparisonCsv, comparisonText } from './format.js';
-import { type Judgement, judge } from './judge.js';
+import { judge } from './judge.js';
 import { type CommonCondition, commonConditions, ofDataset, ofRelease, type Side } from './sides.js';
 
 type Pair<T> = readonly [a: T, b: T];
@@ -50,27 +53,44 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   const conditions = commonConditions(a, b);
   const points = conditions.flatMap((condition) => condition.points);
   const judgements = judge(points, options.margin);
-  const judged = new Set(judgements.map(({ condition, kind }) => `${condition} ${kind}`));
+  const failures = judgeFailures(points);
+  const judged = new Set([
+    ...judgements.map(({ condition, kind }) => `${condition} ${kind}`),
+    ...failures.flatMap(({ condition, kinds }) => kinds.map((kind) => `${condition} ${kind}`)),
+  ]);
   const judgedPoints = points.filter(
     ({ condition, kind, isBaseline }) => !isBaseline && judged.has(`${condition} ${kind}`),
   );
   const compared = new Set(judgedPoints.map(({ configuration }) => configuration));
   const unmatched = unmatchedText(a, compared) + unmatchedText(b, compared);
-  if (judgements.length === 0)
+  if (judged.size === 0)
     throw new UserError(
       `${a.name} and ${b.name} cannot be compared: they need runs with the same fault, load, settings and metric${unmatched.trimEnd()}`,
     );
   const openLoopNote = points.some(({ onTime, served }) => onTime !== null && served === onTime)
     ? 'In an open loop, throughput is the fraction of requests served within 1 s, counted as at least 1%.\n'
     : '';
-  const rows = withLabels(judgements, conditions);
+  const [withLabel, withStoredName] = [
+    labeller(conditions, faultAndRoleLabel),
+    labeller(conditions, storedFaultName),
+  ];
+  const tables = comparisonText(
+    [a.name, b.name],
+    judgements.map(withLabel),
+    options.margin,
+    failures.map(withLabel),
+  );
+  const isWorse = [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   const folder = join('figures', 'compare', [a, b].map(({ name }) => name.replaceAll('/', '-')).join('-'));
   const csv = join(folder, 'comparison.csv');
-  await writeFileWhole(csv, comparisonCsv(rows));
+  await new OutputFolder(folder).writePage(
+    basename(csv),
+    comparisonCsv(judgements.map(withStoredName), failures.map(withStoredName)),
+  );
   return {
-    text: `${comparisonText([a.name, b.name], rows, options.margin)}${openLoopNote}${unmatched}`,
-    isTested: judgements.some(({ ratios }) => ratios.some(({ p }) => p !== null)),
-    isWorse: judgements.some(({ verdict }) => verdict === 'worse'),
+    text: `${tables}${openLoopNote}${unmatched}`,
+    isTested: isWorse || judgements.some(({ ratios }) => ratios.some(({ p }) => p !== null)),
+    isWorse,
     folder,
     csv,
     figures: await drawComparison([a, b], conditions, folder),
@@ -82,27 +102,36 @@ function unmatchedText({ name, runs }: Side, compared: ReadonlySet<Mean>): strin
   const unmatched = new Set(
     runs.map(({ configuration }) => configuration).filter((mean) => !compared.has(mean)),
   );
-  const lines = [...groupBy([...unmatched], ({ setting }) => setting)].map(
-    ([setting, means]) => `  ${setting} (${means.map(({ kind }) => `${kind}s`).join(', ')})\n`,
+  const describeKind = (mean: Mean) =>
+    [`${mean.kind}s`, formatSystemFailures(mean)].filter(Boolean).join(': ');
+  const lines = [...groupBy([...unmatched], configurationLabel)].map(
+    ([setting, means]) => `  ${setting} (${means.map(describeKind).join(', ')})\n`,
   );
   return lines.length > 0 ? `\nOnly in ${name}, so not compared:\n${lines.join('')}` : '';
 }
 
-/** Labels each row with its fault, and with the load, settings and sources in which it differs from the others. */
-function withLabels(judgements: readonly Judgement[], conditions: readonly CommonCondition[]): Judgement[] {
+/** Programs look up the rows of comparison.csv by these names. */
+const storedFaultName = (configuration: Configuration): string =>
+  commaList(faultVariantWords(configuration), namedRole(configuration), levelWords(configuration));
+
+/** Returns a function that labels a row with its fault, and with the load, settings and sources in which it differs from the others. */
+function labeller(conditions: readonly CommonCondition[], nameOf: (configuration: Configuration) => string) {
   const withoutSource = ({ configuration }: CommonCondition) => ({ ...configuration, campaign: '' });
   // the outages beside slices have a load of their own, which is no news in every row
   const loads = groupBy(conditions, ({ configuration }) => configuration.workload === SLICED_WORKLOAD);
   const labels = new Map<string | undefined, string>();
   for (const group of loads.values()) {
-    const labelOf = faultLabels(group.map(withoutSource), true);
+    const labelOf = faultLabels(group.map(withoutSource), nameOf);
     for (const [label, tied] of groupBy(group, (condition) =>
       commaList(labelOf(withoutSource(condition)), condition.sources),
     ))
       for (const { points, configuration } of tied)
         labels.set(points[0]?.condition, commaList(label, tied.length > 1 && configuration.variant));
   }
-  return judgements.map((row) => ({ ...row, condition: labels.get(row.condition) ?? '' }));
+  return <Row extends { condition: string | null }>(row: Row): Row => ({
+    ...row,
+    condition: row.condition && (labels.get(row.condition) ?? ''),
+  });
 }
 
 /** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
@@ -155,7 +184,8 @@ async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonC
   const sides = loadedSides.map(({ name, faults, curves, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
-    const isCompared = ({ trials }: Configuration) => trials.some(({ run_id }) => runs.has(run_id));
+    const isCompared = ({ trials, excluded = [] }: Configuration & Partial<Pick<Mean, 'excluded'>>) =>
+      [...trials, ...excluded.map(({ run }) => run)].some(({ run_id }) => runs.has(run_id));
     return {
       name,
       faults: filterFaults(faults, isCompared),

@@ -23,7 +23,6 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
   const faults = {
     means: named.flatMap(({ means }) => means),
     outages: named.flatMap(({ outages }) => outages),
-    failures: [],
   };
   const [curves, losses] = [named.flatMap((side) => side.curves), named.flatMap((side) => side.losses)];
   const latency =

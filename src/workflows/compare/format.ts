@@ -1,7 +1,10 @@
-import { cellText } from '../../answers/tables/table.js';
-import { round, shareWords } from '../../answers/words.js';
+import { formatRatio, formatRatioValue, ratioUnitOf } from '../../answers/format-ratio.js';
+import { NOT_MEASURED } from '../../answers/measures.js';
+import { TABLE_FORMATS } from '../../answers/tables/formats.js';
+import { isUnclear, round } from '../../answers/words.js';
 import { spreadsheetCsv } from '../../common/csv.js';
 import { textTable } from '../../common/table.js';
+import type { FailureJudgement, SideFailures } from './failures.js';
 import {
   type JudgedRatio,
   type Judgement,
@@ -9,13 +12,21 @@ import {
   type Measure,
   type Question,
   SPEED_MEASURES,
+  type Verdict,
 } from './judge.js';
 
 /** `condition` is the label of the row. */
 type Rows = readonly Judgement[];
 
+const TOTAL_LABEL = 'All with failed runs';
+
 /** A table for each question, and how to read them. */
-export function comparisonText([a, b]: readonly [string, string], judgements: Rows, margin: number): string {
+export function comparisonText(
+  [a, b]: readonly [string, string],
+  judgements: Rows,
+  margin: number,
+  failures: readonly FailureJudgement[] = [],
+): string {
   const section = (
     question: Question,
     heading: string,
@@ -33,10 +44,13 @@ export function comparisonText([a, b]: readonly [string, string], judgements: Ro
     'The verdicts allow for the number of tests, and use the mean, p50 and p99 of latency where both sides have them.',
     !judgements.some(({ ratios }) => ratios.some(({ paired }) => paired)) &&
       'A and B were not measured side by side, so a difference may also be due to the machine.',
+    judgements.some(({ ratios }) => ratios.some(isDecidedDespiteInterval)) &&
+      'A stalled trial widens an interval. Verdicts limit its weight, so they can be clearer than the interval.',
     sensitivityNote(judgements),
   ];
   return [
     `A: ${a}\nB: ${b}\n`,
+    failureSection(failures),
     section('speed', 'Is B slower?', speedTable),
     section('cost', 'Does a fault hurt B more? Each side is relative to its own baseline.', costTable),
     section('outage', 'Does B have longer outages, or lose more writes?', outageTable),
@@ -44,6 +58,26 @@ export function comparisonText([a, b]: readonly [string, string], judgements: Ro
   ]
     .flat()
     .join('\n');
+}
+
+const verdictText = (verdict: Verdict): string => (verdict === 'undecided' ? 'inconclusive' : verdict);
+
+const isDecidedDespiteInterval = (ratio: JudgedRatio): boolean =>
+  ['worse', 'better'].includes(ratio.verdict) && isUnclear(ratio);
+
+function failureSection(failures: readonly FailureJudgement[]): string[] {
+  if (failures.length === 0) return [];
+  const cell = ({ failed, runs }: SideFailures) => (runs > 0 ? `${failed} of ${runs}` : NOT_MEASURED);
+  const rows = failures.map(({ condition, kinds, a, b, verdict }) => ({
+    configuration: condition ?? TOTAL_LABEL,
+    type: kinds.map((kind) => `${kind}s`).join(', '),
+    A: cell(a),
+    B: cell(b),
+    'toolkit failed': a.toolkit + b.toolkit > 0 ? `A: ${a.toolkit}, B: ${b.toolkit}` : null,
+    verdict: verdictText(verdict),
+  }));
+  const caption = 'Does B fail more often? These are the runs in which the system under test failed.';
+  return [TABLE_FORMATS.table.table({ name: 'failures', caption, rows, notes: [] })];
 }
 
 const ratioIn = ({ ratios }: Judgement, name: Measure) => ratios.find(({ measure }) => measure === name);
@@ -67,12 +101,17 @@ function costTable(rows: Rows): Record<string, string>[] {
     return {
       configuration: row.condition,
       type: `${row.kind}s`,
-      A: ratio && !ratio.censored.includes('A') ? shareWords(ratio.a) : '–',
-      B: ratio && !ratio.censored.includes('B') ? shareWords(ratio.b) : '–',
+      A: relativeCell(ratio, 'A'),
+      B: relativeCell(ratio, 'B'),
       [headingOf(shown)]: ratioCell(ratio),
       verdict: describeVerdict(row),
     };
   });
+}
+
+function relativeCell(ratio: JudgedRatio | undefined, side: 'A' | 'B'): string {
+  if (!ratio?.relative || ratio.censored.includes(side)) return '–';
+  return formatRatioValue(ratio.relative[side], ratioUnitOf(ratio.measure));
 }
 
 function outageTable(rows: Rows): Record<string, string>[] {
@@ -92,7 +131,8 @@ function ratioCell(ratio: JudgedRatio | undefined): string {
   const reason = SPEED_MEASURES.includes(ratio.measure) ? 'failed' : 'did not recover';
   if (ratio.censored.length > 0) return `${ratio.censored.join(', ')} ${reason}`;
   const isVague = ratio.low !== null && ratio.high !== null && ratio.high > 1000 * ratio.low;
-  return isVague ? `${cellText({ ...ratio, low: null })} (too noisy)` : cellText(ratio);
+  const unit = ratioUnitOf(ratio.measure);
+  return isVague ? `${formatRatioValue(ratio, unit)} (too noisy)` : formatRatio(ratio, unit);
 }
 
 /** Returns the verdict with the measures that decided it, unless all did: `worse: p50, p99`. */
@@ -104,7 +144,7 @@ function describeVerdict({ verdict, ratios }: Judgement): string {
     if (names.length === ratios.length) return direction;
     return names.length > 0 ? `${direction}: ${names.join(', ')}` : [];
   });
-  return differences.join('; ') || (verdict === 'undecided' ? 'inconclusive' : verdict);
+  return differences.join('; ') || verdictText(verdict);
 }
 
 /** If an interval reaches from ratio / 1.2 to ratio × 1.2, a smaller difference is missed at least half of the time. This is the median row. */
@@ -115,7 +155,7 @@ function sensitivityNote(judgements: Rows): string | false {
       measure === name && high && censored.length === 0 ? high / value : [],
     );
     const median = factors.sort((a, b) => a - b)[Math.floor(factors.length / 2)];
-    return median === undefined ? [] : `${MEASURES[name].column} × ${median.toFixed(2)}`;
+    return median === undefined ? [] : `${MEASURES[name].column} ${formatRatio({ value: median }, '×')}`;
   });
   return limits.length > 0 && `Differences below these are usually missed: ${limits.join(', ')}.`;
 }
@@ -123,7 +163,7 @@ function sensitivityNote(judgements: Rows): string | false {
 const CSV_COLUMNS = 'fault,kind,measure,ratio,low,high,verdict,a,b,cut_short,trials,method'.split(',');
 
 /** Returns every ratio as a line of CSV, with the values of A and B. */
-export function comparisonCsv(judgements: Rows): string {
+export function comparisonCsv(judgements: Rows, failures: readonly FailureJudgement[]): string {
   const rows = judgements.flatMap(({ condition, kind, question, ratios }) =>
     ratios.map((ratio) => ({
       ...ratio,
@@ -135,5 +175,19 @@ export function comparisonCsv(judgements: Rows): string {
       method: ratio.paired ? 'within blocks' : 'unpaired means',
     })),
   );
-  return spreadsheetCsv(CSV_COLUMNS, rows);
+  const failureRows = failures
+    .filter(({ a, b }) => a.failed + b.failed > 0)
+    .flatMap(({ condition, kinds, a, b, verdict }) =>
+      (kinds.length > 0 ? kinds : [null]).map((kind) => ({
+        fault: condition ?? TOTAL_LABEL,
+        kind,
+        measure: 'failed_runs',
+        verdict,
+        a: a.failed,
+        b: b.failed,
+        trials: b.runs,
+        method: 'exact test',
+      })),
+    );
+  return spreadsheetCsv(CSV_COLUMNS, [...rows, ...failureRows]);
 }

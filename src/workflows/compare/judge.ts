@@ -12,6 +12,7 @@ import {
   withLogInterval,
 } from '../../results/performance/ratio.js';
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
+import { winsorizedPValue } from './stalls.js';
 
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
@@ -37,7 +38,7 @@ const QUESTIONS = { speed: SPEED_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_
 export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
-export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block'> {
+export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block' | 'failure'> {
   side: 'A' | 'B';
   censored?: MeasuredValues['censored'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
@@ -46,15 +47,19 @@ export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block'> 
   isBaseline?: boolean;
 }
 
-type Verdict = 'worse' | 'better' | 'the same' | 'undecided';
+export type Verdict = 'worse' | 'better' | 'the same' | 'undecided';
 
 /** The ratio B / A of a measure, and the values of A and of B: their means, or for `cost` their ratios to the baseline. */
 export interface JudgedRatio extends RatioEstimate {
   measure: Measure;
   /** Null if there is no test. */
   p: number | null;
+  /** Whether `p` is of the test that limits the weight of stalled and crashed trials. The interval may then contain 1. */
+  isWinsorized?: boolean;
   a: number;
   b: number;
+  /** For `cost`: `a` and `b` with their intervals. */
+  relative?: Record<Point['side'], RatioEstimate>;
   verdict: Verdict;
   /** The sides whose value is only a lower bound, because clients were still waiting when the fault or the run ended. */
   censored: readonly Point['side'][];
@@ -83,19 +88,42 @@ export function judge(points: readonly Point[], margin: number): Judgement[] {
     groups.flatMap((group) => {
       const { condition, kind } = group[0]!;
       const ratios = QUESTIONS[question].flatMap((measure) => compareSides(group, question, measure) ?? []);
-      return ratios.length > 0 ? { condition, kind, question, ratios } : [];
+      return ratios.length > 0 ? { condition, kind, question, ratios, failsMore: failsMoreInB(group) } : [];
     }),
   );
   const tests = rows.flatMap(({ ratios }) => ratios);
   const isSignificant = holm(tests.map(({ p }) => p));
   const significant = new Set(tests.filter((_, i) => isSignificant[i]));
-  return rows.map((row) => {
-    const ratios = row.ratios.map((ratio) => ({
-      ...ratio,
-      verdict: verdictOfRatio(ratio, significant.has(ratio), margin),
-    }));
+  return rows.map(({ failsMore, ...row }) => {
+    const ratios = row.ratios.map((ratio): JudgedRatio => {
+      const verdict = verdictOfRatio(ratio, significant.has(ratio), margin);
+      // the runs that survived can show that B is worse, but not that it is as good
+      return { ...ratio, verdict: failsMore && verdict !== 'worse' ? 'undecided' : verdict };
+    });
     return { ...row, ratios, verdict: overallVerdict(ratios) };
   });
+}
+
+const runsOf = (points: readonly Point[], side: Point['side']): Point[] =>
+  points.filter((point) => point.side === side && !point.isBaseline && point.failure !== 'toolkit');
+
+function failsMoreInB(points: readonly Point[]): boolean {
+  const failureRate = (side: Point['side']) =>
+    meanOf(runsOf(points, side).map(({ failure }) => (failure ? 1 : 0)));
+  return failureRate('B') > failureRate('A');
+}
+
+/** Tests the direction that `ratio` has, with stalled and crashed trials counted as the slowest. */
+function pValueWithStalls(points: readonly Point[], measure: Measure, ratio: number): number | null {
+  const { worseIf, floor } = MEASURES[measure];
+  const toSpeed = (value: number) => (worseIf === 'less' ? value : 1 / value);
+  const speedsOf = (side: Point['side']) =>
+    runsOf(points, side).flatMap(({ block, failure, served, [measure]: value }) => {
+      if (value != null) return { block, value: toSpeed(Math.max(value, floor)) };
+      return failure || served === 0 ? { block, value: 0 } : [];
+    });
+  const [a, b] = [speedsOf('A'), speedsOf('B')];
+  return toSpeed(ratio) < 1 ? winsorizedPValue(b, a) : winsorizedPValue(a, b);
 }
 
 /** Undefined if A or B has no value. */
@@ -124,18 +152,25 @@ function compareSides(
     p: censored.length < 2 ? p : null,
   });
   const mean = (values: readonly BlockValue[]) => meanOf(values.map(({ value }) => value));
-  if (question !== 'cost') return { ...tested(ratioOfMeans(b, a), logPValue(b, a)), a: mean(a), b: mean(b) };
+  if (question !== 'cost') {
+    const ratio = ratioOfMeans(b, a);
+    const plain = logPValue(b, a);
+    const winsorized = question === 'speed' ? pValueWithStalls(points, measure, ratio.value) : null;
+    const isWinsorized = winsorized !== null && winsorized < (plain ?? 1);
+    return { ...tested(ratio, isWinsorized ? winsorized : plain), isWinsorized, a: mean(a), b: mean(b) };
+  }
 
   const [baselineA, baselineB] = [valuesOf('A', true), valuesOf('B', true)];
   if (baselineA.length === 0 || baselineB.length === 0 || bounds.some(({ isBaseline }) => isBaseline))
     return undefined;
   const [relativeA, relativeB] = [ratioOfMeans(a, baselineA), ratioOfMeans(b, baselineB)];
   const change = quotient(relativeB, relativeA);
-  return { ...tested(change, pValue(change, 1)), a: relativeA.value, b: relativeB.value };
+  const relative = { A: relativeA, B: relativeB };
+  return { ...tested(change, pValue(change, 1)), relative, a: relativeA.value, b: relativeB.value };
 }
 
 function verdictOfRatio(
-  { measure, value, low, high, censored }: Omit<JudgedRatio, 'verdict'>,
+  { measure, value, low, high, censored, isWinsorized }: Omit<JudgedRatio, 'verdict'>,
   isSignificant: boolean,
   margin: number,
 ): Verdict {
@@ -144,7 +179,7 @@ function verdictOfRatio(
   if (censored.some((side) => side !== largerSide)) return 'undecided';
   const isWithinMargin = low !== null && high !== null && low > 1 / (1 + margin) && high < 1 + margin;
   if (isWithinMargin) return censored.length === 0 ? 'the same' : 'undecided';
-  if (!isSignificant || isUnclear({ low, high })) return 'undecided';
+  if (!isSignificant || (!isWinsorized && isUnclear({ low, high }))) return 'undecided';
   return value > 1 === (MEASURES[measure].worseIf === 'more') ? 'worse' : 'better';
 }
 

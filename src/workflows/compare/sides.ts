@@ -69,7 +69,7 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
   return pairs.map(({ runsA, runsB, sources }, i) => {
     const points = [...pointsOf('A', runsA, a), ...pointsOf('B', runsB, b)];
     // an open loop keeps its rate while requests queue, so it is judged by the requests that were on time
-    const isOpen = points.every(({ onTime }) => onTime !== null);
+    const isOpen = points.every(({ onTime, failure }) => onTime !== null || failure);
     return {
       configuration: runsA[0]!.configuration,
       sources,

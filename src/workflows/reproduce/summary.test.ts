@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { EXAMPLE } from '../../dataset/places.js';
 import { afterFile } from '../../tools/testing/after-file.js';
@@ -8,30 +9,37 @@ import { madeUpClient } from '../../tools/testing/made-up-client.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
-import { effectWords, summarise } from './summary.js';
+import { STUDY } from '../../vocabulary/shipped-data.js';
+import { summarise } from './summary.js';
 
-test('the summary of a reproduction has each fault beside 2022’s ratio, in few lines', async () => {
-  const lines = (await withDataset(EXAMPLE, summarise)).trimEnd().split('\n');
-  const cellsOf = (fault: string) => lines.find((line) => line.startsWith(fault))!.split(/ {2,}/);
-  assert.ok(lines.length <= 20, 'it fits a terminal, with the heading and two lines about the files');
-  assert.match(lines.join('\n'), /^Follower: .* (\[\d\])[\s\S]*^\1 the node never reached/m);
-  assert.equal(cellsOf('Leader: CPU contention, 3 CPU hogs (whole host)')[1], '12 %');
-  assert.match(cellsOf('Leader: CPU contention, 3 CPU hogs')[2]!, /^\d\d % \(\d+ to \d\d %\)/);
-  assert.equal(cellsOf('Leader: memory limit, 6 MB')[1], '68 % at 30 MB');
-  assert.equal(cellsOf('Leader: crash')[1], 'not measured');
-  // these runs end about a second after the first answer
-  assert.equal(cellsOf('Leader: crash')[2], 'not recovered in 3 of 3 trials');
+test('the summary of a reproduction has each fault beside 2022’s ratio', async () => {
+  const summary = await withDataset(EXAMPLE, summarise);
+  assert.match(summary, /^3 CPU hogs \(whole host\),.* reads .* \d\d% \(\d+ to \d\d\) +12%/m);
+  assert.match(summary, /^Memory limit, 6 MB, leader.* 68% at 30 MB/m);
+  assert.match(summary, /follower.*(?:\n .*)? (\[\d\])[\s\S]*^\1 the node never reached/m);
+  // these runs end about a second after the first response
+  assert.match(summary, /^Crash, leader.* not recovered in 3 of 3 trials/m);
 });
 
-test('an interval that includes 1 is no clear effect', () => {
-  assert.equal(effectWords({ value: 0.807, low: 0.57, high: 1.13 }), '81 % (57 to 113 %), no clear effect');
-  assert.equal(effectWords({ value: 0.807, low: 0.7, high: 0.93 }), '81 % (70 to 93 %)');
-  assert.equal(effectWords({ value: 0.8, low: null, high: null }), '80 % (too few trials for an interval)');
+test('the summary of a study fits 100 columns, and has 2022 only beside reads', async () => {
+  const lines = (await withDataset(packagePath(STUDY), summarise)).split('\n');
+  assert.deepEqual(
+    lines.filter(({ length }) => length > 100),
+    [],
+  );
+  const hogs = lines.filter((line) => line.startsWith('3 CPU hogs')).map((line) => line.split(/ {2,}/));
+  assert.deepEqual(
+    hogs.map((cells) => [cells[1], cells.at(-1)]),
+    [
+      ['reads', '12%'],
+      ['writes', '–'],
+    ],
+  );
 });
 
 test('another load than that of 2022 is not put beside it', async () => {
   const summary = await summarise(await openClientDataset(afterFile));
-  assert.match(summary, /^Leader: .* down for \d\.\d s.*\(mean of \d trials\)/m);
+  assert.match(summary, /, leader.* \d +down for \d\.\d s/);
   assert.doesNotMatch(summary, /2022/);
 });
 

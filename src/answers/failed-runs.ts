@@ -1,0 +1,19 @@
+import { counted } from '../common/counted.js';
+import { countExcluded } from '../results/performance/excluded-runs.js';
+import type { Mean } from '../results/performance/means.js';
+
+type Runs = Pick<Mean, 'rows' | 'excluded'>;
+
+/** Returns `7 runs failed` or `2 of 7 runs failed`. Empty if the system under test never failed. */
+export function formatSystemFailures(runs: Runs): string {
+  const failed = countExcluded(runs, 'system');
+  const attempted = runs.rows.length + runs.excluded.length;
+  if (failed === 0) return '';
+  return `${failed < attempted ? `${failed} of ` : ''}${counted(attempted, 'run')} failed`;
+}
+
+/** Stands in place of the values of a configuration whose runs are all excluded. */
+export function formatNoTrials(runs: Runs): string {
+  const otherCause = countExcluded(runs, 'unconfirmed') > 0 ? 'fault not confirmed' : 'toolkit failed';
+  return formatSystemFailures(runs) || otherCause;
+}
