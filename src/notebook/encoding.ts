@@ -1,3 +1,4 @@
+import type { RatioUnit } from '../answers/format-ratio.js';
 import { isInstant, toUnixMs } from '../common/instants.js';
 import { logTicks, powersOfTen } from '../figures/parts/axis.js';
 import { SERIES_COLOURS } from '../figures/render/theme.js';
@@ -16,8 +17,8 @@ export interface PlotChannel
   readonly bins?: Bins;
   /** The order of names, if it is not that of the rows. */
   readonly names?: readonly unknown[];
-  /** Whether 1 is shown as 100 %. */
-  readonly isShare?: boolean;
+  /** Set for ratios and fractions: 1 is shown as 100% or as 1×. */
+  readonly ratioUnit?: RatioUnit;
 }
 
 /** Returns the names of the columns that hold the interval of an aggregate, and the list of its single values. */

@@ -32,7 +32,7 @@ export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object, has
   if (!hasNumbers)
     return { ...encoding, [name]: { ...encoded, axis: { ...Object(encoded['axis']), ...own } } };
 
-  const { domain, isShare, zero } = channel;
+  const { domain, ratioUnit, zero } = channel;
   const isLog = channel.scale === 'log';
   const axis = { ...Object(encoded['axis']) };
   let scale = encoded['scale'];
@@ -47,10 +47,11 @@ export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object, has
     // Vega takes the count as a hint. These are the least that give three ticks for any values
     const beginsAtZero = !domain && zero !== false && numbers.every((one) => one >= 0);
     axis.tickCount = { expr: `max(${beginsAtZero ? 4 : 5}, ceil(${length} / ${TICK_PX[name]}))` };
-    if (!domain && new Set(numbers).size >= 3 && numbers.every(Number.isInteger) && !isShare)
+    if (!domain && new Set(numbers).size >= 3 && numbers.every(Number.isInteger) && !ratioUnit)
       axis.tickMinStep ??= 1;
   }
-  if (isShare) Object.assign(axis, { format: '%', labelExpr: PERCENT_LABEL });
+  if (ratioUnit === '×') Object.assign(axis, { labelExpr: "format(datum.value, '~g') + '×'" });
+  else if (ratioUnit) Object.assign(axis, { format: '%', labelExpr: PERCENT_LABEL });
   else if (name === 'x' && !isLog)
     axis.labelExpr = `${length} < ${SHORT_AXIS_PX} && abs(datum.value) >= 1000 && datum.value % 100 == 0 ? format(datum.value, '.12~s') : datum.label`;
   if (channel.format) delete axis.labelExpr;

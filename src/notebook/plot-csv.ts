@@ -5,11 +5,11 @@ import { spreadFields } from './encoding.js';
 /** Returns a row for each mark: its names, and then its means with their intervals. */
 export function plotCsv({ values, x, y }: DrawnRows): string {
   const headers = new Map(Object.keys(values[0] ?? {}).map((field) => [field, field]));
-  for (const { field, isShare } of [x, y].filter(({ aggregate }) => aggregate)) {
+  for (const { field, ratioUnit } of [x, y].filter(({ aggregate }) => aggregate)) {
     const { low, high, singles } = spreadFields(field);
     for (const name of [field, low, high, singles]) headers.delete(name);
     for (const name of values.some((row) => low in row) ? [field, low, high] : [field])
-      headers.set(name, isShare ? name.replace('mean', 'share') : name);
+      headers.set(name, ratioUnit ? name.replace('mean', 'share') : name);
   }
   const rows = values.map((row) =>
     Object.fromEntries([...headers].map(([field, header]) => [header, row[field]])),

@@ -39,7 +39,7 @@ export function cumulativeRows(columns: Columns, options: PlotOptions<DataRow>):
     values: steps.map(({ row, share }) => toVegaRow({ ...cellsOf(row), [SHARE]: share })),
     groups: steps.map(({ row }) => [row]),
     x: { title: columnTitle(field) ?? field, ...x, field },
-    y: { title: 'CDF', ...y, field: SHARE, isShare: true },
+    y: { title: 'CDF', ...y, field: SHARE, ratioUnit: '%' },
     color: color.field
       ? { title: columnTitle(color.field) ?? color.field, scale: 'nominal', ...color, field: color.field }
       : undefined,

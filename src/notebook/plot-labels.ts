@@ -1,4 +1,5 @@
 /** The option `labels` of a plot: the text at each mark, and its place. */
+import { formatRatioValue } from '../answers/format-ratio.js';
 import { placeLabels } from '../figures/parts/point-labels.js';
 import { widthInPx } from '../figures/render/width.js';
 import type { DrawnRows } from './drawn-rows.js';
@@ -33,8 +34,7 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
   const isCell = mark === 'rect' || !valueAxis;
   const measured = isCell ? (color ?? y) : rows[valueAxis];
   const values = rows.values.map((row): DataRow => {
-    const text =
-      typeof labels === 'string' ? textOf(row[labels]) : textOf(row[measured.field], measured.isShare);
+    const text = typeof labels === 'string' ? textOf(row[labels]) : valueText(row, measured);
     return { ...row, [TEXT]: text };
   });
   const format = measured.format ?? (mark === 'rect' ? commonFormat(measured, values) : undefined);
@@ -105,14 +105,23 @@ function commonFormat(channel: PlotChannel, values: readonly DataRow[]): string 
   return `,.${Math.max(0, 2 - exponentAt(-1), -exponentAt(Math.floor(sizes.length / 2)))}f`;
 }
 
-function textOf(value: unknown, isShare = false): string {
+function valueText(row: DataRow, { field, ratioUnit }: PlotChannel): string {
+  const value = row[field];
+  if (!ratioUnit || typeof value !== 'number') return textOf(value);
+  const spread = spreadFields(field);
+  const [low, high] = [row[spread.low], row[spread.high]].map((end) =>
+    typeof end === 'number' ? end : null,
+  );
+  return formatRatioValue({ value, low, high }, ratioUnit);
+}
+
+function textOf(value: unknown): string {
   if (typeof value !== 'number') return String(value ?? '');
-  const [number, digits] = isShare ? [100 * value, 2] : [value, 3];
-  const isWhole = Math.abs(number) >= 100 || Number.isInteger(number);
+  const isWhole = Math.abs(value) >= 100 || Number.isInteger(value);
   const rounding = isWhole
     ? { maximumFractionDigits: 0 }
-    : { minimumSignificantDigits: digits, maximumSignificantDigits: digits };
-  return `${number.toLocaleString('en', rounding)}${isShare ? ' %' : ''}`;
+    : { minimumSignificantDigits: 3, maximumSignificantDigits: 3 };
+  return value.toLocaleString('en', rounding);
 }
 
 /** Gives each row the offset of its label. Returns the number of labels that had no room, and were removed. */

@@ -35,7 +35,7 @@ test.for<Options>([{ color: 'kind' }, { facet: 'kind' }, { y: 'kind', color: 'fa
   'reads and writes each have their own baseline: %j',
   async (options) => {
     const svg = await draw([...reads, ...writes], { ...options, baseline: 'none', labels: true });
-    assert.deepEqual(labels(svg), ['100 %', '50 %', '100 %', '20 %']);
+    assert.deepEqual(labels(svg), ['100%', '50%', '100%', '20%']);
   },
 );
 
@@ -49,8 +49,8 @@ test('a share that is the same in each block has no doubt, and its dots are shar
 test('a baseline with a colour of its own serves all colours', async () => {
   const roles = reads.map((row) => ({ ...row, role: row.fault === 'none' ? 'nobody' : 'leader' }));
   assert.deepEqual(labels(await draw(roles, { color: 'role', baseline: 'none', labels: true })), [
-    '100 %',
-    '50 %',
+    '100%',
+    '50%',
   ]);
 });
 
@@ -327,7 +327,7 @@ test('settings lose the ending that all have, and are known by either name', asy
     const y = { field: 'setting', rename: { [`hog${ending}`]: 'Busy' } };
     const svg = await draw(table, { y, color: 'setting', baseline: `none${ending}`, labels: true });
     assert.deepEqual(ticks(svg).at(-1), ['none', 'Busy']);
-    assert.deepEqual(labels(svg), ['100 %', '50 %']);
+    assert.deepEqual(labels(svg), ['100%', '50%']);
     assert.match(svg, />9 workers</);
   }
 });

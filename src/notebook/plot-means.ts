@@ -74,7 +74,12 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
     if (options.baseline === undefined) continue;
     const withoutUnit = columnTitle(source)?.replace(/ \(.*/, '') ?? source;
     const shareTitle = title === undefined ? `${withoutUnit}, relative to ${options.baseline}` : title;
-    result[axis] = { ...rows[axis], title: shareTitle, reference, isShare: true };
+    result[axis] = {
+      ...rows[axis],
+      title: shareTitle,
+      reference,
+      ratioUnit: source.endsWith('_ms') ? '×' : '%',
+    };
   }
   return result;
 }
