@@ -45,6 +45,7 @@ export function throughputTable(
   const measured = havingAny(all, ['throughput_per_s']);
   const hasFailures = measured.some(({ means }) => means.failed_per_s?.value);
   const cells = (mean: Mean) => ({
+    n: mean.means.throughput_per_s?.trials ?? 0,
     'per second': isMeasured(mean) ? meanCell(mean, 'throughput_per_s') : formatNoTrials(mean),
     relative: ratioCell(mean, 'throughput_per_s'),
     ...furtherCells(mean),

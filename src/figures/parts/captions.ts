@@ -7,6 +7,7 @@ import { NOTES } from '../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Choices } from './choices.js';
 import { settingSentence } from './names.js';
+import type { Statistic } from './statistic.js';
 
 const MAX_SHORT_WORDS = 60;
 const MAX_NAMED = 2;
@@ -47,10 +48,18 @@ export function captionsFrom<A>(
   };
 }
 
-/** @param scope what the error bars are of, if not of each mean */
-export function methodSentences(all: readonly Mean[], choices: Choices, scope = ''): Method {
+/**
+ * @param scope what the error bars are of, if not of each mean
+ * @param statistic what is drawn. A trial that lacks it does not count
+ */
+export function methodSentences(
+  all: readonly Mean[],
+  choices: Choices,
+  scope = '',
+  statistic?: Statistic,
+): Method {
   const means = all.filter(isMeasured);
-  const counts = means.map(({ trials }) => trials.length);
+  const counts = means.map((mean) => (statistic && mean.means[statistic]?.trials) ?? mean.trials.length);
   const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
   const trials =
     range === '1'

@@ -63,7 +63,7 @@ export function faultCaption(
   return {
     subject: subject.replace('no fault', (usual) => labelFor(choices, NO_FAULT_NAMES) ?? usual),
     choices,
-    method: methodSentences(drawn, choices, means.some(({ baseline }) => baseline) ? scope : ''),
+    method: methodSentences(drawn, choices, means.some(({ baseline }) => baseline) ? scope : '', statistic),
     findings,
     notes: [
       fractionsNote(means),

@@ -64,7 +64,8 @@ function summarize(attempted: Attempted): Mean {
   });
   const gaps = METRICS.flatMap((metric) => {
     const missing = rows.length - (means[metric]?.trials ?? rows.length);
-    return missing > 0 ? `no ${metric} in ${missing} of ${rows.length} trials` : [];
+    const withdrawn = rows.filter((row) => row[metric] === null && row.note?.includes(NOTES.withdrawn));
+    return missing > withdrawn.length ? `no ${metric} in ${missing} of ${rows.length} trials` : [];
   });
   return {
     ...attempted,

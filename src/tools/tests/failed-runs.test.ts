@@ -128,3 +128,21 @@ test('a load that failed under a fault is named below the curve of the others', 
   );
   assert.match(await textsOf(data, 'leader-throughput'), /64 workers.*1 run failed/);
 });
+
+test('a trial without a throughput is not counted beside the throughput', async (context) => {
+  const data = await table(
+    context,
+    'fault,role,ops_per_sec,p99_ms',
+    'none,,90,1',
+    'none,,110,1',
+    'gc,leader,50,2',
+    'gc,leader,,3',
+  );
+  assert.match(await performanceText(data), /requests +1 +50.0 +50%/);
+  assert.match(await textsOf(data, 'leader-throughput'), /1 to 2 trials/);
+});
+
+test('a mean gets the digits that its margin needs', async (context) => {
+  const data = await table(context, 'fault,ops_per_sec', 'none,15148', 'none,15149', 'none,15150');
+  assert.match(await performanceText(data), /15,149 ± 2$/m);
+});
