@@ -1,6 +1,7 @@
 import { usageOf } from '../model/cluster.js';
 import type { NodeUsage } from '../model/node.js';
 import type { Fault, Measurement } from './parts/fault.js';
+import { describeSwap } from './parts/swap-devices.js';
 
 const MIB = 2 ** 20;
 /** The limit is rounded to whole pages, because the kernel limits memory in pages. */
@@ -20,6 +21,7 @@ export default {
         atInjection = await usageOf(cluster, node);
         await cluster.limitMemory(node, limitBytes);
       },
+      describeInjection: () => describeSwap(cluster),
       async measure(node) {
         const common = { node: node.name, before: null, threshold: 1 };
         const { running, killedForMemory } = await cluster.state(node);
