@@ -10,6 +10,7 @@ import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
 import type { TableDef } from './schema.js';
+import { hasStudyFile } from './study-files.js';
 
 /** Creates or replaces the dataset `target`. `fill` writes the files into a temporary folder, so an error leaves `target` unchanged. */
 export async function createDataset<T>(target: string, fill: (folder: string) => Promise<T>): Promise<T> {
@@ -38,6 +39,8 @@ export async function generatedFiles(target: string, usualTables: readonly Table
   const checksums = existsSync(checksumsPath) ? readFileSync(checksumsPath, 'utf8') : '';
   for (const [, name] of checksums.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) generated.add(name!);
   for (const name of [README_FILE, ...(old?.attachments ?? [])]) generated.delete(name);
+  // a study file that was edited has become the user's own
+  for (const study of old?.studies ?? []) if (hasStudyFile(target, study)) generated.add(study.path);
   return generated;
 }
 

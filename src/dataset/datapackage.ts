@@ -31,6 +31,7 @@ export interface DatasetMetadata extends Partial<Licensing> {
   /** The web address of the publication, such as its DOI. */
   id?: string | undefined;
   provenance?: unknown;
+  studies?: readonly StudyEntry[];
 }
 
 export const README_FILE = 'README.md';
@@ -38,6 +39,17 @@ export const README_FILE = 'README.md';
 const FIRST_VERSION = '1.0.0';
 export const COMMON_KEYWORDS = ['fault injection', 'reliability', 'latency', 'benchmark'];
 const KEYWORDS = ['dqlite', 'SQLite', 'Raft', ...COMMON_KEYWORDS];
+
+const hashSchema = z.string().regex(/^sha256:[0-9a-f]{64}$/, 'expected sha256: and 64 hexadecimal digits');
+
+const studySchema = z.object({
+  path: z.string().regex(/^study(-\d+)?\.yml$/, 'expected a name such as study.yml or study-2.yml'),
+  bytes: z.int().min(0),
+  hash: hashSchema,
+  campaigns: z.array(z.string()),
+});
+
+export type StudyEntry = z.infer<typeof studySchema>;
 
 const packageSchema = z.looseObject({
   name: z.string(),
@@ -56,12 +68,14 @@ const packageSchema = z.looseObject({
   attachments: z
     .array(z.string().regex(ATTACHMENT_NAME, 'expected a path in the folder, such as campaign.yml'))
     .optional(),
+  /** Study files are not among `resources`, where earlier releases accept only tables. */
+  studies: z.array(studySchema).optional(),
   resources: z.array(
     z.looseObject({
       name: z.string(),
       path: z.string(),
       bytes: z.int().min(0),
-      hash: z.string().regex(/^sha256:[0-9a-f]{64}$/, 'expected sha256: and 64 hexadecimal digits'),
+      hash: hashSchema,
       /** Whether `pack` has put an apostrophe before texts that a spreadsheet would run as formulas. */
       formulasEscaped: z.boolean().optional(),
       schema: z.looseObject({ fields: z.array(z.looseObject({ name: z.string() })) }).optional(),
@@ -70,6 +84,10 @@ const packageSchema = z.looseObject({
 });
 
 export type DataPackage = z.infer<typeof packageSchema>;
+
+export function checksummedFiles({ resources, studies = [] }: DataPackage) {
+  return [...resources, ...studies];
+}
 
 export function parseDataPackage(text: string, place: string): DataPackage {
   const parsed = parseJson(text, place, packageSchema);
@@ -98,7 +116,7 @@ export async function readDataPackage(folder: string): Promise<DataPackage> {
   if (!existsSync(path))
     throw new UserError(`no dataset in ${folder}: expected a folder that "npm run ingest" made`);
   const parsed = parseDataPackage(readText(path), path);
-  registerInputs([path, ...parsed.resources.map((resource) => join(folder, resource.path))]);
+  registerInputs([path, ...checksummedFiles(parsed).map((file) => join(folder, file.path))]);
   return UNNAMED_CAMPAIGNS.includes(parsed.name) ? withFolderName(basename(resolve(folder)), parsed) : parsed;
 }
 
@@ -112,7 +130,7 @@ function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
 }
 
 /** These are left out if they are empty, because the standard refuses empty lists. */
-const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts'];
+const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts', 'studies'];
 
 export function dataPackageText(content: object): string {
   const entries = Object.entries(content).filter(

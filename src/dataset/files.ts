@@ -15,8 +15,19 @@ export const DOCUMENTS = [
 /** The page of the dataset, which opens with a double click. Older packages lack it. */
 export const PAGE_FILE = 'index.html';
 
+/** The resolved study file, beside a campaign's captures and in its dataset. */
+export const STUDY_FILE = 'study.yml';
+
 /** The pictures of a package's README, and the files that it names, by their paths in the package. */
 export type Attachments = Map<string, Uint8Array>;
 
 /** A path that stays in its folder, and has no hidden part. */
 export const ATTACHMENT_NAME = /^(\w[\w.-]*\/)*\w[\w.-]*$/;
+
+/** The content is never parsed: a study can name a driver, and a dataset can come from anybody. */
+export interface StudyFile {
+  /** The preferred name in the dataset. */
+  readonly path: string;
+  readonly content: Buffer;
+  readonly campaigns: readonly string[];
+}

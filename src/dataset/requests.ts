@@ -1,4 +1,5 @@
 import { ANY_REQUEST, CLIENT_READS, REQUEST_KINDS } from '../vocabulary/attempts.js';
+import { SLICED_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Catalog } from './catalog.js';
 import { literal } from './duck.js';
 import { bigint, count, double, integer, nanoseconds, type TableDef, varchar } from './schema.js';
@@ -59,7 +60,7 @@ export const PACKED_REQUESTS_SQL = `
 
 /**
  * When the load and the fault of each run began and ended. If a run lacks these events, the load is taken to begin with the first
- * operation, and the fault at `inject_at_s`.
+ * operation, and the fault at `inject_at_s`. Interleaved runs have no row, because their slices are not one span of time.
  */
 export const LOAD_TIMES_SQL = `
   WITH event_times AS (
@@ -72,6 +73,7 @@ export const LOAD_TIMES_SQL = `
   ), run_times AS (
     SELECT run_id, coalesce(start_ns, first_ns) AS start_ns, fault_ns, lift_ns, duration_s, if(fault = 'none', NULL, inject_at_s) AS inject_at_s
     FROM runs LEFT JOIN event_times USING (run_id) LEFT JOIN first_operations USING (run_id)
+    WHERE workload IS DISTINCT FROM '${SLICED_WORKLOAD}'
   )
   SELECT run_id, start_ns, start_ns + (duration_s * 1e9)::BIGINT AS end_ns,
     coalesce(fault_ns, start_ns + (inject_at_s * 1e9)::BIGINT) AS fault_ns, lift_ns

@@ -4,6 +4,7 @@ import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { normalizeText } from '../common/read-table.js';
+import { STUDY_FILE } from '../dataset/files.js';
 import type { Op } from '../vocabulary/outcomes.js';
 import { type FoundHistory, historiesAmong, isHistory, runsOfHistories } from './histories/find.js';
 import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js';
@@ -82,6 +83,11 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     const stats = statSync(root, { throwIfNoEntry: false });
     if (!stats?.isDirectory() && !stats?.isFile())
       throw new UserError(`no such folder or file: ${path}: expected ${EXPECTED}`);
+    // the shell expands `captures/*` to the study file too
+    if (stats.isFile() && basename(root) === STUDY_FILE && paths.length > 1) {
+      otherFiles.push(root);
+      continue;
+    }
     if (stats.isFile() && isHistory(root)) {
       histories.push({ path: root, root: dirname(root) });
       continue;

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
@@ -11,17 +12,19 @@ import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
 import { copyUserFiles, createDataset, generatedFiles } from '../dataset/create.js';
 import { toCsv } from '../dataset/csv.js';
-import { writeDataPackage } from '../dataset/datapackage.js';
+import { type StudyEntry, writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns, descriptionWithTotals } from '../dataset/describe-runs.js';
 import { openDuck, settingsFor } from '../dataset/duck.js';
 import { parseLicences } from '../dataset/licence.js';
 import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
 import { NOT_KNOWN, type Row, TABLES, type TableName } from '../dataset/schema.js';
+import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
 import { storeResults } from '../results/store/store.js';
 import { readCapture } from './capture.js';
 import { filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { findStudies } from './find-studies.js';
 import { describeImportedRun, numberTrials } from './imported.js';
 import { keptLicence } from './kept-licence.js';
 import type { LogOptions } from './logs/index.js';
@@ -74,7 +77,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const title = parseTitle(options.title);
   const licenses = options.license === undefined ? undefined : parseLicences(options.license);
   await removeAbandonedScratch();
-  const { runs, files, ignored, notes } = await discoverRuns(options);
+  const { runs, files, studyFiles, ignored, notes } = await discoverRuns(options);
   registerInputs(files);
   const replaced = [
     ...(await generatedFiles(options.out, ALL_TABLES)),
@@ -84,6 +87,10 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     replaced.map((file) => join(options.out, file)),
     files,
   );
+  const wouldReplaceUserFile = (study: StudyEntry) =>
+    existsSync(join(options.out, study.path)) &&
+    !replaced.includes(study.path) &&
+    !hasStudyFile(options.out, study);
   return createDataset(options.out, async (folder) => {
     using duck = await openDuck({ ...settingsFor(files), temp_directory: join(folder, 'spilled') });
     const { sources, notes: requestNotes } = await readRequests(duck, runs, folder, options.signal);
@@ -128,6 +135,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
         ...descriptionWithTotals(rows, totals),
         licenses,
         ...kept,
+        studies: await writeStudyFiles(folder, studyFiles, wouldReplaceUserFile),
       },
       ALL_TABLES,
     );
@@ -182,10 +190,12 @@ export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   notes.push(...checkParts(runs));
   for (const run of runs) notes.push(...run.notes.map((note) => ({ about: run.row.run_id, note })));
   const mappingPath = options.mapping && resolve(options.mapping);
+  const studies = findStudies(runs);
   return {
     runs,
-    files: [...new Set(locations.flatMap(filesOf)), ...(mappingPath ? [mappingPath] : [])],
-    ignored: ignored.filter((path) => path !== mappingPath),
+    studyFiles: [...studies.values()],
+    files: [...new Set(locations.flatMap(filesOf)), ...studies.keys(), ...(mappingPath ? [mappingPath] : [])],
+    ignored: ignored.filter((path) => path !== mappingPath && !studies.has(path)),
     notes: notes.filter(({ about, note }) => about !== mappingPath || !note.startsWith('left out')),
   };
 }

@@ -7,10 +7,13 @@ import tar from 'tar-stream';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { move } from '../common/move.js';
+import { say } from '../common/say.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { type EarlierRelease, isUpTo } from '../compat/earlier-releases.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
+import { readDataPackage, updateDataPackage } from '../dataset/datapackage.js';
 import { type Attachments, PACKAGE_FILE } from '../dataset/files.js';
+import { readStudyFiles } from '../dataset/study-files.js';
 import { copyForSharing } from './copy-for-sharing.js';
 import { attach } from './documents/attach.js';
 import { documentsOf, type Writer } from './documents/documents.js';
@@ -18,7 +21,7 @@ import { convertFor, requireReadableBy } from './for-release.js';
 import { requireValid } from './verify/verify.js';
 
 export interface PackageOptions {
-  /** An earlier release that must be able to unpack it. Up to 0.4.0, they refuse attachments. 0.2.0 also refuses the page, which is put beside the package. */
+  /** An earlier release that must be able to unpack it. Up to 0.4.0, they refuse attachments, so study files are put beside the package. 0.2.0 also refuses the page, which is put beside the package. */
   release?: EarlierRelease;
   /** The folder that `tar -xf` makes. Default: the name of the dataset. */
   name?: string;
@@ -32,6 +35,10 @@ export function checkFolderName(name: string | undefined): void {
     throw new UserError(
       `--name ${JSON.stringify(name)}: expected up to 80 letters and digits, with . _ or - between them, such as lab-a`,
     );
+}
+
+function refuseExisting(path: string): void {
+  if (existsSync(path)) throw new UserError(`${path} exists already: choose another name`);
 }
 
 /** Packs a dataset into a tar file. The same dataset gives the same bytes. */
@@ -48,17 +55,27 @@ export async function pack(
       `${file}: expected a name that ends in .tar or .tar.gz. For another format, extract that file and compress its folder`,
     );
   const pageFile = release === '0.2.0' && makePage && `${file.replace(ARCHIVE_EXTENSION, '')}.html`;
-  for (const path of [file, pageFile])
-    if (path && existsSync(path)) throw new UserError(`${path} exists already: choose another name`);
+  for (const path of [file, pageFile]) if (path) refuseExisting(path);
   await requireValid(folder);
   if (release) await requireReadableBy(release, folder);
+  const takesAttachments = !isUpTo(release, '0.4.0');
+  const studyFiles = readStudyFiles(folder, await readDataPackage(folder));
+  const separateStudies = takesAttachments
+    ? []
+    : studyFiles.map(({ path, content }) => ({
+        path: `${file.replace(ARCHIVE_EXTENSION, '')}.${path}`,
+        content,
+      }));
+  for (const { path } of separateStudies) refuseExisting(path);
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {
     const copy = join(temporary, 'copy');
     const copied = await copyForSharing(folder, copy);
     const converted = release ? await convertFor(release, copy) : copied;
     const attachments: Attachments = new Map();
-    const readme = await makeReadme(folder, isUpTo(release, '0.4.0') ? undefined : attachments);
+    if (separateStudies.length > 0) await updateDataPackage(copy, { studies: [] });
+    else for (const { path, content } of studyFiles) attachments.set(path, content);
+    const readme = await makeReadme(folder, takesAttachments ? attachments : undefined);
     const page = await makePage?.(folder);
     const dataPackage = await attach(copy, converted, attachments);
     const files = [
@@ -85,6 +102,10 @@ export async function pack(
     })();
     await Promise.all([writing, adding]);
     if (pageFile && page) await writeFileWhole(pageFile, page);
+    for (const { path, content } of separateStudies) {
+      await writeFileWhole(path, content);
+      say(`note: ${release} cannot unpack a study file, so send ${path} with the package`);
+    }
     await move(join(temporary, 'package'), target);
     return {
       files: files.length + documents.size,

@@ -5,10 +5,17 @@ import { buffer } from 'node:stream/consumers';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
 import { decodeText } from '../common/read-text.js';
+import { say } from '../common/say.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { restoreIfHidden } from '../dataset/backup.js';
 import { createDataset } from '../dataset/create.js';
-import { type DataPackage, parseDataPackage, README_FILE } from '../dataset/datapackage.js';
+import {
+  checksummedFiles,
+  type DataPackage,
+  parseDataPackage,
+  README_FILE,
+  updateDataPackage,
+} from '../dataset/datapackage.js';
 import { DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../dataset/files.js';
 import { type ArchiveEntry, entriesOf } from './archive-entries.js';
 import { describeProblems } from './verify/problem.js';
@@ -39,10 +46,23 @@ export async function unpack(file: string, target: string, maxBytes = MAX_TOTAL_
       await writeFile(join(folder, name), entry.content());
     }
     await checkDocuments(file, folder, description);
+    if (names.has('SHA256SUMS')) await unlistOmittedStudies(folder, description, names);
     const problems = await verify(folder);
     if (problems.length > 0) throw new UserError(`${file}: ${describeProblems(problems)}`);
     return description;
   });
+}
+
+/** An earlier release's `pack` copies the list of study files, but only those files that the README names. */
+async function unlistOmittedStudies(
+  folder: string,
+  { studies = [] }: DataPackage,
+  unpacked: ReadonlySet<string>,
+) {
+  const omitted = studies.filter(({ path }) => !unpacked.has(path));
+  if (omitted.length === 0) return;
+  for (const { path } of omitted) say(`note: the package was made without ${path}: ask the sender for it`);
+  await updateDataPackage(folder, { studies: studies.filter(({ path }) => unpacked.has(path)) });
 }
 
 /** Files that operating systems add to folders and archives. */
@@ -66,7 +86,7 @@ function checkedName(file: string, entry: ArchiveEntry, root: string, descriptio
   if (type !== 'file') throw new UserError(`${placeOf(file, entry)} is a ${type}: expected only files`);
   const refusal = (problem: string) =>
     new UserError(`${file}: ${problem}. Nothing was unpacked: get the original archive`);
-  const resource = description.resources.find((one) => one.path === name);
+  const resource = checksummedFiles(description).find((listed) => listed.path === name);
   if (resource && size > resource.bytes)
     throw refusal(`${name}: has ${size} bytes, but ${PACKAGE_FILE} says ${resource.bytes}`);
   // the page grows with the dataset, so only the limit of the whole archive holds for it

@@ -11,6 +11,13 @@ interface WorkloadDescription {
   readonly mix?: Readonly<Record<string, number>>;
 }
 
+/** The operation mixes that a scenario can choose by name. */
+export const MIXES = {
+  'read-mostly': { read: 0.95, write: 0.05 },
+  mixed: { read: 0.5, write: 0.5 },
+  'write-mostly': { read: 0.1, write: 0.9 },
+};
+
 const CLIENT_WORKLOAD = { program: 'client', needsBuild: true, benchmark: null } as const;
 
 /** The workloads that a campaign can run, in the order in which figures show them. */

@@ -24,7 +24,7 @@ export const TABLE_FORMATS = {
 };
 export type TableFormat = keyof typeof TABLE_FORMATS;
 
-const TERMINAL_COLUMNS = 100;
+export const TERMINAL_COLUMNS = 100;
 /** What fits across both columns of a paper, and on one page, in `\footnotesize`. */
 const [LATEX_COLUMNS, LATEX_LINES] = [110, 45];
 
@@ -76,14 +76,18 @@ function latexTable({ name, caption, rows, notes }: CaptionedTable): string {
 }
 
 /** Wraps the widest columns until the table has at most so many characters. Returns the lines of each row. */
-function fitRows(rows: readonly FindingsRow[], maxLength: number): FindingsRow[][] {
+export function fitRows(
+  rows: readonly FindingsRow[],
+  maxLength: number,
+  unwrappedColumns: readonly string[] = [],
+): FindingsRow[][] {
   const columns = filledColumns(rows).map((name) => ({
     name,
     width: Math.max(name.length, ...rows.map((row) => cellText(row[name] ?? null).length)),
   }));
   while (sumOf(columns.map(({ width }) => width + 2)) - 2 > maxLength) {
     const [widest] = columns
-      .filter(({ name, width }) => width > name.length)
+      .filter(({ name, width }) => width > name.length && !unwrappedColumns.includes(name))
       .sort((a, b) => b.width - a.width);
     if (!widest) break;
     widest.width--;
@@ -101,7 +105,7 @@ function fitRows(rows: readonly FindingsRow[], maxLength: number): FindingsRow[]
 }
 
 /** Breaks after a comma if there is one in the second half of the line, and otherwise at a space. */
-function wrapColumns(text: string, width: number, indent = ''): string[] {
+export function wrapColumns(text: string, width: number, indent = ''): string[] {
   if (text.length <= width) return [text];
   const afterComma = text.lastIndexOf(', ', width - 1) + 1;
   const space = indent && afterComma > width / 2 ? afterComma : text.lastIndexOf(' ', width);

@@ -1,13 +1,17 @@
+import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Row } from '../../dataset/schema.js';
 import { isOwnLoad, isStated } from '../../results/core/setting.js';
+import { performanceMeans } from '../../results/performance/means.js';
+import { conditionsByRun } from '../../results/runs/conditions.js';
 import { allRuns } from '../../results/runs/run.js';
-import { distinctLabels, isStack } from '../../vocabulary/databases.js';
+import { isStack } from '../../vocabulary/databases.js';
 import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../../vocabulary/flags.js';
-import { RELEASES, releaseRank } from '../../vocabulary/releases.js';
-import { RUNTIMES } from '../../vocabulary/runtimes.js';
 import { NOT_MEASURED } from '../measures.js';
-import { commaList } from '../words.js';
+import { describeMachines } from '../setup/machines.js';
+import { describeSystems } from '../setup/systems.js';
+import { listNumbers, listValues, NOT_RECORDED } from '../setup/values.js';
+import { describeWorkloads } from '../setup/workloads.js';
 import type { FindingsTable } from './table.js';
 
 /** More lengths than this are told as a range. A run that ends once service is back has a length of its own. */
@@ -16,7 +20,7 @@ const MAX_LENGTHS = 6;
 const lengthS = (run: Row<'runs'>): number =>
   isOwnLoad(run) ? Number(run.duration_s.toPrecision(3)) : run.duration_s;
 
-/** The software, hardware and settings of the runs. If the runs differ, a row lists all values. */
+/** The setup description of `dataset info`, the README and the report. If the runs differ, a row lists all values. */
 export const settingTable: FindingsTable = {
   title: 'What was measured, and on what',
   about:
@@ -27,12 +31,16 @@ export const settingTable: FindingsTable = {
       [...new Set(runs.map(value))]
         .filter((one) => one !== null && one !== '')
         .sort((a, b) => naturalOrder(String(a), String(b)))
-        .join('; ') || 'not recorded';
+        .join('; ') || NOT_RECORDED;
     const count = (predicate: (run: Row<'runs'>) => unknown) => runs.filter(predicate).length;
-    const labelOf = distinctLabels(runs);
+    const meansByCampaign = groupBy(await performanceMeans(data), (mean) => mean.campaign);
+    const trialsByCampaign = new Map(
+      [...meansByCampaign].map(([campaign, means]) => [
+        campaign,
+        `${listNumbers(means.map(({ rows }) => rows.length))} per configuration`,
+      ]),
+    );
     const measured = runs.filter(({ source }) => source === 'measured');
-    const hasStacks = measured.some(isStack);
-    const hasOwnLoads = runs.some(isOwnLoad);
     const lengths = runs.map(lengthS).filter((seconds) => seconds > 0); // totals may not tell theirs
     // nobody watched the machine of an imported run
     const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
@@ -53,28 +61,14 @@ export const settingTable: FindingsTable = {
       }),
       Dates: distinct(({ started_at }) => started_at?.slice(0, 10) ?? null),
       Campaign: distinct((run) => run.campaign),
-      Database: distinct((run) => {
-        const { database_version: version, debian_release: release } = run;
-        if (isStack(run)) return `${labelOf(run)}${version ? ` (${version})` : ''}`;
-        const system = release && (releaseRank(release) < RELEASES.length ? `Debian ${release}` : release);
-        return commaList(`${labelOf(run)} ${version ?? ''}`.trim(), system);
-      }),
-      ...(!((hasStacks || hasOwnLoads) && runs.every((run) => isStack(run) || !run.go_dqlite_version)) && {
-        'go-dqlite': distinct((run) => run.go_dqlite_version),
-      }),
-      ...((hasStacks || hasOwnLoads) && {
-        [hasStacks ? 'Client of the stack' : 'Load tool']: distinct((run) => run.client_version),
-      }),
-      'Nodes ran in': distinct(({ runtime }) => (runtime === 'unknown' ? null : RUNTIMES[runtime].label)),
-      Workload: distinct(({ workload }) => (workload === 'unknown' ? null : workload)),
+      ...describeSystems(runs),
+      ...describeWorkloads(runs),
+      Trials: listValues(runs, ({ campaign }) => trialsByCampaign.get(campaign)),
       'Length of a run':
         new Set(lengths).size > MAX_LENGTHS
           ? `${Math.min(...lengths)} to ${Math.max(...lengths)} s`
           : distinct((run) => (run.duration_s > 0 ? `${lengthS(run)} s` : null)),
-      Host: distinct(({ host_cpus: cpus, host_cpu_model: model, host_memory_bytes: memory }) =>
-        commaList(cpus && `${cpus} CPUs`, model, memory && `${(memory / 2 ** 30).toFixed(1)} GiB memory`),
-      ),
-      Kernel: distinct((run) => run.kernel),
+      ...describeMachines(runs, await conditionsByRun(data)),
       'Origin of the runs': distinct(({ source }) => (source === 'measured' ? 'measured' : 'imported')),
     }).map(([what, value]) => ({ what, value }));
   },

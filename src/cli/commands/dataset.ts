@@ -36,7 +36,7 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('info', 'info data/reference')
     .description('print a short overview of a dataset')
     .action(async (dir: string) => {
-      const { datasetInfo } = await import('../../sharing/info.js');
+      const { datasetInfo } = await import('../dataset-info.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const folder = datasetToRead(dir);
       await printChangesWarning(folder);

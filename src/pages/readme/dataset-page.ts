@@ -22,6 +22,7 @@ import { impactByRun } from '../../results/derived/impacts.js';
 import { isAboutSpeed } from '../subject.js';
 import { withLicence } from './licence-line.js';
 import { emptyMarkers, fillMarkers, hasMarkers, linkTarget } from './markdown.js';
+import { withStudySection } from './study-section.js';
 
 export interface PageUpdate {
   path: string;
@@ -39,7 +40,7 @@ export async function pageFromData(folder: string): Promise<PageUpdate> {
 export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const dataPackage = await readDataPackage(data.folder);
   const hasLegend = before.includes(LEGEND_MARKER);
-  const page = await fillMarkers(await withMarkers(before, data), async (name) => {
+  const withTables = await fillMarkers(await withMarkers(before, data), async (name) => {
     if (name === 'legend')
       return `[How to read these tables](${linkTarget(relativeWithSlashes(data.folder, LEGEND_PAGE))})`;
     if (name === 'verdicts') return verdictsLine(data);
@@ -50,6 +51,7 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
       ? tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend)
       : undefined;
   });
+  const page = await withStudySection(withTables, dataPackage.studies);
   const statesLicence = LICENCE_LINE.test(page) || (!hasLegend && dataPackage.licenses.length > 0);
   return statesLicence ? withLicence(page, dataPackage) : page;
 }

@@ -24,6 +24,7 @@ import {
 } from './dataset-page.js';
 import { withLicence } from './licence-line.js';
 import { emptyMarkers, fillMarkers, withoutDeadLinks } from './markdown.js';
+import { withStudySection } from './study-section.js';
 
 const DOTS_PER_PX = 2;
 
@@ -39,6 +40,7 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
   const data = await openDataset(folder, { threads: '1' }); // so that the same dataset gives the same bytes
   const page = await datasetPage(data, before)
     .then((text) => withPictures(text, data, attachments))
+    .then((text) => (attachments ? text : withStudySection(text, [])))
     .finally(() => data.close());
   const dataPackage = await readDataPackage(folder);
   const tables = [

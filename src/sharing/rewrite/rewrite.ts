@@ -20,9 +20,11 @@ import {
 import { settingsForDatasets } from '../../dataset/define-tables.js';
 import { descriptionWithTotals } from '../../dataset/describe-runs.js';
 import { type Duck, literal, openDuck, SAME_BYTES, withSettings } from '../../dataset/duck.js';
+import type { StudyFile } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
 import { isDataset } from '../../dataset/places.js';
 import { type Row, TABLES, type TableDef, type TableName } from '../../dataset/schema.js';
+import { readStudyFiles, writeStudyFiles } from '../../dataset/study-files.js';
 import { isDefaultTitle } from '../../dataset/title.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
@@ -35,6 +37,7 @@ interface ChosenRun {
   run: Row<'runs'>;
   /** The ID of the run in its old dataset. */
   was: string;
+  oldCampaign: string;
   dataset: Dataset;
   hasRequests: boolean;
   /** Whether the run made requests that the new dataset does not store. */
@@ -108,7 +111,9 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
-      await writeDataPackage(folder, description, ALL_TABLES);
+      const studyFiles = await Promise.all(datasets.map((dataset) => studyFilesOf(dataset, chosen)));
+      const studies = await writeStudyFiles(folder, studyFiles.flat());
+      await writeDataPackage(folder, { ...description, studies }, ALL_TABLES);
       await copyOtherFiles?.(folder);
     });
     return chosen.length;
@@ -138,12 +143,28 @@ async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions)
   const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests }, i) =>
     renamed[i]!.map((renamedRun, j): ChosenRun => {
       const run = { ...renamedRun, campaign: campaign || renamedRun.campaign };
-      const was = runs[j]!.run_id;
+      const { run_id: was, campaign: oldCampaign } = runs[j]!;
       const hasRequests = stored.has(was) && keepsRequests(run);
-      return { run, was, dataset, hasRequests, isTrimmed: !hasRequests && madeRequests.has(was) };
+      return {
+        run,
+        was,
+        oldCampaign,
+        dataset,
+        hasRequests,
+        isTrimmed: !hasRequests && madeRequests.has(was),
+      };
     }),
   );
   return chosen.sort((a, b) => (a.run.run_id < b.run.run_id ? -1 : 1));
+}
+
+/** Returns the study files of the runs chosen from a dataset, with the new names of their campaigns. */
+async function studyFilesOf(dataset: Dataset, chosen: readonly ChosenRun[]): Promise<StudyFile[]> {
+  const datasetRuns = chosen.filter((run) => run.dataset === dataset);
+  return readStudyFiles(dataset.folder, await readDataPackage(dataset.folder)).flatMap((file) => {
+    const studyRuns = datasetRuns.filter(({ oldCampaign }) => file.campaigns.includes(oldCampaign));
+    return studyRuns.length > 0 ? { ...file, campaigns: studyRuns.map(({ run }) => run.campaign) } : [];
+  });
 }
 
 /** Writes a Parquet table with the rows of some runs. Writes nothing if no dataset has this table. */

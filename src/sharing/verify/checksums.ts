@@ -6,7 +6,7 @@ import { UserError } from '../../common/errors.js';
 import { output } from '../../common/output.js';
 import { ALL_TABLES } from '../../compat/tables.js';
 import { whyAbsent } from '../../dataset/absent.js';
-import { type DataPackage, readDataPackage } from '../../dataset/datapackage.js';
+import { checksummedFiles, type DataPackage, readDataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
 import type { Problem } from './problem.js';
 
@@ -45,9 +45,9 @@ async function describeChanges(folder: string, maxHashedBytes?: number): Promise
 }
 
 /** Compares the size and SHA-256 of a dataset's files with datapackage.json. Files above `maxHashedBytes` are compared by size alone. */
-export async function checkChecksums(folder: string, { resources }: DataPackage, maxHashedBytes = Infinity) {
+export async function checkChecksums(folder: string, dataPackage: DataPackage, maxHashedBytes = Infinity) {
   const problems: Problem[] = [];
-  for (const { path: file, bytes, hash } of resources) {
+  for (const { path: file, bytes, hash } of checksummedFiles(dataPackage)) {
     const path = join(folder, file);
     const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
     const isUnchanged = async () => `sha256:${(await checksum(path)).sha256}` === hash;
@@ -58,7 +58,7 @@ export async function checkChecksums(folder: string, { resources }: DataPackage,
     else if (size <= maxHashedBytes && !(await isUnchanged()))
       problems.push({ file, problem: `was changed: its SHA-256 differs from the one in ${PACKAGE_FILE}` });
   }
-  const names = new Set(resources.map(({ name }) => name));
+  const names = new Set(dataPackage.resources.map(({ name }) => name));
   const unlisted = ALL_TABLES.filter(({ name, file }) => !names.has(name) && existsSync(join(folder, file)));
   return [...problems, ...unlisted.map(({ file }) => ({ file, problem: `is not in ${PACKAGE_FILE}` }))];
 }

@@ -4,8 +4,13 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { filesBelow } from '../testing/files-below.js';
 
-/** What 2022 published is of its own benchmark, which alone counts the rows that its writes left. */
-const MAY_ASK = ['src/results/derived/writes.ts', 'src/results/performance/beside-2022.ts'];
+/** What 2022 published is of its own benchmark, which alone counts the rows that its writes left. The setup description names the program. */
+const MAY_ASK = [
+  'src/answers/setup/systems.ts',
+  'src/answers/setup/workloads.ts',
+  'src/results/derived/writes.ts',
+  'src/results/performance/beside-2022.ts',
+];
 
 const FOLDERS = ['src/results', 'src/figures', 'src/answers', 'src/pages'];
 

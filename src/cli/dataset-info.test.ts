@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { packagePath } from '../common/paths.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { runCli } from '../tools/testing/run-cli.js';
-import { datasetInfo } from './info.js';
+import { datasetInfo } from './dataset-info.js';
 
 test('info gives an overview of a dataset', async (context) => {
   const { data } = await madeUpDataset(context);
@@ -30,10 +31,16 @@ test('info counts the outcomes of requests', async (context) => {
   assert.match(text, new RegExp(`write +${write!['due']} +${write!['ok']} `));
 });
 
+test('info fits 100 columns without breaking a scenario name', async () => {
+  const text = await datasetInfo(packagePath('data/shipped/study'));
+  assert.doesNotMatch(text, /.{101}/);
+  assert.match(text, /^network-delay-follower /m);
+});
+
 test('info says so if no run has a date', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(folder, { 'totals.csv': 'clients,throughput\n1,100\n2,180\n' });
   const out = join(folder, 'data');
   await runCli(['ingest', join(folder, 'totals.csv'), '--out', out]);
-  assert.match(await datasetInfo(out), /; dates not recorded$/m);
+  assert.match(await datasetInfo(out), /^Dates: not recorded$/m);
 });

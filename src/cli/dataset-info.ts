@@ -1,0 +1,48 @@
+import { join } from 'node:path';
+import { fitRows, TABLE_FORMATS, TERMINAL_COLUMNS, wrapColumns } from '../answers/tables/formats.js';
+import { settingTable } from '../answers/tables/setting.js';
+import { cellText, type FindingsRow, filledColumns } from '../answers/tables/table.js';
+import { adaptCommands } from '../common/adapt-commands.js';
+import { textTable } from '../common/table.js';
+import { withDataset } from '../compat/open.js';
+import { readDataPackage, type StudyEntry } from '../dataset/datapackage.js';
+import { licenceWords } from '../dataset/licence.js';
+import { STUDY_CAUTION } from '../pages/readme/study-section.js';
+import { datasetContents } from '../sharing/contents.js';
+
+const paragraph = TABLE_FORMATS.table.remark;
+
+/** Returns an overview of a dataset for the terminal. */
+export async function datasetInfo(folder: string): Promise<string> {
+  const description = await readDataPackage(folder);
+  const authors =
+    description.contributors.map(({ title }) => title).join(', ') || 'authors who are not named';
+  const byline = `by ${authors}, ${description.licenses.length > 0 ? '' : 'licence: '}${licenceWords(description)}`;
+  return withDataset(folder, async (dataset) => {
+    const { lines, tables } = await datasetContents(dataset, description);
+    const sections = [
+      [description.title, byline, ...lines].map(paragraph).join(''),
+      (await settingTable.rows(dataset)).map(setupLines).join(''),
+      ...tables.map((rows) =>
+        textTable(filledColumns(rows), fitRows(rows, TERMINAL_COLUMNS, ['scenario']).flat()),
+      ),
+      studyCommands(folder, description.studies),
+    ];
+    return sections.filter(Boolean).join('\n');
+  });
+}
+
+function setupLines({ what, value = null }: FindingsRow): string {
+  return `${wrapColumns(`${what}: ${cellText(value)}`, TERMINAL_COLUMNS - 2).join('\n  ')}\n`;
+}
+
+/** The commands are not wrapped, so that they can be pasted. */
+function studyCommands(folder: string, studies: readonly StudyEntry[] = []): string {
+  if (studies.length === 0) return '';
+  const commands = studies.map(({ path, campaigns }) => {
+    const file = join(folder, path);
+    const argument = /^[\w./\\:-]+$/.test(file) ? file : `"${file}"`;
+    return `${paragraph(`To measure campaign ${campaigns.join(', ')} again:`)}  ${adaptCommands(`npm run reproduce -- ${argument}`)}\n`;
+  });
+  return commands.join('') + paragraph(STUDY_CAUTION);
+}
