@@ -2,20 +2,31 @@ import { readFileSync } from 'node:fs';
 
 export const TICK_NS = 10_000_000; // /proc counts CPU time in ticks, 100 per second on all machines
 
-/** Returns the CPU time of the host since it booted, in ns. `usedNs` includes the time that other virtual machines took (steal). */
-export function hostCpu(stat = readFileSync('/proc/stat', 'utf8')): { usedNs: number; totalNs: number } {
+export interface HostCpu {
+  /** Includes `stealNs`. */
+  usedNs: number;
+  totalNs: number;
+  /** The time in which the hypervisor ran something else. */
+  stealNs?: number;
+  ioWaitNs?: number;
+}
+
+/** Returns the CPU time of the host since it booted. */
+export function hostCpu(stat = readFileSync('/proc/stat', 'utf8')): HostCpu {
   // user, nice, system, idle, iowait, irq, softirq, steal. The two guest columns are left out, because user and nice include them
-  const ticks = stat.split('\n', 1)[0]!.split(/\s+/).slice(1, 9).map(Number);
-  const total = ticks.reduce((sum, one) => sum + one, 0);
-  return { usedNs: (total - ticks[3]! - ticks[4]!) * TICK_NS, totalNs: total * TICK_NS };
+  const timesNs = stat
+    .split(/\s+/, 9)
+    .slice(1)
+    .map((ticks) => Number(ticks) * TICK_NS);
+  const [, , , idleNs = 0, ioWaitNs = 0, , , stealNs = 0] = timesNs;
+  const totalNs = timesNs.reduce((sum, ns) => sum + ns, 0);
+  return { usedNs: totalNs - idleNs - ioWaitNs, totalNs, stealNs, ioWaitNs };
 }
 
 export function ownCpuNs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) * 1000;
 }
-
-type HostCpu = ReturnType<typeof hostCpu>;
 
 /**
  * Returns the share of the host's CPU time that other programs used between two readings; null if no time has passed. `runCpuNs` is the
@@ -24,5 +35,9 @@ type HostCpu = ReturnType<typeof hostCpu>;
 export function otherCpuShare(before: HostCpu, after: HostCpu, runCpuNs: number): number | null {
   const totalNs = after.totalNs - before.totalNs;
   if (totalNs <= 0) return null;
-  return (after.usedNs - before.usedNs - runCpuNs) / totalNs;
+  // a hypervisor serves the run's own disk writes in stolen time, while the run waits for them
+  const growthOf = (counter: 'stealNs' | 'ioWaitNs') =>
+    Math.max(0, (after[counter] ?? 0) - (before[counter] ?? 0));
+  const ownDiskNs = Math.min(growthOf('stealNs'), growthOf('ioWaitNs'));
+  return (after.usedNs - before.usedNs - runCpuNs - ownDiskNs) / totalNs;
 }

@@ -4,7 +4,7 @@ import { imageName } from '../../image/build.js';
 import type { Cluster, ClusterSpec } from '../../model/cluster.js';
 import { CLIENT } from '../../model/node.js';
 import { nodeNames } from '../../model/node-roles.js';
-import { hostCpu } from '../../observe/host-cpu.js';
+import { type HostCpu, hostCpu } from '../../observe/host-cpu.js';
 import { containerCluster } from '../parts/container-cluster.js';
 import { nodeArguments } from '../parts/node-arguments.js';
 import { NODE_PORT } from './firewall.js';
@@ -66,8 +66,13 @@ export async function hostsCluster(
         const cpuTimes = await Promise.all(
           hosts.map(async ({ helper }) => hostCpu(await helper.run('head -1 /proc/stat'))),
         );
-        const sum = (key: 'usedNs' | 'totalNs') => cpuTimes.reduce((total, one) => total + one[key], 0);
-        return { usedNs: sum('usedNs'), totalNs: sum('totalNs') };
+        const sum = (key: keyof HostCpu) => cpuTimes.reduce((total, one) => total + (one[key] ?? 0), 0);
+        return {
+          usedNs: sum('usedNs'),
+          totalNs: sum('totalNs'),
+          stealNs: sum('stealNs'),
+          ioWaitNs: sum('ioWaitNs'),
+        };
       },
       clocks: () =>
         hosts.map(({ helper: { clock } }, i) => ({
