@@ -24,6 +24,7 @@ type Config struct {
 	Arrivals       ArrivalsConfig    `json:"arrivals"`
 	Connections    int               `json:"connections"`
 	RememberLeader *bool             `json:"remember_leader"`
+	FollowLeader   bool              `json:"follow_leader,omitempty"`
 	FirstValue     int64             `json:"first_value"`
 	Keys           KeysConfig        `json:"keys"`
 	Mix            MixConfig         `json:"mix"`

@@ -14,8 +14,10 @@ import (
 // Cluster is one client of etcd for all endpoints. It sends requests to the endpoints in turn. All links share this
 // client, because a program usually has only one.
 type Cluster struct {
-	clock  *Clock
-	client *clientv3.Client
+	clock    *Clock
+	allNodes *clientv3.Client
+	// leader is nil unless the configuration says to follow the leader.
+	leader *leaderTracker
 	// clientErr says why there is no client.
 	clientErr error
 	cut       context.CancelFunc
@@ -44,7 +46,19 @@ func NewCluster(config Config, clock *Clock) *Cluster {
 		settings.DialKeepAliveTime, settings.DialKeepAliveTimeout = probe, probe
 	}
 	client, err := clientv3.New(settings)
-	return &Cluster{clock: clock, client: client, clientErr: err, cut: cut}
+	cluster := &Cluster{clock: clock, allNodes: client, clientErr: err, cut: cut}
+	if err == nil && config.FollowLeader {
+		cluster.leader, cluster.clientErr = trackLeader(settings, client)
+	}
+	return cluster
+}
+
+// client returns the client for the next request.
+func (c *Cluster) client() *clientv3.Client {
+	if c.leader != nil {
+		return c.leader.client()
+	}
+	return c.allNodes
 }
 
 // Connect returns a link that uses the client, which connects by itself.
@@ -65,7 +79,7 @@ func (c *Cluster) Setup(ctx context.Context, _ Config) error {
 	}
 	setupCtx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
-	_, err := c.client.Txn(setupCtx).Then(
+	_, err := c.client().Txn(setupCtx).Then(
 		clientv3.OpDelete(registerPrefix, clientv3.WithPrefix()), clientv3.OpDelete(listPrefix, clientv3.WithPrefix())).Commit()
 	return err
 }

@@ -41,7 +41,7 @@ func (l *link) Do(ctx context.Context, ops ...*Operation) []Reply {
 func (l *link) doOperation(ctx context.Context, op *Operation) Reply {
 	switch op.Kind {
 	case Read:
-		response, err := l.client.Get(ctx, registerKey(op.Key))
+		response, err := l.client().Get(ctx, registerKey(op.Key))
 		if err != nil {
 			return replyForError(err)
 		}
@@ -53,19 +53,19 @@ func (l *link) doOperation(ctx context.Context, op *Operation) Reply {
 		reply.Result = jsonInt(reply.Value)
 		return reply
 	case Write:
-		_, err := l.client.Put(ctx, registerKey(op.Key), encodeValue(op, op.Value))
+		_, err := l.client().Put(ctx, registerKey(op.Key), encodeValue(op, op.Value))
 		return replyForError(err)
 	case Cas:
-		response, err := l.client.Txn(ctx).If(expectedValueConditions(op)...).Then(clientv3.OpPut(registerKey(op.Key), encodeValue(op, op.Value))).Commit()
+		response, err := l.client().Txn(ctx).If(expectedValueConditions(op)...).Then(clientv3.OpPut(registerKey(op.Key), encodeValue(op, op.Value))).Commit()
 		if err != nil {
 			return replyForError(err)
 		}
 		return Reply{Result: strconv.FormatBool(response.Succeeded)}
 	case Append:
-		_, err := l.client.Put(ctx, l.elementKey(op.Key, op.Value), encodeValue(op, op.Value))
+		_, err := l.client().Put(ctx, l.elementKey(op.Key, op.Value), encodeValue(op, op.Value))
 		return replyForError(err)
 	case ReadList:
-		response, err := l.client.Get(ctx, listKey(op.Key), clientv3.WithPrefix())
+		response, err := l.client().Get(ctx, listKey(op.Key), clientv3.WithPrefix())
 		if err != nil {
 			return replyForError(err)
 		}
@@ -85,7 +85,7 @@ func (l *link) transaction(ctx context.Context, op *Operation) Reply {
 			steps[i] = clientv3.OpGet(listKey(step.Key), clientv3.WithPrefix())
 		}
 	}
-	response, err := l.client.Txn(ctx).Then(steps...).Commit()
+	response, err := l.client().Txn(ctx).Then(steps...).Commit()
 	if err != nil {
 		return replyForError(err)
 	}

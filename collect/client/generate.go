@@ -79,12 +79,8 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	return op
 }
 
-// Only makes all further operations writes of registers, or else reads.
-func (g *Generator) Only(writes bool) {
-	mix := MixConfig{Read: 1}
-	if writes {
-		mix = MixConfig{Write: 1}
-	}
+// SetMix changes the kinds of all further operations.
+func (g *Generator) SetMix(mix MixConfig) {
 	shares := mix.shares()
 	g.kinds = newChooser(shares[:])
 }

@@ -19,7 +19,7 @@ const fillWorkers = 128
 // maxGarbageBytes is what a long slice may allocate before garbage is collected within it.
 const maxGarbageBytes = 256 << 20
 
-// Slice is a short closed loop of only reads or only writes.
+// Slice is a short closed loop of only reads, only writes, or the configured mix.
 type Slice struct {
 	Kind    string `json:"kind"`
 	Workers int    `json:"workers"`
@@ -68,10 +68,11 @@ func runSlices(clock *Clock, generator *Generator, executor *Executor, orders io
 		if err := decoder.Decode(&slice); err != nil {
 			return fmt.Errorf("a slice: %w", err)
 		}
-		if err := oneOf("the kind of a slice", slice.Kind, "read", "write"); err != nil {
+		if err := oneOf("the kind of a slice", slice.Kind, "read", "write", "mixed"); err != nil {
 			return err
 		}
-		generator.Only(slice.Kind == "write")
+		mixes := map[string]MixConfig{"read": {Read: 1}, "write": {Write: 1}, "mixed": generator.config.Mix}
+		generator.SetMix(mixes[slice.Kind])
 		first, start := generator.next.ID, clock.Now()
 		end := start + slice.Ms*int64(time.Millisecond)
 		var ok, empty int64

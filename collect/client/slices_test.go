@@ -47,3 +47,21 @@ func TestALoadInSlicesStoresItsKeysAndThenRunsWhatItIsTold(t *testing.T) {
 		t.Errorf("empty reads: %+v", slices)
 	}
 }
+
+func TestAMixedSliceHasTheConfiguredMixAfterASliceOfWrites(t *testing.T) {
+	clock, dir := StartClock(), t.TempDir()
+	config := stubConfig(func(c *Config) { c.Arrivals.Kind, c.Mix = "slices", MixConfig{Read: 3, Write: 1} })
+	orders := strings.NewReader(`{"kind":"write","workers":1,"ms":0}` + "\n" + `{"kind":"mixed","workers":8,"ms":300}` + "\n")
+	target := &stub{clock: clock, service: time.Millisecond}
+	if err := RunLoad(config, clock, inTurn(target), dir, &bytes.Buffer{}, Signals{Slices: orders}); err != nil {
+		t.Fatal(err)
+	}
+	rows, _ := readAttempts(t, filepath.Join(dir, "attempts.csv"))
+	counts := map[string]int{}
+	for _, row := range rows {
+		counts[row["op"]]++
+	}
+	if counts["write"] == 0 || counts["read"] <= counts["write"] {
+		t.Errorf("expected about three reads for each write, received %v", counts)
+	}
+}
