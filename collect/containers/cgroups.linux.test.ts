@@ -77,3 +77,20 @@ test('a limit that the kernel refuses is an error that says what to do', async (
   await assert.rejects(cgroups.limitMemory(group, 100), /limit of 100 bytes.*--swap/);
   await assert.rejects(cgroups.limitCpu(group, 1), /refused to set .*cpu\.max to 100000 100000/);
 });
+
+test.for([
+  [2, 'limitCpu', 'cpu.max', 'max 100000'],
+  [2, 'limitMemory', 'memory.max', 'max'],
+  [1, 'limitCpu', 'cpu.cfs_quota_us', '-1'],
+  [1, 'limitMemory', 'memory.limit_in_bytes', '9223372036854771712'],
+] as const)(
+  'with cgroup v%i, the lift of %s says whether the limit had been removed',
+  async ([version, method, file, unlimited], t) => {
+    const { cgroups, group } = await groupWith(t, version, { [file]: unlimited });
+    await cgroups[method](group, 1);
+    assert.equal(await cgroups[method](group, null), false);
+    await cgroups[method](group, 1);
+    writeFileSync(join(group(), file), `${unlimited}\n`);
+    assert.equal(await cgroups[method](group, null), true);
+  },
+);

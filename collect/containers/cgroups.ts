@@ -11,9 +11,13 @@ const REFUSED = 'refused';
 /** A file of a control group, its value during a fault, and its value without any limit. */
 type Setting = readonly [path: string, value: string | number, unlimited: string | number];
 
-/** Freezes and limits control groups. In methods such as `limitCpu`, null gives a group back the limit that it had before. */
+/**
+ * Freezes and limits control groups. In methods such as `limitCpu`, null gives a group back the limit that it had before, and the
+ * result is then whether another program had removed the limit.
+ */
 export class Cgroups {
   private readonly formerValues = new Map<string, string>();
+  private readonly limits = new Map<string, number>();
 
   /** @param run runs a script in a subshell of root on the machine of the groups, and returns its output */
   constructor(
@@ -30,11 +34,11 @@ export class Cgroups {
     );
   }
 
-  pin(group: CgroupFolders, cpu: number | string | null, cpuCount: number): Promise<void> {
-    return this.limit(cpu !== null, [[`${group('cpuset')}/cpuset.cpus`, cpu ?? 0, `0-${cpuCount - 1}`]]);
+  async pin(group: CgroupFolders, cpu: number | string | null, cpuCount: number): Promise<void> {
+    await this.limit(cpu !== null, [[`${group('cpuset')}/cpuset.cpus`, cpu ?? 0, `0-${cpuCount - 1}`]]);
   }
 
-  limitCpu(group: CgroupFolders, cpus: number | null, periodMs = PERIOD_US / 1000): Promise<void> {
+  limitCpu(group: CgroupFolders, cpus: number | null, periodMs = PERIOD_US / 1000): Promise<boolean> {
     const periodUs = 1000 * periodMs;
     const folder = group('cpu');
     const quota = Math.round((cpus ?? 0) * periodUs);
@@ -50,7 +54,7 @@ export class Cgroups {
   }
 
   /** Limits memory to `bytes`, and memory and swap together to five times as much. */
-  async limitMemory(group: CgroupFolders, bytes: number | null): Promise<void> {
+  async limitMemory(group: CgroupFolders, bytes: number | null): Promise<boolean> {
     const folder = group('memory');
     const memory = bytes ?? 0;
     const settings: Setting[] =
@@ -63,7 +67,7 @@ export class Cgroups {
             [`${folder}/memory.limit_in_bytes`, memory, -1],
             [`${folder}/memory.memsw.limit_in_bytes`, memory * 5, -1],
           ];
-    await this.limit(bytes !== null, settings).catch((cause: Error) => {
+    return this.limit(bytes !== null, settings).catch((cause: Error) => {
       if (bytes === null || !(cause instanceof Refusal)) throw cause;
       throw new Error(
         `the kernel refused a memory limit of ${bytes} bytes, because the node uses more, and there is too little swap. To add some: npm run setup -- --swap 2048`,
@@ -86,16 +90,30 @@ export class Cgroups {
     );
   }
 
-  private async limit(isLimited: boolean, settings: readonly Setting[]): Promise<void> {
-    const { formerValues } = this;
-    if (!isLimited) {
-      await this.write(settings.map(([path, , unlimited]) => [path, formerValues.get(path) || unlimited]));
-      for (const [path] of settings) formerValues.delete(path);
-      return;
-    }
+  private async limit(isLimited: boolean, settings: readonly Setting[]): Promise<boolean> {
+    if (!isLimited) return this.lift(settings);
     const values = await this.write(settings.map(([path, value]) => [path, value]));
-    for (const [i, [path]] of settings.entries())
-      if (!formerValues.has(path)) formerValues.set(path, values[i] ?? '');
+    for (const [i, [path, value]] of settings.entries()) {
+      if (!this.formerValues.has(path)) this.formerValues.set(path, values[i] ?? '');
+      this.limits.set(path, amountOf(String(value)));
+    }
+    return false;
+  }
+
+  private async lift(settings: readonly Setting[]): Promise<boolean> {
+    const { formerValues, limits } = this;
+    const values = await this.write(
+      settings.map(([path, , unlimited]) => [path, formerValues.get(path) || unlimited]),
+    );
+    // the kernel may round a limit down to whole pages. A file that is gone reads as 0
+    const wasRemoved = settings.some(
+      ([path], i) => amountOf(values[i] ?? '') > (limits.get(path) ?? Infinity),
+    );
+    for (const [path] of settings) {
+      formerValues.delete(path);
+      limits.delete(path);
+    }
+    return wasRemoved;
   }
 
   /**
@@ -123,3 +141,8 @@ export class Cgroups {
 }
 
 class Refusal extends Error {}
+
+function amountOf(value: string): number {
+  const [amount] = value.split(' ');
+  return amount === 'max' || amount === '-1' ? Infinity : Number(amount);
+}

@@ -1,6 +1,6 @@
 import { diskControls, type NodeDisks } from '../disks/disks.js';
 import { openTraceShell } from '../docker/network-shell.js';
-import type { Nodes } from '../model/cluster.js';
+import { LimitRemoved, type Nodes } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
 import { diskLimitIn, diskOfNode } from '../observe/disk.js';
@@ -33,10 +33,26 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     const { machine, group } = containers.of(node);
     if (group) await action(machine.cgroups, group);
   };
+  const limitedPids = new Map<string, number | undefined>();
+  const changeLimit = async (
+    node: Node,
+    resource: 'CPU' | 'memory',
+    action: (cgroups: Cgroups, group: CgroupFolders) => Promise<boolean>,
+  ) => {
+    const { machine, group, pid } = containers.of(node);
+    const limit = `${node.name} ${resource}`;
+    const limitedPid = limitedPids.get(limit);
+    limitedPids.set(limit, pid);
+    const wasRemoved = group && (await action(machine.cgroups, group));
+    // a node that restarts gets a new control group, without the limit
+    if (wasRemoved && (await containers.inspect(node)).State.Pid === limitedPid)
+      throw new LimitRemoved(node, resource);
+  };
   const frozenNodes = new Set<string>();
   const throttledNodes = new Set<string>();
   return {
     nodes,
+    cpus: [...containers.machines][0]?.engine.cpus,
     async state(node) {
       // `inspect` could wait for a health check that cannot start until the fault is lifted, and a lift asks for the state first
       const isStalled = frozenNodes.has(node.name) || throttledNodes.has(node.name);
@@ -77,9 +93,10 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     limitCpu(node, cpus, periodMs) {
       if (cpus === null) throttledNodes.delete(node.name);
       else throttledNodes.add(node.name);
-      return change(node, (cgroups, group) => cgroups.limitCpu(group, cpus, periodMs));
+      return changeLimit(node, 'CPU', (cgroups, group) => cgroups.limitCpu(group, cpus, periodMs));
     },
-    limitMemory: (node, bytes) => change(node, (cgroups, group) => cgroups.limitMemory(group, bytes)),
+    limitMemory: (node, bytes) =>
+      changeLimit(node, 'memory', (cgroups, group) => cgroups.limitMemory(group, bytes)),
     limitDisk: (node, bytesPerS) =>
       change(node, (cgroups, group) => cgroups.limitDisk(group, diskFor(node), bytesPerS)),
     async diskLimit(node) {
@@ -92,7 +109,10 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
       // the shell stays in the old network namespace
       return { ...shell, isStale: () => Boolean(options.losesNetwork) && containers.of(node).pid !== pid };
     },
-    traceShell: (node) => openTraceShell(containers.of(node).id, options.toolsImage, label),
+    traceShell(node) {
+      const { machine, id } = containers.of(node);
+      return openTraceShell(id, options.toolsImage, label, machine.engine.cpus);
+    },
     ...diskControls(disks),
     usage: () => containers.usage(),
     startCpuHogs: (count, cpu) =>

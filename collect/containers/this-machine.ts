@@ -33,6 +33,6 @@ export async function thisMachine(
     },
     run: runBuffered,
     cgroups: new Cgroups(runBuffered, cgroupVersion),
-    networkShell: (container) => openNetworkShell(container, images.tools, label),
+    networkShell: (container) => openNetworkShell(container, images.tools, label, engine.cpus),
   };
 }

@@ -11,6 +11,8 @@ const API_MINOR_VERSIONS = { first: 41, last: 44 };
 
 /** Calls a Docker engine's API directly over its socket, because the command `docker` would take 50 ms to start each time. */
 export class Engine {
+  /** The CPUs of every container that is created for it. A limit from the start lets programs size their thread pools by it. */
+  cpus?: string | undefined;
   private socket: Promise<string> | undefined;
   private version: Promise<string> | undefined;
 
@@ -93,8 +95,10 @@ export function isContainerWait(path: string): boolean {
   return /\/wait(\?|$)/.test(path);
 }
 
-export function localEngine(): Engine {
-  return new Engine(findSocket);
+export function localEngine(cpus?: string): Engine {
+  const engine = new Engine(findSocket);
+  engine.cpus = cpus;
+  return engine;
 }
 
 function errorText(bytes: Buffer): string {

@@ -20,9 +20,10 @@ export function listContainers<T = ContainerSummary>(engine: Engine, label: stri
 export async function createContainer(
   engine: Engine,
   label: string,
-  { Labels, ...settings }: { Labels?: object; [setting: string]: unknown },
+  { Labels, ...settings }: { Labels?: object; HostConfig?: object; [setting: string]: unknown },
 ): Promise<string> {
   const [name, value] = label.split('=') as [string, string];
+  if (engine.cpus) settings.HostConfig = { ...settings.HostConfig, CpusetCpus: engine.cpus };
   const body = { ...settings, Labels: { ...Labels, [name]: value } };
   return (await engine.call<{ Id: string }>('POST', '/containers/create', body)).Id;
 }

@@ -94,9 +94,20 @@ export interface NodeState {
   readonly endedAtMs?: number | undefined;
 }
 
+/** Thrown by the lift of a CPU or memory limit that was not in place any more. */
+export class LimitRemoved extends Error {
+  constructor(node: Node, resource: 'CPU' | 'memory') {
+    super(
+      `another program removed the ${resource} limit of ${node.name} during the run. systemd does so after a daemon-reload: pause package upgrades while you measure`,
+    );
+  }
+}
+
 /** The nodes of a cluster, as faults see them. Most methods also accept the client. In methods such as `limitCpu`, null lifts the limit. */
 export interface Nodes {
   readonly nodes: readonly Node[];
+  /** The CPUs to which the cluster is confined, such as `0,2`. Default: all. */
+  readonly cpus?: string | undefined;
   /** Other services that take part in choosing a leader, such as sentinels. Default: none. */
   readonly peers?: readonly Node[];
   /** Makes the leader hand its role to another node. Only for nodes that are told so by a client of their own, not by a signal. */

@@ -43,6 +43,8 @@ export type RuntimeProvenance = Pick<
 export interface RuntimeOptions {
   readonly hosts?: string | undefined;
   readonly network?: string | undefined;
+  /** Confines everything that a cluster runs to these CPUs, such as `0,2`. Default: all. */
+  readonly cpus?: string | undefined;
   readonly builds?: Readonly<Record<string, OwnBuild>> | undefined;
   /** The user's stacks, by release. */
   readonly stacks?: Readonly<Record<string, StackFile>> | undefined;

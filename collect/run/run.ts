@@ -156,7 +156,10 @@ async function runExperiment(
     const loop: RunLoop = new RunLoop({
       ...loopOptions,
       injections,
-      record: (event) => events.push(event),
+      record(event) {
+        const namesCpus = event.event === 'workload_started' && cluster.cpus;
+        events.push(namesCpus ? { ...event, detail: `CPUs ${cluster.cpus}` } : event);
+      },
       onPhaseChange: ({ phase }) => {
         if (phase === 'workload') {
           otherCpu.read();

@@ -44,7 +44,7 @@ export async function composeCluster(
   if (hasDisks) await reset();
   const volumes = new Map(hasDisks ? names.map((name) => [name, `${prefix}${name}`]) : []);
   const image = imageOf(spec.release);
-  const options = { spec, image, campaign, volumes };
+  const options = { spec, image, campaign, volumes, cpus: engine.cpus };
   const { nodes, failure } = await createContainers(names, options, reset, network);
   if (failure) {
     await down();

@@ -9,6 +9,8 @@ export interface ComposeOptions {
   /** The first three octets of the network's IPv4 addresses. */
   readonly subnet: string;
   readonly campaign: string;
+  /** Default: all. */
+  readonly cpus?: string | undefined;
   /** The Docker volume of each node. Empty if the nodes have none. */
   readonly volumes: ReadonlyMap<string, string>;
 }
@@ -25,7 +27,7 @@ export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {
 
 /** Returns the Compose file of a cluster. dqlite has no authentication, so no port is published. */
 export function composeFile(options: ComposeOptions): object {
-  const { nodes, spec, image, subnet, campaign, volumes } = options;
+  const { nodes, spec, image, subnet, campaign, volumes, cpus } = options;
   const label = { 'dqlite-reliability.campaign': campaign };
   const networkOf = (address: object, retries: number | undefined) => ({
     networks: { cluster: address },
@@ -41,6 +43,7 @@ export function composeFile(options: ComposeOptions): object {
     services[node.name] = {
       image,
       init: true,
+      ...(cpus && { cpuset: cpus }),
       command: nodeArguments(node, nodes, spec),
       labels: { ...label, 'dqlite-reliability.node': node.name },
       ...(volume && { volumes: [`${volume}:${NODE_DATA_FOLDER}`] }),

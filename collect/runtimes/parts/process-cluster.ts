@@ -10,6 +10,7 @@ import { diskControls } from '../../disks/disks.js';
 import { makeHostDisks, removeHostDisks } from '../../disks/host-disks.js';
 import { openShell } from '../../docker/network-shell.js';
 import type { Cluster, ClusterSpec, DriverProcess } from '../../model/cluster.js';
+import { LimitRemoved } from '../../model/cluster.js';
 import type { Load } from '../../model/load.js';
 import { addressOf, CLIENT, CLIENT_NODE, type Node, type NodeUsage } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
@@ -192,8 +193,12 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       if (await pollUntil(tryPin, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
       throw new Error(`${node.name} could not be bound to CPU ${cpuList}`);
     },
-    limitCpu: (node, cpus, periodMs) => cgroups.limitCpu(groupOf(node), cpus, periodMs),
-    limitMemory: (node, bytes) => cgroups.limitMemory(groupOf(node), bytes),
+    async limitCpu(node, cpus, periodMs) {
+      if (await cgroups.limitCpu(groupOf(node), cpus, periodMs)) throw new LimitRemoved(node, 'CPU');
+    },
+    async limitMemory(node, bytes) {
+      if (await cgroups.limitMemory(groupOf(node), bytes)) throw new LimitRemoved(node, 'memory');
+    },
     limitDisk: (node, bytesPerS) => cgroups.limitDisk(groupOf(node), diskFor(node), bytesPerS),
     diskLimit: async (node) => diskLimitIn(groupOf(node)('blkio'), diskFor(node)),
     async networkShell(node) {
