@@ -7,6 +7,7 @@ import { containerLog, listContainers } from '../../docker/containers.js';
 import type { Disks } from '../../model/disks.js';
 import { secretVariables } from './build.js';
 import type { DiskPlan } from './disk-plan.js';
+import { passesHealthCheck, servicesToStartFirst, withoutHealthWaits } from './health-wait.js';
 import { networkName, startClientHolder } from './holder.js';
 import { type Disk, isolate, mountAt } from './isolate.js';
 import { HOLDER_LABEL, labelsOf, SERVICE_LABEL } from './labels.js';
@@ -130,11 +131,19 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     if (replaced) await fillVolume(place, nameOf(volume), copyOf(replaced));
   }
   if (load) file.services[load.service] = withOrder(file.services[load.service]!, options.order!);
-  if (options.isQuiet) Object.assign(file.services, withQuietHealthChecks(file.services));
+  const first = options.isQuiet ? servicesToStartFirst(file.services) : [];
+  if (first.length > 0) Object.assign(file.services, withoutHealthWaits(file.services, first));
+  else if (options.isQuiet) Object.assign(file.services, withQuietHealthChecks(file.services));
+  if (engine.cpus)
+    for (const service of Object.values(file.services)) Object.assign(service, { cpuset: engine.cpus });
   const run = { cwd: folder, file, env: secretVariables(compose), timeoutMs: readyWithinS * 1000, signal };
   const up = (...args: string[]) => runCompose(['-p', project, 'up', '--no-build', ...args], run);
   const others = load ? Object.keys(file.services).filter((name) => name !== load.service) : [];
-  const started = await up('-d', ...others);
+  const ofFirst = first.length > 0 ? await up('-d', ...first) : undefined;
+  if (ofFirst?.failed === false) await awaitHealthOf(first, readyWithinS, options);
+  const started = ofFirst?.failed
+    ? ofFirst
+    : await up('-d', ...(ofFirst ? ['--no-recreate'] : []), ...others);
   const { failed, timedOut, all } =
     load && !started.failed ? await up('--no-start', '--no-deps', load.service) : started;
   const containers = await listContainers<Container>(engine, label);
@@ -161,6 +170,20 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     nodeDisks,
     loopDisks,
   };
+}
+
+async function awaitHealthOf(
+  services: readonly string[],
+  withinS: number,
+  { engine, label, signal }: CopyOptions,
+): Promise<void> {
+  for (const [name, { Id, Labels }] of servicesIn(await listContainers<Container>(engine, label))) {
+    if (!services.includes(Labels[SERVICE_LABEL] ?? '')) continue;
+    if (!(await passesHealthCheck(engine, Id, { forMs: 1000 * withinS, signal })))
+      throw new UserError(
+        `the stack could not be started: ${name} was not healthy after ${withinS} s. If it needs longer, raise \`readyWithinS\``,
+      );
+  }
 }
 
 /** Returns the log of each service, without secrets. */
