@@ -70,6 +70,7 @@ export async function collect(
     tryResults,
     readKeys,
     cutsPower,
+    cpus: campaign.study?.design?.cpus,
   };
   const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);
   try {
@@ -128,8 +129,10 @@ async function openCampaign(options: CollectOptions) {
     : await readStacks(options);
   const isComposeChecked = await checkComposeFiles(stacks);
   const campaign = resumed ?? (await createCampaign(options, stacks));
-  if (resumed?.study && options.study)
-    resumed.study.trials = Math.max(resumed.study.trials, options.study.trials);
+  if (resumed?.study && options.study && options.study.trials > resumed.study.trials) {
+    resumed.study.trials = options.study.trials;
+    resumed.study.file &&= options.study.file;
+  }
   return { campaign, stacks, isComposeChecked };
 }
 

@@ -11,6 +11,7 @@ import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { OwnBuild, Runtime } from '../model/runtime.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
+import { contendedCores } from '../study/cpu-faults.js';
 import type { Study } from '../study/settings.js';
 
 export interface Campaign {
@@ -78,11 +79,13 @@ export function withDebianReleases(needs: CampaignNeeds, own: object = {}): Camp
 }
 
 /** The version of campaign.json, which is in its field `format`. A file without this field is older than version 1. */
-const FORMAT = 1;
+const FORMAT = 2;
 
 export async function writeCampaign(campaign: Campaign, folder: string): Promise<void> {
   const { plan } = campaignPaths(folder);
-  await writeFileWhole(plan, `${JSON.stringify({ format: FORMAT, ...campaign }, null, 2)}\n`);
+  // a release without study files would continue such a study with its own design
+  const format = campaign.study?.design ? FORMAT : 1;
+  await writeFileWhole(plan, `${JSON.stringify({ format, ...campaign }, null, 2)}\n`);
 }
 
 export async function readCampaign(folder: string): Promise<Campaign> {
@@ -107,6 +110,7 @@ export async function readCampaign(folder: string): Promise<Campaign> {
       faults: run.faults ?? (fault ? [fault] : []),
       ...(losesAddress && run.client && { nodeSettings: { ...run.nodeSettings, address: 'goes' } }),
     }));
+    if (campaign.study?.unbroken && !campaign.study.design) campaign.study.hogCpus = contendedCores();
     return { ...campaign, runs };
   } catch (cause) {
     throw new UserError(`${plan} cannot be read as a campaign: ${(cause as Error).message}`, { cause });

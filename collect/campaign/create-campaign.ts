@@ -3,6 +3,7 @@ import { UserError } from '../../src/common/errors.js';
 import { indent, say } from '../../src/common/say.js';
 import { DEFAULT_RUNTIME } from '../../src/vocabulary/runtimes.js';
 import { readOwnBuilds } from '../image/own-build.js';
+import { scenarioClientSchema } from '../model/client-settings.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime } from '../model/runtime.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
@@ -14,10 +15,12 @@ import { everyFaultScenarios, variantsOf } from '../planning/variants.js';
 import { loadScenario, scenarioWarnings } from '../reading/read-scenario.js';
 import type { Scenario } from '../reading/scenario.js';
 import { RUNTIME_KINDS } from '../runtimes/index.js';
+import type { Design } from '../study/design.js';
 import { type Campaign, withDebianReleases } from './campaign.js';
 import { readEarlierRuns } from './earlier-runs.js';
 import type { CollectOptions } from './options.js';
 import { recordStacks, type Stacks } from './stacks.js';
+import { faultsOfStudy } from './study-columns.js';
 
 /** Plans a new campaign. @throws UserError if a run is impossible on every machine */
 export async function createCampaign(options: CollectOptions, stacks: Stacks): Promise<Campaign> {
@@ -60,7 +63,9 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
   }
   const stackNodes = [...new Set(descriptions.flatMap(({ nodes }) => nodes))];
   const scenarios = names.map((one) =>
-    running ? ownScenario(one) : loadScenario(one, options.client, stackNodes),
+    running
+      ? ownScenario(one)
+      : withDesign(loadScenario(one, options.client, stackNodes), options.study?.design),
   );
   for (const warning of scenarios.flatMap(scenarioWarnings)) say(`Note: ${warning}`);
   const hardest = options.hardest || options.everyFault;
@@ -89,6 +94,7 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
   });
   if (until) requireComparison(allRuns);
   const runs = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));
+  possibleRuns(faultsOfStudy({ study: options.study, runs }), false);
   return {
     name,
     seed,
@@ -99,6 +105,19 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     ...(until && { until }),
     ...(options.study && { study: options.study }),
     ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
+  };
+}
+
+/** The scenario of a study is its leader crash. */
+function withDesign(scenario: Scenario, design: Design | undefined): Scenario {
+  if (!design) return scenario;
+  const { trials, workers, client } = design.crash;
+  return {
+    ...scenario,
+    nodes: design.nodes && { ...design.nodes },
+    per_block: trials,
+    workers: [workers],
+    client: scenarioClientSchema.parse(client),
   };
 }
 

@@ -5,12 +5,12 @@ import { PassThrough, Transform } from 'node:stream';
 import { test } from 'vitest';
 import { fakeMachine } from '../../src/tools/testing/fake-machine.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
-import type { ClusterSpec } from '../model/cluster.js';
+import { type ClusterSpec, LimitRemoved } from '../model/cluster.js';
 import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
-import { withFault, withoutFault } from '../study/settings.js';
+import { designOf, withFault, withoutFault } from '../study/settings.js';
 import { clustersThatFit, runStudy } from './run-study.js';
 
 const STACK = {
@@ -92,6 +92,9 @@ function studyIn(
     losesLeader = false,
     hasWrites = false,
     limitsCpu = false,
+    removesLimit = false,
+    isUnstable = false,
+    design = designOf({}),
     machine = fakeMachine(),
   } = {},
 ) {
@@ -110,6 +113,7 @@ function studyIn(
     unbroken: ['write'] as const,
     without: [],
     settings,
+    design,
     usual: { memory: {} },
   };
   const runs = [
@@ -134,16 +138,24 @@ function studyIn(
       };
       const cluster = memoryCluster(spec, join(folder, `load${number}`), isForgetful);
       clusters.push(cluster);
+      let isDeposed = false;
+      const limitCpu: typeof cluster.limitCpu = async (node, cpus) => {
+        isDeposed = true;
+        await cluster.limitCpu(node, cpus);
+        if (removesLimit && cpus === null) throw new LimitRemoved(node, 'CPU');
+      };
       const signal: typeof cluster.signal = (...args) => {
         crashedJobs.push(spec.job);
+        isDeposed = true;
         events.push(`kill ${args[0].name}`);
         return cluster.signal(...args);
       };
       const watchLeader = (onLeader: (leader: Node) => void) => {
-        onLeader(nodeNamed(crashedJobs.includes(spec.job) ? 'b' : 'a'));
+        onLeader(nodeNamed(isDeposed ? 'b' : 'a'));
+        isDeposed ||= isUnstable;
         return () => {};
       };
-      return { ...cluster, signal, hostCpu, watchLeader, down: async () => events.push('down') };
+      return { ...cluster, limitCpu, signal, hostCpu, watchLeader, down: async () => events.push('down') };
     },
   };
   mkdirSync(join(folder, 'captures'));
@@ -181,11 +193,58 @@ test('a lasting fault has a cluster of its own, and a read that finds no value f
   assert.equal(jobs.length, 2, 'a finished trial is kept');
 });
 
-test('a run fails if another node leads at its end', async (context) => {
-  const { run, notes, events } = studyIn(temporaryFolder(context), { losesLeader: true });
+function captureOf(folder: string, name: string) {
+  const read = (file: string) =>
+    readFileSync(join(folder, `captures/turns-memory-t1/${name}-w09-memory-t1`, file), 'utf8');
+  const { status, failure } = JSON.parse(read('manifest.json')).run;
+  return {
+    result: failure ?? status,
+    leaders: read('events.csv')
+      .match(/(?<=leader_changed,,)\w/g)
+      ?.join(),
+    read,
+  };
+}
+
+test('a leader change under a fault is a result', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, events } = studyIn(folder, { losesLeader: true, hasWrites: true });
   await run(1);
-  assert.match(events.join(), /^up,up,kill [bc],down/, 'the crash hit one follower');
-  assert.match(notes.join('\n'), /FAILED crash-follower.*a led at the start, and b at the end/);
+  assert.match(events.join(), /up,kill [bc],down/, 'the crash hit one follower');
+  const { result, leaders } = captureOf(folder, 'crash-follower-writes');
+  assert.deepEqual([result, leaders], ['complete', 'a,b']);
+});
+
+test('a fault that replaces the leader of the baseline’s cluster is measured again on its own', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, jobs } = studyIn(folder, { losesLeader: true, limitsCpu: true });
+  await run(2);
+  assert.equal(jobs.length, 1 + 2 + 2);
+  assert.equal(captureOf(folder, 'no-fault').leaders, 'a');
+  assert.equal(captureOf(folder, 'cpu-limit-follower-0.5').leaders, 'a,b');
+});
+
+test('a leader change without a fault fails the trial', async (context) => {
+  const { run } = studyIn(temporaryFolder(context), { losesLeader: true, isUnstable: true });
+  await assert.rejects(run(1), /without a fault, a led at the start, and b at the end/);
+});
+
+test('a run fails if another program removed its limit, and its baseline does not', async (context) => {
+  const folder = temporaryFolder(context);
+  await studyIn(folder, { limitsCpu: true, removesLimit: true }).run(1);
+  assert.deepEqual(
+    ['no-fault', 'cpu-limit-node-0.5'].map((name) => captureOf(folder, name).result),
+    ['complete', 'lift_failed'],
+  );
+});
+
+test('a mixed workload has unbroken runs of reads and writes, which record their CPUs', async (context) => {
+  const folder = temporaryFolder(context);
+  const design = { ...designOf({}), client: { keys: 50, mix: { read: 0.5, write: 0.5 } }, cpus: '0,2' };
+  await studyIn(folder, { hasWrites: true, limitsCpu: true, design }).run(1);
+  const { read } = captureOf(folder, 'no-fault-mixed');
+  assert.deepEqual(new Set(read('results/attempts.csv').match(/read|write/g)), new Set(['read', 'write']));
+  assert.match(read('events.csv'), /workload_started,,client,"CPUs 0,2"/);
 });
 
 test('a setting does not keep its place from trial to trial', async (context) => {

@@ -4,34 +4,29 @@ import { join } from 'node:path';
 import { counted } from '../../src/common/counted.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
+import { writeFileWhole } from '../../src/common/files.js';
 import { createRandom } from '../../src/common/random.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
-import type { Machine } from '../observe/machine.js';
+import { localMachine, type Machine } from '../observe/machine.js';
 import { writeCaptures } from '../study/capture.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
 import { countClusters, type Study, settingsOf } from '../study/settings.js';
-import {
-  ClusterSlots,
-  findUsualUse,
-  makeTrial,
-  plannedUnbrokenRuns,
-  slicedSettings,
-} from '../study/trial.js';
+import { ClusterSlots, findUsualUse, makeTrial, slicedSettings, type TrialOptions } from '../study/trial.js';
 import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
 import { expectedDurationS, formatDuration, type Progress } from './progress.js';
 import { studyColumns } from './study-columns.js';
+import { TimeLeft } from './study-size.js';
 
-/** The typical time to start, warm up and save the interleaved clusters, and one for an unbroken run. The time left goes by it until a trial has been made. */
-const OVERHEAD_S = { interleaved: 60, unbroken: 9 };
 /** For a study of 0.5.0, which did not record what a cluster uses. */
 const UNKNOWN_CLUSTER_MB = 1500;
 
 interface StudyRunOptions {
   readonly runtime: Runtime;
-  readonly machine: Machine;
+  /** Default: this one. */
+  readonly machine?: Machine;
   readonly retries: number;
   readonly progress: Pick<Progress, 'note' | 'status'>;
   readonly signal: AbortSignal;
@@ -39,12 +34,18 @@ interface StudyRunOptions {
 }
 
 interface Context extends StudyRunOptions {
+  readonly machine: Machine;
   readonly campaign: Campaign;
   readonly study: Study;
   readonly folder: string;
   readonly slots: ClusterSlots;
   /** How many clusters of each release are up at a time. */
   readonly jobs: Map<string, number>;
+}
+
+interface Reporting {
+  readonly onStage: (stage: string) => void;
+  readonly timeLeft: TimeLeft | undefined;
 }
 
 interface PlannedTrial {
@@ -64,6 +65,7 @@ export async function runStudy(
 ): Promise<void> {
   const { captures } = campaignPaths(folder);
   const context = {
+    machine: localMachine,
     ...options,
     campaign,
     study,
@@ -71,38 +73,34 @@ export async function runStudy(
     slots: new ClusterSlots(options.runtime),
     jobs: new Map<string, number>(),
   };
-  const systems = [...new Map(campaign.runs.map((run) => [run.release, run])).values()];
+  const systems = systemsOf(campaign);
   const missing = systems
     .flatMap((system) => missingTrials(system, context))
     .sort((a, b) => a.trial - b.trial);
   const wholeRuns = campaign.runs.filter(({ run_id }) => !existsSync(join(captures, run_id)));
   const wholeRunsS = expectedDurationS(wholeRuns);
-  const lastS = new Map<PlannedRun, number>();
-  const expectedS = ({ system }: PlannedTrial) => lastS.get(system) ?? expectedTrialS(system, study);
+  const estimates = new Map(
+    systems.map((system) => [system, new TimeLeft(system, study, missingTrials(system, context).length)]),
+  );
+  const secondsLeft = () => [...estimates.values()].reduce((sum, { seconds }) => sum + seconds, wholeRunsS);
+  if (study.file) await writeFileWhole(join(captures, 'study.yml'), study.file);
   try {
-    for (const [i, planned] of missing.entries()) {
-      const startedAt = Date.now();
-      const elapsedS = () => (Date.now() - startedAt) / 1000;
-      const laterS = missing.slice(i + 1).reduce((sum, one) => sum + expectedS(one), wholeRunsS);
-      const timeLeft = () => formatDuration(laterS + Math.max(0, expectedS(planned) - elapsedS()));
+    for (const planned of missing) {
       const label = `${systemOf(planned.system).label}, trial ${planned.trial} of ${study.trials}`;
-      await makeWithRetries(planned, context, (stage) =>
-        options.progress.status(label, `${stage} (${timeLeft()} left)`),
-      );
-      lastS.set(planned.system, elapsedS());
+      await makeWithRetries(planned, context, {
+        onStage: (stage) =>
+          options.progress.status(label, `${stage} (${formatDuration(secondsLeft())} left)`),
+        timeLeft: estimates.get(planned.system),
+      });
     }
   } finally {
     await context.slots.end();
   }
 }
 
-function expectedTrialS(system: PlannedRun, study: Study): number {
-  const runs = plannedUnbrokenRuns(settingsOf(systemOf(system), study), study);
-  return runs.reduce(
-    (sum, { kind }) => sum + study.seconds[kind] + OVERHEAD_S.unbroken,
-    study.seconds.read + OVERHEAD_S.interleaved,
-  );
-}
+export const systemsOf = ({ runs }: Campaign): PlannedRun[] => [
+  ...new Map(runs.map((run) => [run.release, run])).values(),
+];
 
 function missingTrials(system: PlannedRun, { study, folder }: Context): PlannedTrial[] {
   return Array.from({ length: study.trials }, (_, i) => ({
@@ -134,18 +132,17 @@ function chooseJobs(system: PlannedRun, { study, runtime, machine, progress }: C
   return jobs;
 }
 
-async function makeWithRetries(
-  planned: PlannedTrial,
-  context: Context,
-  onStage: (stage: string) => void,
-): Promise<void> {
+async function makeWithRetries(planned: PlannedTrial, context: Context, reporting: Reporting): Promise<void> {
   const { folder, runtime, machine, retries, progress, slots, signal } = context;
   const logs = join(campaignPaths(folder).logs, planned.system.release);
   for (let tryNumber = 1; ; tryNumber++) {
     await requireFreeSpace(folder, machine);
     try {
-      return await makeAndStore(planned, context, logs, onStage);
+      await makeAndStore(planned, context, logs, reporting);
+      reporting.timeLeft?.endTrial(true);
+      return;
     } catch (error) {
+      reporting.timeLeft?.endTrial(false);
       signal.throwIfAborted();
       const { message } = rethrowBugs(error);
       if (tryNumber > retries)
@@ -164,7 +161,7 @@ async function makeAndStore(
   { system, trial, path }: PlannedTrial,
   context: Context,
   logFolder: string,
-  onStage: (stage: string) => void,
+  { onStage, timeLeft }: Reporting,
 ): Promise<void> {
   const { campaign, study, folder, slots, signal, progress, provenanceOf } = context;
   const scratch = `${path}.tmp`;
@@ -173,13 +170,18 @@ async function makeAndStore(
   await mkdir(scratch);
   try {
     const { release } = system;
-    const options = {
+    let stepStartMs = 0;
+    const options: TrialOptions = {
       study,
       slots,
       seed,
       random: createRandom(seed),
       signal,
       onStage,
+      onDone(step) {
+        timeLeft?.record(step, (Date.now() - stepStartMs) / 1000);
+        stepStartMs = Date.now();
+      },
       undisturbed: repeatingIfDisturbed((note) => progress.note(`trial ${trial}: ${note}`)),
       logFolder,
       release,
@@ -190,6 +192,7 @@ async function makeAndStore(
     study.usual = { ...study.usual, [release]: study.usual?.[release] ?? (await findUsualUse(options)) };
     const jobs = context.jobs.get(release) ?? chooseJobs(system, context);
     context.jobs.set(release, jobs);
+    stepStartMs = Date.now();
     const outcomes = await makeTrial(jobs, options);
     const rows = await writeCaptures(outcomes, scratch, (one) =>
       studyColumns(one, { ...system, trial }, campaign, provenanceOf(system)),

@@ -4,8 +4,9 @@ import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import type { KnownColumns } from '../study/capture.js';
+import { clientSettingsOf, type Design } from '../study/design.js';
 import type { Outcome } from '../study/measure-clusters.js';
-import { clientSettingsOf, type Setting, settingsOf } from '../study/settings.js';
+import { designOf, type Setting, settingsOf } from '../study/settings.js';
 import type { Campaign } from './campaign.js';
 import { hostFacts } from './host-facts.js';
 import { plannedColumns } from './planned-columns.js';
@@ -17,7 +18,8 @@ export function studyColumns(
   campaign: Campaign,
   provenance: RuntimeProvenance,
 ): KnownColumns {
-  const planned = plannedRunOf(setting, severity, system);
+  const design = designOf(campaign.study ?? {});
+  const planned = plannedRunOf(setting, severity, system, design);
   return {
     ...provenance,
     ...plannedColumns(planned, campaign),
@@ -27,20 +29,17 @@ export function studyColumns(
     return_at_s: null,
     offered_per_s: null,
     capacity_per_s: null,
-    node_address: 'stays',
+    node_address: design.nodes?.address ?? 'stays',
     repeated: false,
     source: 'measured',
   };
 }
 
 /** A run for each fault of a campaign's study, to check beforehand that the systems and the machine can inject it. */
-export function faultsOfStudy({ study, runs }: Campaign): PlannedRun[] {
+export function faultsOfStudy({ study, runs }: Pick<Campaign, 'study' | 'runs'>): PlannedRun[] {
   if (!study) return [];
   return runs.flatMap((run) =>
-    settingsOf(systemOf(run), study).map((setting) => ({
-      ...run,
-      faults: plannedRunOf(setting, null, run).faults,
-    })),
+    settingsOf(systemOf(run), study).map((setting) => plannedRunOf(setting, null, run, designOf(study))),
   );
 }
 
@@ -48,6 +47,7 @@ function plannedRunOf(
   { name, scenario, workers, fault }: Setting,
   severity: number | null,
   { release, stack, trial }: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
+  design: Design,
 ): PlannedRun {
   const faults: PlannedFault[] = [];
   if (fault)
@@ -64,6 +64,7 @@ function plannedRunOf(
     run_id: [name, `w${String(workers).padStart(2, '0')}`, ...releaseParts, `t${trial}`].join('-'),
     ...{ scenario, release, stack, workers, faults, trial, block: trial, position: 1 },
     ...{ workload: 'reads', durationS: 0, driverRole: 'client' },
-    client: clientSettingsOf(systemOf({ release, stack })),
+    client: clientSettingsOf(systemOf({ release, stack }), design),
+    nodeSettings: design.nodes,
   };
 }

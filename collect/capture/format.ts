@@ -52,7 +52,8 @@ export const SLICE_FACTS = [
 export const SLICE_BOUNDS = ['first_operation', 'operations', 'from_ns', 'to_ns', 'end_ns'] as const;
 export const SLICE_COLUMNS = [...SLICE_FACTS, ...SLICE_BOUNDS];
 
-export type CapturedSlice = Pick<Row<'slices'>, (typeof SLICE_FACTS)[number]> &
+export type CapturedSlice = Pick<Row<'slices'>, Exclude<(typeof SLICE_FACTS)[number], 'kind'>> &
+  Record<'kind', 'read' | 'write' | 'mixed'> &
   Record<'first_operation' | 'operations', number> &
   Record<'from_ns' | 'to_ns' | 'end_ns', bigint>;
 

@@ -1,12 +1,8 @@
 import { z } from '../../src/common/bundled/zod.js';
 import { CLIENT_OPS } from '../../src/vocabulary/attempts.js';
 import { RELEASES } from '../../src/vocabulary/releases.js';
+import { MIXES } from '../../src/vocabulary/workloads.js';
 
-export const MIXES = {
-  'read-mostly': { read: 0.95, write: 0.05 },
-  mixed: { read: 0.5, write: 0.5 },
-  'write-mostly': { read: 0.1, write: 0.9 },
-};
 const MIX_NAMES = Object.keys(MIXES) as (keyof typeof MIXES)[];
 
 export const PERCENT = /^(\d+(\.\d+)?)%$/;

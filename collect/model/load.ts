@@ -1,6 +1,6 @@
 import { LATE_AFTER_S } from '../../src/vocabulary/back.js';
-import { WORKLOADS, type WorkloadName } from '../../src/vocabulary/workloads.js';
-import { type ClientSettings, MIXES, shareOfCapacity } from './client-settings.js';
+import { MIXES, WORKLOADS, type WorkloadName } from '../../src/vocabulary/workloads.js';
+import { type ClientSettings, shareOfCapacity } from './client-settings.js';
 
 export interface Load {
   readonly workload: WorkloadName;
@@ -13,11 +13,13 @@ export interface Load {
   readonly seed: number;
   /** Whether the load stores its keys, and then runs the slices that it is told. It has no duration of its own. Default: false. */
   readonly isSliced?: boolean;
+  /** Whether etcd's client sends all requests to the leader. Default: false. */
+  readonly followsLeader?: boolean | undefined;
 }
 
-/** A short closed loop of only reads or only writes. */
+/** A short closed loop of only reads, only writes, or the load's mix. */
 export interface SliceOrder {
-  readonly kind: 'read' | 'write';
+  readonly kind: 'read' | 'write' | 'mixed';
   readonly workers: number;
   readonly ms: number;
 }
@@ -63,6 +65,7 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
     }),
     connections: workers,
     remember_leader: settings.remember_leader,
+    ...(load.followsLeader && { follow_leader: true }),
     arrivals:
       ratePerS === null
         ? { kind: load.isSliced ? 'slices' : 'closed', workers }

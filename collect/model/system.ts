@@ -34,8 +34,17 @@ const OF_POSTGRES = [
   'patroni', // Patroni supervises the server, and keeps its lock in an etcd on the same nodes
 ] as const;
 
+const WITHOUT_PATRONI = [
+  'more-voters', // the cluster can have five or more nodes that all vote
+] as const;
+
 /** Something that only some systems can do, and that a fault, a target or a setting may require. */
-export type Ability = (typeof OF_EVERY_DATABASE | typeof OF_DQLITE | typeof OF_POSTGRES)[number];
+export type Ability = (
+  | typeof OF_EVERY_DATABASE
+  | typeof OF_DQLITE
+  | typeof OF_POSTGRES
+  | typeof WITHOUT_PATRONI
+)[number];
 
 /** What a run measures: a built-in database, or a user's stack. */
 export interface System {
@@ -67,7 +76,7 @@ export function systemOf(run: OfSystem): System {
   const abilities: readonly Ability[] = [
     ...OF_EVERY_DATABASE,
     ...(speaksDqlite ? OF_DQLITE : []),
-    ...(hasPatroni ? OF_POSTGRES : []),
+    ...(hasPatroni ? OF_POSTGRES : WITHOUT_PATRONI),
   ];
   return {
     database,

@@ -67,7 +67,9 @@ function* requirementsOf(run: Configuration): Generator<[string, Ability]> {
     if (!['all', 'same', 'node', 'newcomer'].includes(target)) yield [`the target ${target}`, 'leader'];
   }
   for (const name of Object.keys({ ...nodeSettings, ...client })) {
-    if (DQLITE_SETTINGS.includes(name)) yield [name, 'dqlite-settings'];
+    const areAllVoters = ['count', 'voters'].includes(name) && nodeSettings?.count === nodeSettings?.voters;
+    if (areAllVoters) yield [`nodes: ${nodeSettings?.count}`, 'more-voters'];
+    else if (DQLITE_SETTINGS.includes(name)) yield [name, 'dqlite-settings'];
     if (GO_CLIENT_SETTINGS.includes(name)) yield [name, 'go-client'];
   }
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'data-folder'];
@@ -108,6 +110,8 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
   const leaveOut = `leave out ${feature} or ${label}`;
   if (ability === 'benchmark-2022')
     return `${feature} only works with dqlite, not with ${label}: choose the workload registers${stack ? '' : ' or lists'}`;
+  if (ability === 'more-voters')
+    return `${feature} does not work with ${label}, which has ${systemOf({ ...run, nodeSettings: {} }).nodes.length} nodes: ${leaveOut}`;
   if (ability === 'patroni')
     return `${feature} only works with the built-in PostgreSQL, not with ${label}: ${leaveOut}`;
   const nameNode = `name a node in the scenario (target: ${nodes[0]})`;

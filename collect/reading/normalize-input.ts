@@ -19,7 +19,7 @@ const UNIT_FACTORS: Record<string, Record<string, number>> = {
 };
 /** Users can write these names with spaces, hyphens or underscores between the words. */
 const ENUM_VALUES = [...FAULT_KINDS, ...TARGET_NAMES, ...WORKLOAD_NAMES, ...MODELS];
-const FREE_TEXT_FIELDS = ['title', 'question', 'expect'];
+const FREE_TEXT_FIELDS = ['title', 'question', 'expect', 'systems'];
 
 /**
  * Converts what users type in a scenario into what the schema expects. `10 s` and `"8"` become numbers, `1, 2` becomes a list, and `yes`
@@ -55,7 +55,9 @@ const asText = (value: unknown) => (typeof value === 'number' ? String(value) : 
 function unitOfField(field: string, kind: unknown): string | undefined {
   if (field === 'severity') return faultDescription(String(parseScalar(`${kind}`)))?.unit ?? undefined;
   if (field === 'rate') return 'per_s';
-  return /^(for|inject_at|lift_at)$/.test(field) ? 's' : /_(s|ms|MB)$/.exec(field)?.[1];
+  return /^(for|inject_at|lift_at|read_seconds|write_seconds)$/.test(field)
+    ? 's'
+    : /_(s|ms|MB)$/.exec(field)?.[1];
 }
 
 function parseScalar(text: string, unit = ''): unknown {

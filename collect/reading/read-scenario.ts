@@ -145,10 +145,14 @@ export function parseScenario(
   return { name, ...rest, driver: 'client', client: rest.client ?? scenarioClientSchema.parse({}), faults };
 }
 
-function describeYamlError(error: Error & { code?: string }, text: string): string {
+export function describeYamlError(
+  error: Error & { code?: string },
+  text: string,
+  subject = 'scenario',
+): string {
   if (error instanceof UserError) return error.message;
   if (error.code === 'MULTIPLE_DOCS')
-    return 'expected one scenario in the file, received several, separated by ---';
+    return `expected one ${subject} in the file, received several, separated by ---`;
   if (error.code === 'BLOCK_AS_IMPLICIT_KEY')
     return `expected quotes around a text that has a colon, such as "a: b"\n${error.message}`;
   const line = text.split('\n').findIndex((one) => /^\s*\w+:[^\s/]/.test(one));

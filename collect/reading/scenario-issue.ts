@@ -6,7 +6,11 @@ import { displayName } from '../../src/vocabulary/severity-units.js';
 import { KNOWN_NAMES } from './scenario.js';
 
 /** Describes a problem of a scenario, such as `driver: expected one of leader, follower, received "leder" (did you mean leader?)`. */
-export function describeIssue(outerIssue: z.core.$ZodIssue, data: unknown): string[] {
+export function describeIssue(
+  outerIssue: z.core.$ZodIssue,
+  data: unknown,
+  knownNames = KNOWN_NAMES,
+): string[] {
   const issue = mostSpecificIssue(outerIssue);
   const { input, path } = issue;
   const keys = path.filter((part) => typeof part === 'string');
@@ -15,7 +19,7 @@ export function describeIssue(outerIssue: z.core.$ZodIssue, data: unknown): stri
   const field =
     (isInFaults ? [`faults[${String(path[1])}]`, ...keys.slice(1)] : keys).join('.') || 'the file';
   if (issue.code === 'unrecognized_keys') {
-    const fields = KNOWN_NAMES[keys.join('.')] ?? [];
+    const fields = knownNames[keys.join('.')] ?? [];
     return issue.keys.map(
       (key) => `${field}: unknown field ${key}${didYouMean(key, fields)}, expected ${fields.join(', ')}`,
     );

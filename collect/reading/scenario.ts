@@ -8,7 +8,7 @@ import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../model/node-se
 import type { PlannedRun } from '../model/planned-run.js';
 
 /** Accepts a list, or a single value as a list of one. It does not use `z.union`, whose errors are less precise. */
-const oneOrMore = <T extends z.ZodType>(value: T) =>
+export const oneOrMore = <T extends z.ZodType>(value: T) =>
   z.preprocess(
     (input) => (input === undefined || Array.isArray(input) ? input : [input]),
     z.array(value).min(1),

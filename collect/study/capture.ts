@@ -41,15 +41,10 @@ export async function writeCaptures(
         ...one,
         unit: EVIDENCE_METRICS[one.metric].unit,
       }));
-      const { leader } = outcome.roles;
-      const events =
-        leader && slices[0]
-          ? [{ time_ns: slices[0].start_ns, event: 'leader_changed', node: leader.name }]
-          : [];
       await copyFile(report, join(own, CAPTURE.results, REPORT));
       await cp(join(source, CAPTURE.logs), join(own, CAPTURE.logs), { recursive: true });
       await writeFile(join(own, CAPTURE.slices), csv(SLICE_COLUMNS, slices));
-      await writeFile(join(own, CAPTURE.events), toCsv('events', events));
+      await writeFile(join(own, CAPTURE.events), toCsv('events', eventsOf(outcome, slices)));
       await writeFile(join(own, CAPTURE.evidence), toCsv('evidence', evidence));
       const row = { ...columns, ...measuredColumns(outcome, slices) };
       await sealCapture(own, join(folder, row.run_id), row);
@@ -57,6 +52,19 @@ export async function writeCaptures(
     }
   }
   return rows;
+}
+
+/** Nobody watches the leader during a run, so a new one has the time of the run's end. */
+function eventsOf({ roles, newLeader, target, injector, cpus }: Outcome, slices: readonly CapturedSlice[]) {
+  const [first, last] = [slices[0], slices.at(-1)];
+  if (!first || !last) return [];
+  const time_ns = first.start_ns;
+  return [
+    roles.leader && { time_ns, event: 'leader_changed', node: roles.leader.name },
+    { time_ns, event: 'workload_started', node: CLIENT, detail: cpus ? `CPUs ${cpus}` : null },
+    target && { time_ns, event: 'fault_injected', node: target.name, fault_no: 1, detail: injector ?? null },
+    newLeader && { time_ns: last.end_ns, event: 'leader_changed', node: newLeader.name },
+  ].filter((event) => event !== undefined);
 }
 
 function measuredColumns(

@@ -4,7 +4,7 @@ import { allowedCpus } from '../observe/process.js';
 /** A CPU limit's period is short, so that a slice has many. The kernel refuses a quota below 1 ms. */
 export const shortPeriodMs = (cpus: number): number => Math.max(10, Math.ceil(1 / cpus));
 
-/** On a larger machine, a few hogs would find idle cores. Returns the first two that this process may use, or undefined if it has no more. */
+/** For a study from before study files, which confined a cluster only while hogs ran. Returns the first two CPUs that this process may use, or undefined if it has no more. */
 export function contendedCores(
   count = availableParallelism(),
   allowed = [...allowedCpus(process.pid)][0] ?? '0-1',

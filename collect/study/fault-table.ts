@@ -52,7 +52,6 @@ const ENTRIES = {
 
 export type StudyFaultKind = keyof typeof ENTRIES;
 export const STUDY_FAULTS: Record<StudyFaultKind, Entry> = ENTRIES;
-export const DEFAULT_FAULTS = ['cpu-contention', 'cpu-limit', 'memory-limit', 'network-delay', 'crash'];
 
 /** Parses `disk-throttle`, `network-delay:100` or `memory-limit:50%`. */
 export function parseFaultLevel(text: string): FaultLevel {
@@ -62,15 +61,20 @@ export function parseFaultLevel(text: string): FaultLevel {
   if (!kind) throw unknownName('fault for a study', name, kinds);
   const [{ usual, shareOf }, { unit }] = [STUDY_FAULTS[kind], FAULTS[kind]];
   if (level === undefined) return { kind, ...usual };
-  if (!unit) throw new UserError(`--faults ${text}: ${kind} has no level, so write ${kind}`);
+  if (!unit) throw new UserError(`${text}: ${kind} has no level, so write ${kind}`);
   const value = Number(shareOf || unit === 'percent' ? level.replace(/%$/, '') : level);
   const isShare = shareOf !== undefined && level.endsWith('%');
   const { min = 0, max, isInteger = false } = isShare ? { max: 100 } : SEVERITY_LIMITS[unit];
   if (value > 0 && value >= min && value <= max && (!isInteger || Number.isInteger(value)))
     return isShare ? { kind, share: value / 100 } : { kind, amount: value };
   throw new UserError(
-    `--faults ${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}${shareOf ? ', or a percentage of normal use such as 50%' : ''}`,
+    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}${shareOf ? ', or a percentage of normal use such as 50%' : ''}`,
   );
+}
+
+export function formatFaultLevel({ kind, amount, share }: FaultLevel): string {
+  if (share !== undefined) return `${kind}:${Number((100 * share).toPrecision(12))}%`;
+  return amount === undefined ? kind : `${kind}:${amount}`;
 }
 
 /** Puts each fault on the roles that the system has. An injector that costs time by itself also gets its zero level. */

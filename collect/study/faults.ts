@@ -3,6 +3,7 @@ import { EVIDENCE_METRICS } from '../../src/vocabulary/evidence.js';
 import { membership } from '../databases/membership.js';
 import { MECHANICS } from '../faults/index.js';
 import type { FaultContext, Measurement } from '../faults/parts/fault.js';
+import { LimitRemoved } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { STUDY_FAULTS, type StudyFault } from './fault-table.js';
 
@@ -14,6 +15,11 @@ export interface HeldFault {
   measure(): Promise<readonly Measurement[]>;
   /** The CPU time that the fault itself has used. */
   cpuNs(): Promise<number>;
+  /** How it was injected, such as `by netem`. */
+  describe(): string | undefined;
+  /** Set once a lift has found that another program had removed the limit. */
+  whyRemoved(): string | undefined;
+  /** A second call does nothing. */
   end(): Promise<void>;
 }
 
@@ -32,6 +38,16 @@ export async function prepareFault(
   const { isSwitched } = STUDY_FAULTS[kind];
   const readings: Measurement[] = [];
   let isHeld = false;
+  let hasEnded = false;
+  let removal: LimitRemoved | undefined;
+  const lift = async () => {
+    try {
+      await injection.lift(target);
+    } catch (error) {
+      if (!(error instanceof LimitRemoved)) throw error;
+      removal = error;
+    }
+  };
   return {
     async begin() {
       if (isSwitched) return;
@@ -48,18 +64,22 @@ export async function prepareFault(
         readings.push(...(await injection.measure(target)).filter(({ metric }) => metric !== 'cpu_left'));
         return result;
       } finally {
-        await injection.lift(target);
+        await lift();
       }
     },
     measure: async () => (isHeld ? injection.measure(target) : combined(readings)),
     cpuNs: async () => (await injection.cpuNs?.()) ?? 0,
+    describe: () => injection.describeInjection?.(),
+    whyRemoved: () => removal?.message,
     async end() {
+      if (hasEnded) return;
+      hasEnded = true;
       try {
         // the next cluster may inherit a node's network, even from a node that has died
         const mustLift =
           isHeld &&
           (MECHANICS[kind].needs.includes('network') || (await context.cluster.state(target)).running);
-        if (mustLift) await injection.lift(target);
+        if (mustLift) await lift();
       } finally {
         await injection.cleanUp?.();
       }

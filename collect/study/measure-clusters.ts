@@ -2,31 +2,36 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
-import type { Failure } from '../../src/vocabulary/failures.js';
 import { readLogs, writeLogs } from '../capture/logs.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { Cluster } from '../model/cluster.js';
+import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
+import { voterCountOf } from '../model/node-roles.js';
 import type { System } from '../model/system.js';
 import { hostCpu, otherCpuShare, ownCpuNs } from '../observe/host-cpu.js';
-import { contendedCores, shortPeriodMs } from './cpu-faults.js';
+import { shortPeriodMs } from './cpu-faults.js';
+import { type EndState, endStateOf } from './end-state.js';
 import { type HeldFault, prepareFault } from './faults.js';
-import { findLeader, findRoles, type Roles } from './members.js';
-import { type Kind, type Setting, type Study, severityOf, type UsualUse } from './settings.js';
+import { findRoles, type Roles } from './members.js';
+import { designOf, type Kind, type Setting, type Study, severityOf, type UsualUse } from './settings.js';
 import { startSlicedLoad } from './sliced-load.js';
 import type { SliceRunner, Turn } from './turns.js';
 import { cpuNsOf, type MeasuredSlice, withUse } from './usage.js';
 import { type LoadedCluster, warmUpBeforeFaults, warmUpWithFaults } from './warm-up.js';
 
 /** What a setting came to in one trial. */
-export interface Outcome {
+export interface Outcome extends EndState {
   readonly setting: Setting;
   readonly severity: number | null;
   readonly roles: Roles;
   readonly target: Node | undefined;
   readonly turns: readonly Turn<MeasuredSlice>[];
   readonly evidence: readonly Measurement[];
-  readonly failure?: { readonly kind: Failure; readonly reason: string } | undefined;
+  /** How its fault was injected. */
+  readonly injector?: string | undefined;
+  /** The CPUs to which it was confined. */
+  readonly cpus?: string | undefined;
   readonly otherCpuFraction: number | null;
   /** Has the folders `results` and `logs` of its cluster. */
   readonly folder: string;
@@ -55,7 +60,7 @@ export interface PreparedRun extends SliceRunner<MeasuredSlice> {
   readonly severity: number | null;
   fault?: HeldFault;
   failure?: Outcome['failure'];
-  load(kind: Kind, ms: number): Promise<MeasuredSlice>;
+  load(kind: SliceOrder['kind'], ms: number): Promise<MeasuredSlice>;
 }
 
 /** Puts the load on the runs, and returns the slices of each. */
@@ -69,7 +74,7 @@ export async function measureUsualUse(
   options: MeasureOptions,
 ): Promise<UsualUse> {
   const loaded = await allOrFirstError(clusters.map((cluster) => startLoad(cluster, options)));
-  const usual = await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), true);
+  const usual = await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), designOf(options.study), true);
   for (const { load, name } of loaded) await load.end(await made(join(options.folder, name)));
   return usual;
 }
@@ -85,38 +90,62 @@ export async function measureClusters(
     loaded.flatMap((cluster) => cluster.settings.map((setting) => prepareRun(setting, cluster, options))),
   );
   const faults = runs.flatMap(({ fault }) => fault ?? []);
+  const design = designOf(options.study);
   const measure = async () => {
-    await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), false);
+    await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), design, false);
     await Promise.all(runs.map((run) => run.fault?.begin().catch((error) => failInjection(run, error))));
-    await warmUpWithFaults(loaded, warmUpKindOf(options.system));
+    await warmUpWithFaults(loaded, warmUpKindOf(options.system), design);
     const before = await readCpu(loaded, faults);
     const slices = await schedule(runs.filter(({ failure }) => !failure));
     const after = await readCpu(loaded, faults);
     const otherCpuFraction = otherCpuShare(before.host, after.host, after.ownNs - before.ownNs);
-    return allOrFirstError(
-      loaded.map(async (cluster) => {
-        const folder = join(options.folder, cluster.name);
-        const trouble = await troubleOf(cluster);
-        const outcomeOf = async (run: PreparedRun): Promise<Outcome> => {
-          const turns = slices.flatMap(([runner, own]) => (runner === run ? own : []));
-          const evidence = (await run.fault?.measure()) ?? [];
-          const failure = run.failure ?? trouble ?? emptyReadsOf(turns);
-          return { ...run, roles: cluster.roles, turns, evidence, failure, otherCpuFraction, folder };
-        };
-        const outcomes = await Promise.all(runs.filter(({ on }) => on === cluster).map(outcomeOf));
-        await cluster.load.end(await made(join(folder, 'results')));
-        await writeLogs(await made(join(folder, 'logs')), await readLogs(cluster.cluster));
-        return outcomes;
-      }),
-    );
+    const finishing = loaded.map(async (cluster) => {
+      const folder = join(options.folder, cluster.name);
+      const outcomes = await finishCluster(
+        cluster,
+        runs.filter(({ on }) => on === cluster),
+        new Map(slices),
+        folder,
+      );
+      return outcomes.map((outcome) => ({ ...outcome, otherCpuFraction, cpus: design.cpus }));
+    });
+    return (await allOrFirstError(finishing)).flat();
   };
-  const outcomes = await measure().catch(async (error: unknown) => {
+  return measure().catch(async (error: unknown) => {
     await Promise.allSettled(faults.map((fault) => fault.end()));
     throw error;
   });
+}
+
+/** Takes the evidence, saves the cluster's files into `folder`, and lifts its faults. */
+async function finishCluster(
+  loaded: Loaded,
+  runs: readonly PreparedRun[],
+  slices: ReadonlyMap<SliceRunner, Turn<MeasuredSlice>[]>,
+  folder: string,
+): Promise<Omit<Outcome, 'otherCpuFraction'>[]> {
+  const evidence = await Promise.all(runs.map(({ fault }) => fault?.measure()));
   // a fault that cannot be lifted fails the trial, so that no later cluster inherits it
-  await allOrFirstError(faults.map((fault) => fault.end()));
-  return outcomes.flat();
+  const liftFaults = () => allOrFirstError(runs.flatMap(({ fault }) => fault?.end() ?? []));
+  const endState = await endStateOf(loaded, liftFaults);
+  await loaded.load.end(await made(join(folder, 'results')));
+  await writeLogs(await made(join(folder, 'logs')), await readLogs(loaded.cluster));
+  await liftFaults();
+  return runs.map((run, i) => {
+    const turns = slices.get(run) ?? [];
+    const whyRemoved = run.fault?.whyRemoved();
+    const removal = whyRemoved ? ({ kind: 'lift_failed', reason: whyRemoved } as const) : undefined;
+    return {
+      ...run,
+      roles: loaded.roles,
+      turns,
+      evidence: evidence[i] ?? [],
+      injector: run.failure ? undefined : run.fault?.describe(),
+      newLeader: endState.newLeader,
+      failure: run.failure ?? removal ?? endState.failure ?? emptyReadsOf(turns),
+      folder,
+    };
+  });
 }
 
 async function readCpu(loaded: readonly Loaded[], faults: readonly HeldFault[]) {
@@ -126,10 +155,14 @@ async function readCpu(loaded: readonly Loaded[], faults: readonly HeldFault[]) 
   return { host, ownNs: ofFaults.reduce((sum, ns) => sum + ns, ofClusters + ownCpuNs()) };
 }
 
-async function startLoad(started: ClusterWithSettings, { system, signal }: MeasureOptions): Promise<Loaded> {
+async function startLoad(
+  started: ClusterWithSettings,
+  { study, system, signal }: MeasureOptions,
+): Promise<Loaded> {
   const load = await startSlicedLoad(started.cluster, signal);
   await load.run({ kind: 'write', workers: 1, ms: 0 }); // returns when the keys are stored
-  return { ...started, load, roles: await findRoles(started.cluster, system.can('leader')) };
+  const voters = system.can('go-client') ? voterCountOf(designOf(study).nodes) : undefined;
+  return { ...started, load, roles: await findRoles(started.cluster, system.can('leader'), voters) };
 }
 
 const PERIODS_PER_SLICE = 12;
@@ -145,8 +178,8 @@ async function prepareRun(
   const severity = fault ? severityOf(fault, study.usual?.[release] ?? {}) : null;
   const cpuPeriodMs =
     study.unbroken && fault?.kind === 'cpu-limit' ? shortPeriodMs(severity ?? 1) : undefined;
-  const hogCores = study.unbroken && fault?.kind === 'cpu-contention' ? contendedCores() : undefined;
-  const load = (kind: Kind, ms: number) => withUse(cluster, () => on.load.run({ kind, workers, ms }));
+  const load = (kind: SliceOrder['kind'], ms: number) =>
+    withUse(cluster, () => on.load.run({ kind, workers, ms }));
   const prepared: PreparedRun = {
     setting,
     on,
@@ -165,7 +198,7 @@ async function prepareRun(
         severity: severity ?? 0,
         release,
         cpuPeriodMs,
-        hogCores,
+        hogCores: study.hogCpus,
       });
   } catch (error) {
     failInjection(prepared, error);
@@ -175,25 +208,6 @@ async function prepareRun(
 
 function failInjection(run: PreparedRun, error: unknown): void {
   run.failure = { kind: 'inject_failed', reason: rethrowBugs(error).message };
-}
-
-/** Tells why a cluster is no longer what its settings say. */
-async function troubleOf({ cluster, roles, settings }: Loaded): Promise<Outcome['failure']> {
-  const crashed = settings.flatMap(({ fault }) => (fault?.kind === 'crash' && roles[fault.role]) || []);
-  for (const node of cluster.nodes.filter(({ name }) => !crashed.some((one) => one.name === name))) {
-    const { running, killedForMemory, exitCode } = await cluster.state(node);
-    if (killedForMemory)
-      return { kind: 'killed_for_memory', reason: `${node.name} ran out of memory, and was killed` };
-    if (!running)
-      return { kind: 'wrong_target', reason: `${node.name} ended by itself, with exit code ${exitCode}` };
-  }
-  if (!roles.leader) return undefined;
-  const leader = await findLeader(cluster);
-  if (leader?.name === roles.leader.name) return undefined;
-  return {
-    kind: 'wrong_target',
-    reason: `${roles.leader.name} led at the start, and ${leader?.name ?? 'no node'} at the end`,
-  };
 }
 
 function emptyReadsOf(turns: readonly Turn[]): Outcome['failure'] {

@@ -1,18 +1,9 @@
 import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
-import { clientSchema } from '../model/client-settings.js';
-import type { SliceOrder } from '../model/load.js';
 import type { System } from '../model/system.js';
-import { earlierDesign } from './earlier-design.js';
-import {
-  DEFAULT_FAULTS,
-  type FaultLevel,
-  onRoles,
-  parseFaultLevel,
-  type Role,
-  STUDY_FAULTS,
-  type StudyFault,
-} from './fault-table.js';
+import type { Design } from './design.js';
+import { earlierDesign, UNSTORED_DESIGN, UNSTORED_FAULTS } from './earlier-design.js';
+import { type FaultLevel, onRoles, type Role, STUDY_FAULTS, type StudyFault } from './fault-table.js';
 
 /** The part of a campaign that measures throughput and latency under steady faults. docs/method.md describes it. */
 export interface Study {
@@ -21,19 +12,26 @@ export interface Study {
   seconds: Record<Kind, number>;
   /** The operation types that get a run on a new cluster for each configuration. Missing in a study that 0.5.0 began. */
   unbroken?: readonly Kind[];
-  /** Default: `DEFAULT_FAULTS`. */
+  /** Missing, as `faults` may be, in a study from before study files. */
+  design?: Design;
+  /** Only in such a study: the CPUs to which the cluster is confined while hogs run. */
+  hogCpus?: string | undefined;
+  /** The text of its resolved study file. */
+  file?: string;
   faults?: readonly FaultLevel[];
-  /** Default: reads and writes. */
+  /** Default: reads and writes. A mixed workload counts as `write`. */
   kind?: Kind;
   /** The faults that the machine cannot inject. */
   without: readonly FaultKind[];
   /** What the nodes of each release used without a fault, before the first trial. */
   usual?: Record<string, UsualUse>;
+  /** The releases whose faults each need a cluster, because one has killed a node or replaced the leader. */
+  isolated?: readonly string[];
   /** For checks of the method: in place of those of `settingsOf`. */
   settings?: readonly Setting[];
 }
 
-export type Kind = SliceOrder['kind'];
+export type Kind = 'read' | 'write';
 
 /** With all keys stored: CPU time under writes, and memory once the caches are full. `clusterMB` includes the load generator. */
 export type UsualUse = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
@@ -54,10 +52,6 @@ export interface Setting {
 export const HEALTHY = 'healthy';
 /** The other numbers of workers would make that cluster far busier than those with a lasting fault, which it is compared with. */
 const CURVE = 'curve';
-/** As in 2022, and so is the size of a value. */
-export const FAULT_WORKERS = 9;
-export const MAX_WORKERS = 16;
-const STORED = { keys: 10_000, value_bytes: 1024 };
 
 /** The shares are made of these settings, so they get more time than the other points of the curve. */
 const TURNS = {
@@ -66,16 +60,11 @@ const TURNS = {
   lasting: { read: 6, write: 1 },
 };
 
-/** 2022 also published dqlite's reads at several levels. */
-const MILDER_LEVELS: readonly StudyFault[] = [
-  { kind: 'cpu-contention', role: 'leader', amount: 1 },
-  { kind: 'cpu-contention', role: 'leader', amount: 2 },
-  { kind: 'memory-limit', role: 'leader', share: 0.75 },
-];
-
-export function clientSettingsOf({ can, clientDefaults }: System) {
-  const policy = can('go-client') ? 'one-writer' : 'bare';
-  return clientSchema.parse({ ...clientDefaults, ...STORED, arrivals: 'closed', policy });
+export function designOf({ design, faults }: Pick<Study, 'design' | 'faults'>): Design {
+  if (design) return design;
+  return faults
+    ? { ...UNSTORED_DESIGN, dqlite: { ...UNSTORED_DESIGN.dqlite, readFaults: [] } }
+    : UNSTORED_DESIGN;
 }
 
 export const countClusters = (all: readonly Setting[]): number =>
@@ -97,20 +86,31 @@ export function settingsOf(
 }
 
 function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>): Setting[] {
-  // dqlite's client sends one write at a time, so more workers only queue
-  const writers = system.can('dqlite-settings') ? [1] : [1, 4, MAX_WORKERS];
-  const design = study.unbroken
-    ? { writers, faults: onRoles(study.faults ?? DEFAULT_FAULTS.map(parseFaultLevel), system) }
+  const { workers, curve, writeCurve, dqlite } = designOf(study);
+  const { writers, faults } = study.unbroken
+    ? {
+        writers: system.can('dqlite-settings') ? dqlite.writeCurve : writeCurve,
+        faults: onRoles(study.faults ?? UNSTORED_FAULTS, system),
+      }
     : earlierDesign(system);
-  const milder = system.can('benchmark-2022') && !study.faults ? MILDER_LEVELS : [];
+  const loads = [...new Set([...curve, ...writers, workers])].sort((a, b) => a - b);
+  const curvePoint = (load: number): Setting => ({
+    ...withoutFault(load),
+    cluster: CURVE,
+    turns: { read: Number(curve.includes(load)), write: Number(writers.includes(load)) },
+  });
+  const ofFaults = faults.map((fault) => withFault(fault, workers));
+  const ofReadFaults = (system.can('benchmark-2022') ? dqlite.readFaults : [])
+    .map((level) => ({
+      ...withFault({ ...level, role: 'leader' }, workers),
+      turns: { read: STUDY_FAULTS[level.kind].isSwitched ? 2 : 4, write: 0 },
+    }))
+    .filter(({ name }) => !ofFaults.some((setting) => setting.name === name));
   const all: Setting[] = [
-    ...Array.from({ length: MAX_WORKERS }, (_, i) => withoutFault(i + 1, design.writers.includes(i + 1))),
-    ...(study.unbroken ? [CONTROL] : []),
-    ...design.faults.map(withFault),
-    ...milder.map((fault) => ({
-      ...withFault(fault),
-      turns: { read: STUDY_FAULTS[fault.kind].isSwitched ? 2 : 4, write: 0 },
-    })),
+    ...loads.map((load) => (load === workers ? withoutFault(load) : curvePoint(load))),
+    ...(study.unbroken ? [control(workers)] : []),
+    ...ofFaults,
+    ...ofReadFaults,
   ];
   return all.flatMap((setting) => {
     const read = system.can('reads') && study.kind !== 'write' ? setting.turns.read : 0;
@@ -121,21 +121,21 @@ function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>)
 }
 
 /** A healthy cluster that is treated like one with a lasting fault. It shows the noise, and is no baseline. */
-export const CONTROL: Setting = {
-  name: CONTROL_FAULT,
-  scenario: CONTROL_FAULT,
-  workers: FAULT_WORKERS,
-  cluster: CONTROL_FAULT,
-  turns: TURNS.lasting,
-};
-
-export function withoutFault(workers: number, hasWrites = false): Setting {
-  const setting = { name: 'no-fault', scenario: 'no-fault', workers };
-  if (workers === FAULT_WORKERS) return { ...setting, cluster: HEALTHY, turns: TURNS.baseline };
-  return { ...setting, cluster: CURVE, turns: { read: 1, write: Number(hasWrites) } };
+export function control(workers: number): Setting {
+  return {
+    name: CONTROL_FAULT,
+    scenario: CONTROL_FAULT,
+    workers,
+    cluster: CONTROL_FAULT,
+    turns: TURNS.lasting,
+  };
 }
 
-export function withFault(fault: StudyFault): Setting {
+export function withoutFault(workers: number): Setting {
+  return { name: 'no-fault', scenario: 'no-fault', workers, cluster: HEALTHY, turns: TURNS.baseline };
+}
+
+export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers): Setting {
   const { kind, role, amount, share } = fault;
   const { stem = kind, isSwitched } = STUDY_FAULTS[kind];
   const scenario = `${stem}-${role}`;
@@ -146,7 +146,7 @@ export function withFault(fault: StudyFault): Setting {
   return {
     name,
     scenario,
-    workers: FAULT_WORKERS,
+    workers,
     fault,
     cluster: isSwitched ? HEALTHY : name,
     turns: isSwitched ? TURNS.switched : TURNS.lasting,

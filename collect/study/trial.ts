@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { counted } from '../../src/common/counted.js';
@@ -10,6 +11,7 @@ import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
 import { KeptClusters } from '../run/kept-clusters.js';
+import { clientSettingsOf, maxWorkers } from './design.js';
 import type { Undisturbed } from './disturbed.js';
 import {
   type ClusterWithSettings,
@@ -20,14 +22,7 @@ import {
   type Schedule,
 } from './measure-clusters.js';
 import { awaitMembers } from './members.js';
-import {
-  clientSettingsOf,
-  MAX_WORKERS,
-  type Setting,
-  type Study,
-  settingsOf,
-  type UsualUse,
-} from './settings.js';
+import { designOf, type Setting, type Study, settingsOf, type UsualUse } from './settings.js';
 import { takeTurns } from './turns.js';
 import { runUnbroken } from './unbroken-run.js';
 
@@ -55,7 +50,12 @@ export interface TrialOptions extends MeasureOptions {
   readonly logFolder: string;
   readonly undisturbed: Undisturbed;
   readonly onStage: (stage: string) => void;
+  /** Called after the interleaved runs, and after each unbroken run. */
+  readonly onDone: (step: 'interleaved' | 'unbroken') => void;
 }
+
+/** A fault has killed a node or replaced the leader, which spoils the other configurations on its cluster. */
+class SharedClusterChanged extends Error {}
 
 type PlannedCluster = Omit<ClusterWithSettings, 'cluster'>;
 
@@ -73,7 +73,14 @@ export function findUsualUse(options: TrialOptions): Promise<UsualUse> {
  */
 export async function makeTrial(jobs: number, options: TrialOptions): Promise<Outcome[]> {
   const all = settingsOf(options.system, options.study, jobs);
-  const interleaved = await interleavedRuns(all, jobs, options);
+  const interleaved = await interleavedRuns(all, jobs, options).catch(async (error: unknown) => {
+    if (!(error instanceof SharedClusterChanged)) throw error;
+    options.study.isolated = [...(options.study.isolated ?? []), options.release];
+    options.onStage('a fault changed the baseline’s cluster, so each fault now gets its own');
+    await rm(options.folder, { recursive: true, force: true });
+    return interleavedRuns(all, jobs, options);
+  });
+  options.onDone('interleaved');
   // idle clusters would still take CPU time and memory
   if (plannedUnbrokenRuns(all, options.study).length > 0) await options.slots.end(1);
   return [...interleaved, ...(await unbrokenRuns(all, options))];
@@ -95,9 +102,13 @@ async function interleavedRuns(
   const kinds = slicedKinds(study);
   const countSlices = (settings: readonly Setting[]) =>
     settings.flatMap(({ turns }) => kinds.map((kind) => turns[kind])).reduce((sum, count) => sum + count, 0);
-  const waiting = [...groupBy(slicedSettings(all, study), ({ cluster }) => cluster)].map(
-    ([name, settings]) => ({ name, settings }),
-  );
+  const { workers } = designOf(study);
+  const isIsolated = study.isolated?.includes(options.release);
+  const clusterOf = ({ fault, name, cluster }: Setting) => (fault && isIsolated ? name : cluster);
+  const waiting = [...groupBy(slicedSettings(all, study), clusterOf)].map(([name, settings]) => ({
+    name,
+    settings,
+  }));
   const outcomes: Outcome[] = [];
   while (waiting.length > 0) {
     // a slot keeps its network and its position in the firewall's rules, so a configuration must not keep its slot
@@ -107,7 +118,9 @@ async function interleavedRuns(
       const slices = [];
       for (const kind of kinds) {
         onStage(`interleaved ${kind}s`);
-        slices.push(...(await takeTurns(runs, { kind, seconds: timeShare * study.seconds[kind], random })));
+        slices.push(
+          ...(await takeTurns(runs, { kind, seconds: timeShare * study.seconds[kind], workers, random })),
+        );
       }
       return slices;
     };
@@ -125,17 +138,25 @@ export const plannedUnbrokenRuns = (all: readonly Setting[], { unbroken = [] }: 
 /** One cluster at a time, in random order. Two loaded clusters would compete, which changes what a fault costs. */
 async function unbrokenRuns(all: readonly Setting[], options: TrialOptions): Promise<Outcome[]> {
   const { study, random, onStage } = options;
+  const { mix } = designOf(study).client;
+  const rarerFraction = mix ? Math.min(mix.read, mix.write) : 1;
   const planned = shuffled(plannedUnbrokenRuns(all, study), random);
   const outcomes: Outcome[] = [];
   for (const [i, { kind, setting }] of planned.entries()) {
-    onStage(`${kind}s ${i + 1} of ${planned.length}, ${setting.name}`);
+    const operations = mix ? 'mixed' : `${kind}s`;
+    const order = mix ? 'mixed' : kind;
+    onStage(`${operations} ${i + 1} of ${planned.length}, ${setting.name}`);
     const schedule: Schedule = async ([run]) => {
       if (!run) return [];
-      const load = () => runUnbroken((ms) => run.load(kind, ms), kind, study.seconds[kind]);
+      const load = () => runUnbroken((ms) => run.load(order, ms), order, study.seconds[kind], rarerFraction);
       return [[run, await (run.fault?.during(load) ?? load())]];
     };
-    const cluster = { name: `run${i + 1}`, settings: [{ ...setting, name: `${setting.name}-${kind}s` }] };
+    const cluster = {
+      name: `run${i + 1}`,
+      settings: [{ ...setting, name: `${setting.name}-${operations}` }],
+    };
     outcomes.push(...(await options.undisturbed(() => measure([cluster], schedule, options))));
+    options.onDone('unbroken');
   }
   return outcomes;
 }
@@ -147,6 +168,10 @@ function measure(
 ): Promise<Outcome[]> {
   return withClusters(planned, options, async (clusters) => {
     const outcomes = await measureClusters(clusters, schedule, options);
+    for (const { settings } of planned.filter((plan) => plan.settings.some(({ fault }) => fault))) {
+      const healthy = outcomes.filter(({ setting }) => settings.includes(setting) && !setting.fault);
+      if (healthy.some((outcome) => outcome.newLeader || outcome.failure)) throw new SharedClusterChanged();
+    }
     const { failure } = outcomes.find(({ setting, failure }) => failure && !setting.fault) ?? {};
     if (failure) throw new UserError(`without a fault, ${failure.reason}`);
     return outcomes;
@@ -155,18 +180,20 @@ function measure(
 
 async function withClusters<T>(
   planned: readonly PlannedCluster[],
-  { system, release, slots, seed, signal, logFolder }: TrialOptions,
+  { study, system, release, slots, seed, signal, logFolder }: TrialOptions,
   use: (clusters: ClusterWithSettings[]) => Promise<T>,
 ): Promise<T> {
-  const work = { workload: 'reads', workers: MAX_WORKERS, durationS: 1 } as const;
-  const load = { ...work, settings: clientSettingsOf(system), ratePerS: null, seed, isSliced: true };
+  const design = designOf(study);
+  const nodes = { nodeSettings: design.nodes, volumeMB: design.nodes?.volume_MB };
+  const work = { workload: 'reads', workers: maxWorkers(design), durationS: 1 } as const;
+  const load = { ...work, settings: clientSettingsOf(system, design), ratePerS: null, seed, isSliced: true };
   const started: Cluster[] = [];
   let isIntact = false;
   try {
     const starts = planned.map(async (plan, job) => {
-      const cluster = await slots.up(job, { ...work, release, driver: CLIENT, load, signal });
+      const cluster = await slots.up(job, { ...work, ...nodes, release, driver: CLIENT, load, signal });
       started.push(cluster);
-      if (system.can('go-client')) await awaitMembers(cluster, signal);
+      if (system.can('go-client')) await awaitMembers(cluster, design.nodes, signal);
       return { ...plan, cluster };
     });
     const result = await use(await allOrFirstError(starts));

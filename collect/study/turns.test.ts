@@ -31,6 +31,7 @@ async function play(
   }));
   const all = await takeTurns(players, {
     kind: 'read',
+    workers: 9,
     seconds,
     random: createRandom(seed),
     nowMs: () => now,

@@ -1,6 +1,6 @@
 import { shuffled } from '../../src/common/random.js';
-import type { SliceReport } from '../model/load.js';
-import { FAULT_WORKERS, type Kind, type Setting } from './settings.js';
+import type { SliceOrder, SliceReport } from '../model/load.js';
+import type { Kind, Setting } from './settings.js';
 
 /** Shorter slices would share more of the machine's changing speed, but would be mostly their start. */
 const MIN_SLICE_MS = { read: 80, write: 200 };
@@ -22,7 +22,7 @@ export interface SliceRunner<R extends SliceReport = SliceReport> {
 }
 
 export interface Turn<R extends SliceReport = SliceReport> {
-  readonly kind: Kind;
+  readonly kind: SliceOrder['kind'];
   /** From 1. */
   readonly round: number;
   readonly ms: number;
@@ -34,6 +34,8 @@ export interface Turn<R extends SliceReport = SliceReport> {
 interface TurnOptions {
   readonly kind: Kind;
   readonly seconds: number;
+  /** The load of the faults and their baseline. */
+  readonly workers: number;
   readonly random: () => number;
   readonly nowMs?: () => number;
 }
@@ -44,7 +46,7 @@ interface TurnOptions {
  */
 export async function takeTurns<R extends SliceReport>(
   all: readonly SliceRunner<R>[],
-  { kind, seconds, random, nowMs = () => performance.now() }: TurnOptions,
+  { kind, seconds, workers, random, nowMs = () => performance.now() }: TurnOptions,
 ): Promise<Map<SliceRunner<R>, Turn<R>[]>> {
   const runners = [];
   for (const runner of shuffled(
@@ -65,7 +67,7 @@ export async function takeTurns<R extends SliceReport>(
   const hasTwins = new Set(all.map(({ setting }) => setting.cluster)).size > 1;
   let last: Setting | undefined;
   const isFairAfter = (previous: Setting | undefined, { setting }: SliceRunner<R>) =>
-    kind === 'write' || mayFollow(previous, setting, hasTwins);
+    kind === 'write' || setting.workers !== workers || mayFollow(previous, setting, hasTwins);
   for (let round = 1; round <= MIN_ROUNDS || (slices.some(isServing) && hasTime(round - 1)); round++)
     for (const waiting = shuffled(slices, random); waiting.length > 0; ) {
       const index = waiting.findIndex(({ runner }) => isFairAfter(last, runner));
@@ -95,7 +97,7 @@ export async function takeTurns<R extends SliceReport>(
  * most settings, and look like the effect of a fault on a follower. So no setting that is compared so finely follows either.
  */
 function mayFollow(previous: Setting | undefined, next: Setting, hasTwins: boolean): boolean {
-  if (!previous || next.workers !== FAULT_WORKERS || hasHogs(next)) return true;
+  if (!previous || hasHogs(next)) return true;
   return !hasHogs(previous) && !(hasTwins && previous.cluster === next.cluster);
 }
 

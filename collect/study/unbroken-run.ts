@@ -1,5 +1,4 @@
-import type { SliceReport } from '../model/load.js';
-import type { Kind } from './settings.js';
+import type { SliceOrder, SliceReport } from '../model/load.js';
 import type { Turn } from './turns.js';
 
 /** The cost of dqlite's writes has a cycle of about 1,020, and a p99 needs about as many requests. */
@@ -10,18 +9,22 @@ const MAX_EXTENDED_MS = 15_000;
 const WARM_UP_MS = 400;
 const MIN_EXTENSION_MS = 1000;
 
-/** Loads a cluster for `seconds`. A slow run continues at once, until it has enough requests or has lasted for 15 s. */
+/**
+ * Loads a cluster for `seconds`. A slow run continues at once, until it has enough requests or has lasted for 15 s.
+ * @param countedFraction in a mix, the fraction of the rarer operation type
+ */
 export async function runUnbroken<R extends SliceReport>(
   run: (ms: number) => Promise<R>,
-  kind: Kind,
+  kind: SliceOrder['kind'],
   seconds: number,
+  countedFraction = 1,
 ): Promise<Turn<R>[]> {
   const parts: Turn<R>[] = [];
   let [totalMs, succeeded] = [0, 0];
   for (let ms = 1000 * Math.max(MIN_RUN_S, seconds); ms > 0; ) {
     const report = await run(ms + WARM_UP_MS);
     parts.push({ kind, round: parts.length + 1, ms: ms + WARM_UP_MS, warmUpMs: WARM_UP_MS, report });
-    const perMs = report.ok / (ms + WARM_UP_MS);
+    const perMs = (countedFraction * report.ok) / (ms + WARM_UP_MS);
     totalMs += ms;
     succeeded += perMs * ms;
     const neededMs = Math.max(MIN_EXTENSION_MS, Math.ceil((1.1 * (MIN_REQUESTS - succeeded)) / perMs));

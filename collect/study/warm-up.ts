@@ -1,7 +1,8 @@
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import type { Cluster } from '../model/cluster.js';
+import { type Design, maxWorkers } from './design.js';
 import type { Roles } from './members.js';
-import { FAULT_WORKERS, type Kind, MAX_WORKERS, type UsualUse } from './settings.js';
+import type { Kind, UsualUse } from './settings.js';
 import type { SlicedLoad } from './sliced-load.js';
 import { type MeasuredSlice, withUse } from './usage.js';
 
@@ -28,14 +29,20 @@ export interface LoadedCluster {
 export async function warmUpBeforeFaults(
   all: readonly LoadedCluster[],
   kind: Kind,
+  design: Design,
   setsLimits: boolean,
 ): Promise<UsualUse> {
   const ofWrites: MeasuredSlice[] = [];
   for (const { cluster, load } of all)
     ofWrites.push(
-      await withUse(cluster, () => load.run({ kind: 'write', workers: FAULT_WORKERS, ms: WRITES_MS })),
+      await withUse(cluster, () => load.run({ kind: 'write', workers: design.workers, ms: WRITES_MS })),
     );
-  const atEnd = await together(all, kind, setsLimits ? READS_BEFORE_LIMITS_MS : READS_MS.beforeFaults);
+  const atEnd = await together(
+    all,
+    kind,
+    design,
+    setsLimits ? READS_BEFORE_LIMITS_MS : READS_MS.beforeFaults,
+  );
   const meanOver = (amountOf: (roles: Roles, i: number) => number | null | undefined) =>
     all.reduce((sum, { roles }, i) => sum + (amountOf(roles, i) ?? 0), 0) / all.length;
   const usages = (await Promise.all(all.map(({ cluster }) => cluster.usage()))).flat();
@@ -53,11 +60,15 @@ export async function warmUpBeforeFaults(
 }
 
 /** Under a memory limit, the kernel must first learn which pages are in use. */
-export async function warmUpWithFaults(all: readonly LoadedCluster[], kind: Kind): Promise<void> {
-  await together(all, kind, READS_MS.withFaults);
+export async function warmUpWithFaults(
+  all: readonly LoadedCluster[],
+  kind: Kind,
+  design: Design,
+): Promise<void> {
+  await together(all, kind, design, READS_MS.withFaults);
 }
 
-function together(all: readonly LoadedCluster[], kind: Kind, msOfEach: number) {
-  const order = { kind, workers: MAX_WORKERS, ms: msOfEach * all.length };
+function together(all: readonly LoadedCluster[], kind: Kind, design: Design, msOfEach: number) {
+  const order = { kind, workers: maxWorkers(design), ms: msOfEach * all.length };
   return allOrFirstError(all.map(({ cluster, load }) => withUse(cluster, () => load.run(order))));
 }

@@ -1,6 +1,8 @@
 import { counted } from '../common/counted.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
 import type { Mean } from '../results/performance/means.js';
+import { NOTES } from '../vocabulary/notes.js';
+import { commaList } from './words.js';
 
 type Runs = Pick<Mean, 'rows' | 'excluded'>;
 
@@ -16,4 +18,13 @@ export function formatSystemFailures(runs: Runs): string {
 export function formatNoTrials(runs: Runs): string {
   const otherCause = countExcluded(runs, 'unconfirmed') > 0 ? 'fault not confirmed' : 'toolkit failed';
   return formatSystemFailures(runs) || otherCause;
+}
+
+/** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed` or `new leader in 3 of 5`. */
+export function formatRowWarnings(runs: Runs): string {
+  const replaced = runs.rows.filter(({ note }) => note?.includes(NOTES.leaderReplaced)).length;
+  return commaList(
+    formatSystemFailures(runs),
+    replaced > 0 && `new leader in ${replaced} of ${runs.rows.length}`,
+  );
 }

@@ -14,7 +14,7 @@ import {
 } from '../vocabulary/databases.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
-import { OWN_WORKLOAD, RUN_WORKLOADS } from '../vocabulary/workloads.js';
+import { OWN_WORKLOAD, RUN_WORKLOADS, SLICED_WORKLOAD } from '../vocabulary/workloads.js';
 import { capitalize, commaList, faultLabel, number, uncapitalize } from './words.js';
 
 /** Formats the value of each setting that labels can name; other settings are left out. The nodes' settings have the prefix `nodes.`. */
@@ -177,9 +177,20 @@ export function systemAndLoadWords(
   const isMixed = all.some(
     (other) => other.workload !== workload || (other.arrivals === 'open') !== (arrivals === 'open'),
   );
-  const load = isMixed ? 'several workloads' : commaList(name, amount);
+  const load = isMixed ? 'several workloads' : commaList(mixLabel(all) ?? name, amount);
   const parts = [systems && `system: ${systems}`, load && `load: ${load}`].filter(Boolean);
   return parts.length > 0 ? `${capitalize(parts.join('; '))}.` : '';
+}
+
+/** Returns `95% reads` if all are of a study with that mix. */
+function mixLabel(all: readonly Configuration[]): string | undefined {
+  const [reads, ...others] = new Set(
+    all.map(
+      ({ workload, client_settings }) =>
+        workload === SLICED_WORKLOAD && JSON.parse(client_settings ?? '{}').mix?.read,
+    ),
+  );
+  return reads && others.length === 0 ? `${number(100 * reads)}% reads` : undefined;
 }
 
 /** A longer label of a stack would leave no room for the plot. */

@@ -7,6 +7,7 @@ import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
 import { bigint, type Row, TABLES } from '../dataset/schema.js';
 import { readCsvSql } from '../dataset/views.js';
 import { latencies as LATENCIES, STORED_SHARES } from '../results/latencies.js';
+import { databaseDescription, isBuiltIn } from '../vocabulary/databases.js';
 import { isDisturbed } from '../vocabulary/flags.js';
 import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
 import { ATTEMPTS_FILE, attemptsCsvSql, readClientFile, STACK_PROGRAM } from './attempts.js';
@@ -39,13 +40,9 @@ export async function readSlices(duck: Duck, all: readonly RunToIngest[], signal
     await duck.connection.run(requestsSql(run, path, anchor.unix_ns - BigInt(anchor.reading_ns)));
     const own = await runSql<Row<'slices'>>(duck, slicesSql(run.row.workers ?? 1));
     const latencies = await runSql<Latencies>(duck, LATENCIES_SQL);
-    run.totals = [...groupBy(own, ({ kind }) => kind)].map(([kind, same]) =>
-      totalOf(
-        run.row,
-        same,
-        latencies.find((one) => one.kind === kind),
-        program.startsWith(STACK_PROGRAM),
-      ),
+    const hasOneThread = program.startsWith(STACK_PROGRAM);
+    run.totals = [...groupBy(own, ({ kind }) => kind).values()].map((ofKind) =>
+      totalOf(run, ofKind, latencies, hasOneThread),
     );
     if (isDisturbed(run.row)) run.row.run_flags = 'other_cpu';
     slices.push(...own);
@@ -69,7 +66,7 @@ function requestsSql({ folder, row }: RunToIngest, path: string, offsetNs: bigin
       WITH attempts AS MATERIALIZED (
         SELECT '' AS run_id, client, operation, attempt, op, intended_ns, sent_ns, done_ns, outcome, reason, final FROM ${attemptsCsvSql([path])}
       )
-      SELECT s.kind, start_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts, sent_ns + ${offsetNs} AS sent,
+      SELECT request.kind, start_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts, sent_ns + ${offsetNs} AS sent,
         coalesce(done_ns + ${offsetNs}, end_ns) AS done
       FROM (${CLIENT_REQUESTS_SQL}) request ASOF JOIN captured_slices s ON number >= first_operation`;
 }
@@ -83,14 +80,19 @@ function slicesSql(workers: number): string {
     `coalesce(sum(done - ${bound}) FILTER (due < ${bound} AND done > ${bound}), 0)`;
   return `
     WITH sums AS (
-      SELECT start_ns, ${overhang('to_ns')} - ${overhang('from_ns')} AS overhang_ns,
-        count(*) FILTER (counts AND is_ok) AS ok, count(*) FILTER (counts AND NOT is_ok) AS failed
-      FROM sliced GROUP BY start_ns
+      SELECT start_ns, ${overhang('to_ns')} - ${overhang('from_ns')} AS overhang_ns FROM sliced GROUP BY start_ns
+    ), outcomes AS (
+      SELECT start_ns, kind, count(*) FILTER (counts AND is_ok) AS ok, count(*) FILTER (counts AND NOT is_ok) AS failed FROM sliced GROUP BY ALL
+    ), by_kind AS (
+      SELECT * REPLACE (unnest(if(kind = 'mixed', ['read', 'write'], [kind])) AS kind), kind = 'mixed' AS is_mixed FROM captured_slices
+    ), joined AS ( -- the start is part of the table's key, so the two rows of a mixed slice differ by 1 ns
+      SELECT * REPLACE (start_ns + (is_mixed AND kind = 'write')::INTEGER AS start_ns)
+      FROM (FROM by_kind LEFT JOIN sums USING (start_ns) LEFT JOIN outcomes USING (start_ns, kind))
     )
     SELECT run_id, ${SLICE_FACTS.map((name) => (/bytes|faults/.test(name) ? `${name}::DOUBLE AS ${name}` : name)).join(', ')},
       coalesce(ok, 0)::DOUBLE AS ok, coalesce(failed, 0)::DOUBLE AS failed,
       round(greatest(0, to_ns - from_ns + coalesce(overhang_ns, 0) / ${workers}) / 1e9, 6) AS seconds
-    FROM captured_slices LEFT JOIN sums USING (start_ns) ORDER BY start_ns`;
+    FROM joined ORDER BY start_ns`;
 }
 
 /** The rows of a run in the table `latencies`. */
@@ -103,6 +105,8 @@ function quantilesSql(run: string): string {
 }
 
 interface Latencies extends Pick<Total, 'kind' | 'mean_ms' | 'p50_ms' | 'p99_ms'> {
+  /** The sum of the latencies of all requests, in s. */
+  busy_s: number;
   /** The fraction of the latency that passed before a request was sent. */
   queued: number | null;
   /** The rate in the last quarter of the time that counts, relative to that in its first half. */
@@ -115,7 +119,7 @@ const percentileSql = (share: number) =>
 
 const LATENCIES_SQL = `
   SELECT kind, sum(done - due) FILTER (is_ok) / count(*) FILTER (is_ok) / 1e6 AS mean_ms, ${percentileSql(0.5)} AS p50_ms, ${percentileSql(0.99)} AS p99_ms,
-    sum(sent - due) FILTER (is_ok) / sum(done - due) FILTER (is_ok) AS queued,
+    sum(done - due) / 1e9 AS busy_s, sum(sent - due) FILTER (is_ok) / sum(done - due) FILTER (is_ok) AS queued,
     2 * count(*) FILTER (is_ok AND progress >= 0.75) / nullif(count(*) FILTER (is_ok AND progress < 0.5), 0) AS trend
   FROM (
     SELECT *, (until_ns - (to_ns - due)) / total_ns AS progress FROM sliced JOIN (
@@ -131,10 +135,17 @@ const MIN_REQUESTS_FOR_P99 = 1000;
 const MIN_TREND = 0.55;
 const MIN_TREND_S = 5;
 
+/** Only dqlite's client makes writes wait for each other, and only these policies do so without batching them. */
+function serializesWrites({ database }: Row<'runs'>, policy = 'one-writer'): boolean {
+  const name = database ?? 'dqlite';
+  const isDqlite = isBuiltIn(name) && databaseDescription(name).speaksDqlite === true;
+  return isDqlite && ['one-writer', 'kine-2023'].includes(policy);
+}
+
 function totalOf(
-  run: Row<'runs'>,
+  { row: run, events }: RunToIngest,
   slices: readonly Row<'slices'>[],
-  latencies: Latencies | undefined,
+  allLatencies: readonly Latencies[],
   hasOneThread: boolean,
 ): Total {
   const sum = (name: 'seconds' | 'ok' | 'failed' | 'load_cores' | 'server_cores') =>
@@ -144,15 +155,23 @@ function totalOf(
   const isLoadBusy =
     sum('load_cores') >= BUSY_CORES * slices.length &&
     (hasOneThread || sum('load_cores') > 2 * sum('server_cores'));
+  const { mix, policy } = JSON.parse(run.client_settings ?? '{}');
+  const latencies = allLatencies.find((ofKind) => ofKind.kind === kind);
   const { mean_ms = null, p50_ms = null, p99_ms = null, queued, trend } = latencies ?? {};
-  const busyWorkers = (sum('ok') / seconds) * ((mean_ms ?? Number.NaN) / 1000);
+  const concurrent = allLatencies.filter((ofKind) => mix || ofKind === latencies);
+  const busyWorkers = concurrent.reduce((total, { busy_s }) => total + busy_s, 0) / seconds;
+  const leaders = new Set(events.flatMap(({ event, node }) => (event === 'leader_changed' ? node : [])));
   const notes = [
-    sum('failed') === 0 && busyWorkers < MIN_BUSY_WORKERS * (run.workers ?? 1) && NOTES.generatorWaits,
-    kind === 'write' && (queued ?? 0) > 0.5 && NOTES.queued,
+    leaders.size > 1 && NOTES.leaderReplaced,
+    mean_ms !== null &&
+      sum('failed') === 0 &&
+      busyWorkers < MIN_BUSY_WORKERS * (run.workers ?? 1) &&
+      NOTES.generatorWaits,
+    kind === 'write' && (queued ?? 0) > 0.5 && serializesWrites(run, policy) && NOTES.queued,
     p99_ms !== null && sum('ok') < MIN_REQUESTS_FOR_P99 && NOTES.fewRequests,
     seconds >= MIN_TREND_S && (trend ?? 1) < MIN_TREND && NOTES.falling,
     isLoadBusy && NOTES.loadIsLimit,
-    run.target_role === 'follower' && kind === 'read' && NOTES.idle,
+    run.target_role === 'follower' && kind === 'read' && !mix && NOTES.idle,
     isDisturbed(run) && NOTES.disturbed,
   ];
   return {

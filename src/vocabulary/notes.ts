@@ -2,6 +2,7 @@
 export const NOTES = {
   belowLimit: 'the node never reached this limit',
   idle: 'no writes, so the follower had nothing to replicate',
+  leaderReplaced: 'the leader was replaced',
   outage: 'includes the outage, so it depends on the length of the run',
   late: 'over 5 % of the successes took more than 1 s',
   withdrawn: 'throughput that was counted past the end of the fault is left out',

@@ -74,7 +74,7 @@ export const SLICED_WORKLOAD = 'slices';
 const OTHER_WORKLOADS = {
   [SLICED_WORKLOAD]: {
     about:
-      'a client outside of the cluster only reads, or only writes, stored keys, in short slices between those of other runs',
+      'a client outside of the cluster reads or writes preloaded keys, or mixes both. Reads alone run in short slices between those of other runs',
     label: 'Stored keys',
     ...CLIENT_WORKLOAD,
   },

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
-import { campaignPaths } from '../../collect/campaign/campaign.js';
+import { type Campaign, campaignPaths } from '../../collect/campaign/campaign.js';
+import { createCampaign } from '../../collect/campaign/create-campaign.js';
+import type { Stacks } from '../../collect/campaign/stacks.js';
 import { type CollectOptions, collect, planOnly } from '../../collect/collect.js';
 import { UserError } from '../common/errors.js';
 import { requireReplaceable } from '../dataset/create.js';
@@ -13,7 +15,10 @@ import { type Claim, claimPlace } from './place.js';
 export type Plan = Omit<
   CollectOptions,
   'out' | 'retries' | 'repeatDisturbed' | 'resume' | 'setUp' | 'makeRoom'
->;
+> & {
+  /** Of the dataset. Default: one with the names of its systems. */
+  title?: string | undefined;
+};
 
 export interface Folders {
   readonly campaign: string;
@@ -37,7 +42,10 @@ export async function measure(plan: Plan, folders: Folders, claim: Claim) {
     resume,
     makeRoom: claim.makeRoom,
   });
-  return { report: await ingest({ paths: [captures], out: folders.dataset }), hasOnlyFailed };
+  return {
+    report: await ingest({ paths: [captures], out: folders.dataset, title: plan.title }),
+    hasOnlyFailed,
+  };
 }
 
 /**
@@ -71,4 +79,9 @@ export async function measureOnce(
 /** Returns the runs that `measure` would make, as text. */
 export function describePlan(plan: Plan, { campaign }: Folders): Promise<string> {
   return planOnly({ ...plan, ...COMMON, out: campaign, resume: false, hasFixedScenarios: true });
+}
+
+/** Returns the campaign that `measure` would begin. It installs nothing. @throws UserError if a system does not support a run */
+export function draftCampaign(plan: Plan, stacks: Stacks): Promise<Campaign> {
+  return createCampaign({ ...plan, ...COMMON, out: '', resume: false }, stacks);
 }

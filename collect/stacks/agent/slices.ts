@@ -66,10 +66,11 @@ async function runSlice(
       onEnd();
       return;
     }
-    sender.send(connection, generator.next(kind === 'write'), now, (reply) => {
+    const operation = kind === 'mixed' ? generator.next() : generator.next(kind === 'write');
+    sender.send(connection, operation, now, (reply) => {
       if (reply.error === undefined) {
         counts.ok++;
-        if (kind === 'read' && reply.found === null) counts.empty_reads++;
+        if (!operation.write && reply.found === null) counts.empty_reads++;
       }
       setImmediate(work, onEnd);
     });

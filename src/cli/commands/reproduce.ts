@@ -1,4 +1,4 @@
-import { DEFAULT_FAULTS, parseFaultLevel, STUDY_FAULTS } from '../../../collect/study/fault-table.js';
+import { parseFaultLevel, STUDY_FAULTS } from '../../../collect/study/fault-table.js';
 import { MIN_RUN_S } from '../../../collect/study/unbroken-run.js';
 import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
@@ -17,7 +17,7 @@ export const reproduce: DefineCommand = (program) => {
     )
     .argument(
       '[system...]',
-      `the TypeScript driver of your system, or a built-in database: ${Object.keys(DATABASES).join(', ')}; default: dqlite`,
+      `a study file (.yml), the TypeScript driver of your system, or a built-in database: ${Object.keys(DATABASES).join(', ')}; default: dqlite`,
     )
     .option(
       '--trials <n>',
@@ -26,7 +26,7 @@ export const reproduce: DefineCommand = (program) => {
     )
     .option(
       '--faults <faults>',
-      `faults and their levels, such as disk-throttle or network-delay:1,network-delay:100. There are: ${Object.keys(STUDY_FAULTS).join(', ')}; default: ${DEFAULT_FAULTS.join(', ')}`,
+      `faults and their levels, such as disk-throttle or network-delay:1,network-delay:100. There are: ${Object.keys(STUDY_FAULTS).join(', ')}; default: those of the study file`,
       (text) => commaList(text).map(parseFaultLevel),
     )
     .addOption(
@@ -45,8 +45,9 @@ export const reproduce: DefineCommand = (program) => {
     )
     .option(
       '--out <dir>',
-      'folder for campaign/, dataset/ and figures/; default: data/quick and figures/quick',
+      'folder for campaign/, dataset/ and figures/; default: data/quick and figures/quick, and data/study-NAME for NAME.yml',
     )
+    .option('--dry-run', 'print the configurations, time and memory, and start nothing')
     .optionsGroup('More options:')
     .option(
       '--full',
@@ -68,6 +69,7 @@ export const reproduce: DefineCommand = (program) => {
     .configureHelp(
       examples(
         'npm run reproduce',
+        'npm run reproduce -- mine.yml --dry-run',
         'npm run reproduce -- --faults network-delay:1,network-delay:100 --out delay',
         'npm run reproduce -- etcd postgres',
         'npm run reproduce -- mine/valkey.ts --trials 10',
@@ -76,14 +78,16 @@ export const reproduce: DefineCommand = (program) => {
     .addHelpText(
       'after',
       `
-The load has 1 to 16 workers, which only read or only write stored keys. The leader and a follower get the same faults, and a healthy
+A study file states the systems, nodes, workload and faults; options override it. The default is collect/study.yml, which you can copy.
+The leader and a follower get the same faults, and a healthy
 control shows the noise. Reads are interleaved in short slices. Each run of writes, and each crash of the leader, has a new cluster to itself.
 --full and --today make whole runs of everything, and only work with dqlite.
 
 If you stop the command, type it again to continue. With a larger --trials, it adds trials to those that it has.`,
     )
-    .action(async (systems: string[], options: ReproduceOptions) => {
-      const { reproduce, sayPhase } = await import('../../workflows/reproduce/reproduce.js');
+    .action(async (systems: string[], options: ReproduceOptions & { dryRun?: true }) => {
+      const { dryRun, reproduce, sayPhase } = await import('../../workflows/reproduce/reproduce.js');
+      if (options.dryRun) return print(await dryRun(systems, options));
       const { datasetFolder, figuresFolder, figures, notices, summary } = await reproduce(systems, options);
       for (const notice of notices) say(`\n${notice}`);
       sayPhase('summary');

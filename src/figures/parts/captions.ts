@@ -97,6 +97,8 @@ export function caveats(
   return [...groupBy(each, ({ text }) => text)].flatMap(([text, same]) => {
     if (text === NOTES.idle)
       return isComplete ? 'Under reads alone, a follower has nothing to replicate.' : [];
+    // in a picture, it stands at its bar
+    if (text === NOTES.leaderReplaced && !isComplete) return [];
     if (text === NOTES.queued) {
       const databases = new Set(same.map(({ database }) => database));
       const isOfAll = means.every(({ database }) => databases.has(database));

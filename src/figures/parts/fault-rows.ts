@@ -1,6 +1,6 @@
 // Turns faults into the rows and cells of a table of bars.
 
-import { formatSystemFailures } from '../../answers/failed-runs.js';
+import { formatRowWarnings } from '../../answers/failed-runs.js';
 import { formatRatioValue, ratioUnitOf } from '../../answers/format-ratio.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
 import { commaList, onRole } from '../../answers/words.js';
@@ -126,14 +126,14 @@ function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRe
   if (!item || 'text' in item) return { text: item?.text ?? NOT_MEASURED };
   const [mean, ratio] = [item.means[statistic], item.ratios[statistic]];
   if (!mean) return { text: absenceText(item, statistic) };
-  const amount = commaList(amountText(statistic, mean.value), formatSystemFailures(item));
+  const amount = commaList(amountText(statistic, mean.value), formatRowWarnings(item));
   const unit = statistic === THROUGHPUT ? 100 : 1;
   if (isBaseline) return { text: amount, colour: '$ended', bar: exactly(isRelative ? unit : mean.value) };
   if (!ratio) return { text: `${amount}, no baseline`, bar: isRelative ? undefined : mean };
   // on an axis in units too, the error bar is that of the ratio, which the changing speed of the machine does not widen
   const reference = isRelative ? unit : ratio.value && mean.value / ratio.value;
   return {
-    text: commaList(formatRatioValue(ratio, ratioUnitOf(statistic)), formatSystemFailures(item)),
+    text: commaList(formatRatioValue(ratio, ratioUnitOf(statistic)), formatRowWarnings(item)),
     bar: scaleEstimate(ratio, reference),
     reference,
     ...(item.fault === CONTROL_FAULT && { colour: '$ended' }),

@@ -2,7 +2,12 @@ import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { DATABASES, databaseKey } from '../../vocabulary/databases.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
-import { CALIBRATION_SCENARIO, OWN_WORKLOAD, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
+import {
+  CALIBRATION_SCENARIO,
+  OWN_WORKLOAD,
+  SLICED_WORKLOAD,
+  WORKLOADS_OF_2022,
+} from '../../vocabulary/workloads.js';
 import { cached, MissingData, type Queryable } from './query.js';
 
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do those whose fault is only stated. */
@@ -74,8 +79,14 @@ export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] 
   return all.filter((one) => databaseKey(one) === first);
 }
 
+const VALUE_BYTES_2022 = 1024;
+
 /** Whether these runs repeat the workload of 2022. Figures can then show the published values beside the measured values. */
-export function repeats2022(one: Pick<Setting, 'workload'> & WithDatabase): boolean {
+export function repeats2022(one: Pick<Setting, 'workload'> & Partial<Setting>): boolean {
+  if (one.workload === SLICED_WORKLOAD) {
+    const { mix, zipf, value_bytes = VALUE_BYTES_2022 } = JSON.parse(one.client_settings ?? '{}');
+    if (mix || zipf || value_bytes !== VALUE_BYTES_2022 || one.node_settings) return false;
+  }
   return WORKLOADS_OF_2022.includes(one.workload) && hasDatabase(one, 'dqlite');
 }
 

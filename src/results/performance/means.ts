@@ -135,6 +135,8 @@ export function eachStatistic<T>(estimate: (statistic: Statistic) => T): Record<
 function notesOf(rows: readonly PerformanceRow[]): string[] {
   const all = rows.flatMap(({ note }) => note?.split(NOTE_SEPARATOR) ?? []);
   return [...groupBy(all, (note) => note)].map(([note, { length }]) =>
-    length < rows.length ? `${note} in ${length} of ${rows.length} trials` : note,
+    length < rows.length || note === NOTES.leaderReplaced
+      ? `${note} in ${length} of ${rows.length} trials`
+      : note,
   );
 }

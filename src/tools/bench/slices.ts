@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readCampaign } from '../../../collect/campaign/campaign.js';
 import { systemOf } from '../../../collect/model/system.js';
 import {
-  FAULT_WORKERS,
+  designOf,
   HEALTHY,
   type Setting,
   type Study,
@@ -23,6 +23,7 @@ import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
 
 const COMPARISONS = 40;
+const FAULT_WORKERS = designOf({}).workers;
 const TWINS = 4;
 const WHOLE_RUN_S = 30;
 

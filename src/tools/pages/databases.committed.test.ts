@@ -85,7 +85,9 @@ test('each database has its promise with a source, and only etcd promises strict
   const [, section] = readFileSync(packagePath(PAGE), 'utf8').split('## What each system promises');
   const rowOf = (label: string) => section!.split('\n').find((line) => line.startsWith(`| ${label} |`)) ?? '';
   // a setting of the client changes no promise
-  const labels = Object.values(DATABASES).flatMap((one) => ('probeTimeoutS' in one ? [] : one.label));
+  const labels = Object.values(DATABASES).flatMap((one) =>
+    'probeTimeoutS' in one || 'followsLeader' in one ? [] : one.label,
+  );
   for (const label of labels) assert.match(rowOf(label), /\]\(https:[^|]+\|$/, label);
   assert.deepEqual(
     labels.filter((label) => /strict/.test(rowOf(label))),

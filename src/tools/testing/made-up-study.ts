@@ -19,6 +19,9 @@ export interface MadeUpSetting {
   readonly sliceMs?: number;
   /** Default: reads and writes in one run. */
   readonly only?: Kind;
+  /** In place of slices of one type, every fourth request of a worker is a write. */
+  readonly isMixed?: boolean;
+  readonly replacesLeader?: boolean;
   readonly lacksEvidence?: boolean;
   readonly failure?: Outcome['failure'];
 }
@@ -51,15 +54,18 @@ export async function writeStudyTrial(
         { setting, latencyMs, loadCores = 0.1, idleMs = 0, queuedMs = 0, sliceMs = SLICE_MS },
       ] of all.entries()) {
         if ((all[i]?.only ?? kind) !== kind) continue;
+        const isMixed = all[i]?.isMixed;
         const first_operation = lines.length - 1;
         let endMs = 0;
         for (let worker = 0; worker < setting.workers; worker++)
-          for (let atMs = 0; atMs < sliceMs; ) {
-            const ms = latencyMs(kind, atMs, round);
+          for (let atMs = 0, request = 1; atMs < sliceMs; request++) {
+            const ofMix = request % 4 === 0 ? 'write' : 'read';
+            const op = isMixed ? ofMix : kind;
+            const ms = latencyMs(op, atMs, round);
             const sent = Math.round((nowMs + atMs) * 1e6);
             const ending = ms === null ? ',unknown,lost,timeout' : `${Math.round(sent + ms * 1e6)},ok,,`;
             lines.push(
-              `${lines.length - 1},1,${worker},${kind},1,,,${sent},${sent + queuedMs * 1e6},${ending},,1`,
+              `${lines.length - 1},1,${worker},${op},1,,,${sent},${sent + queuedMs * 1e6},${ending},,1`,
             );
             atMs += (ms ?? 1000) + idleMs;
             endMs = Math.max(endMs, atMs);
@@ -73,7 +79,7 @@ export async function writeStudyTrial(
         };
         const times = { start_ns: nowMs * 1e6, end_ns: (nowMs + endMs) * 1e6 };
         turns[i]?.push({
-          kind,
+          kind: isMixed ? 'mixed' : kind,
           round,
           ms: sliceMs,
           warmUpMs: sliceMs / 5,
@@ -87,30 +93,34 @@ export async function writeStudyTrial(
     join(source, 'results/client.json'),
     `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
   );
-  const outcomes = all.map(({ setting, severity = null, lacksEvidence, failure }, i): Outcome => {
-    const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
-    const evidence =
-      target && !lacksEvidence
-        ? [{ metric: 'exit_code', node: target.name, before: null, during: 137, threshold: 0 } as const]
-        : [];
-    return {
-      setting,
-      severity,
-      roles: { leader, follower },
-      target,
-      turns: turns[i] ?? [],
-      evidence,
-      failure,
-      otherCpuFraction: 0,
-      folder: source,
-    };
-  });
+  const outcomes = all.map(
+    ({ setting, severity = null, lacksEvidence, failure, replacesLeader }, i): Outcome => {
+      const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
+      const evidence =
+        target && !lacksEvidence
+          ? [{ metric: 'exit_code', node: target.name, before: null, during: 137, threshold: 0 } as const]
+          : [];
+      return {
+        setting,
+        severity,
+        roles: { leader, follower },
+        target,
+        turns: turns[i] ?? [],
+        evidence,
+        failure,
+        newLeader: replacesLeader ? follower : undefined,
+        otherCpuFraction: 0,
+        folder: source,
+      };
+    },
+  );
   const { run } = JSON.parse(readFileSync(packagePath(MANIFEST), 'utf8'));
   await writeCaptures(
     outcomes,
     join(folder, 'captures'),
     ({ setting: { name, scenario, workers, fault }, severity }) => ({
       ...run,
+      client_settings: JSON.stringify({ keys: 10_000, value_bytes: 1024, policy: 'one-writer' }),
       ...columns,
       run_id: `${name}-w${workers}-${database}-t${trial}`,
       scenario,

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { afterAll, beforeAll, test } from 'vitest';
 import { parseScenario } from '../../../collect/reading/read-scenario.js';
+import { parseStudyFile } from '../../../collect/study/study-file.js';
 import { COMMANDS } from '../../cli/commands/index.js';
 import { GROUPS, newProgram, suggestChoice } from '../../cli/program.js';
 import { Exit } from '../../cli/terminal.js';
@@ -107,14 +108,15 @@ test('the commands on pages can be parsed', async () => {
   for (const line of typed) await type(line, true);
 });
 
-test('the examples on the page about scenarios are valid scenarios', () => {
+test('the examples on the page about scenarios are valid', () => {
   const page = ['docs', 'docs/reference']
     .map((docs) => readFileSync(packagePath(docs, 'scenarios.md'), 'utf8'))
     .join('\n');
   const blocks = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block]) => block!);
-  const [text = '', list = ''] = ['title:', 'faults:'].map((start) =>
+  const [study = '', text = '', list = ''] = ['title: Five', 'title: A slow', 'faults:'].map((start) =>
     blocks.find((one) => one.startsWith(start)),
   );
+  assert.equal(parseStudyFile(study, 'mine.yml').nodes, 5);
   assert.match(JSON.stringify(parseScenario(text, 'my-scenario.yml')), /network-delay/);
   const { faults } = parseScenario(text.replace(/^fault:.*\n( {2}.*\n)*/m, list), 'my-scenario.yml');
   assert.equal(faults.length, 3);

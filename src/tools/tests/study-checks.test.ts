@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { CONTROL, withFault, withoutFault } from '../../../collect/study/settings.js';
+import { control, withFault, withoutFault } from '../../../collect/study/settings.js';
 import { openDataset, withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import { performanceMeans } from '../../results/performance/means.js';
@@ -17,10 +17,9 @@ const folder = temporaryFolder(afterFile);
 for (const trial of [1, 2, 3]) {
   const settings: MadeUpSetting[] = [
     { setting: withoutFault(9), latencyMs: () => 2 },
-    { setting: CONTROL, latencyMs: (kind) => (kind === 'read' ? 1.8 : 4) + trial / 10 },
+    { setting: control(9), latencyMs: (kind) => (kind === 'read' ? 1.8 : 4) + trial / 10 },
     { setting: withFault({ kind: 'crash', role: 'follower' }), latencyMs: () => 10 },
     { setting: withoutFault(1), latencyMs: () => 3, idleMs: 1 },
-    { setting: withoutFault(2), latencyMs: () => 10, queuedMs: 9 },
     { setting: withoutFault(3), latencyMs: (_, __, round) => (round < 3 ? 50 : 200), sliceMs: 3000 },
     { setting: withoutFault(4), latencyMs: () => 100, sliceMs: 3000 },
   ];
@@ -49,8 +48,7 @@ test('workers that wait in the load generator are found by Little’s law', () =
   assert.deepEqual(flagged(NOTES.generatorWaits), ['none 1 read', 'none 1 write']);
 });
 
-test('queueing in the client, a falling rate, and a p99 of few requests are flagged', () => {
-  assert.deepEqual(flagged(NOTES.queued), ['none 2 write']);
+test('a falling rate and a p99 of few requests are flagged', () => {
   assert.deepEqual(flagged(NOTES.falling), ['none 3 read', 'none 3 write']);
   assert.ok(flagged(NOTES.fewRequests).includes('crash 9 read'));
   assert.ok(!flagged(NOTES.fewRequests).includes('none 9 read'));

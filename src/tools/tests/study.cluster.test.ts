@@ -1,8 +1,13 @@
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { localEngine } from '../../../collect/docker/api.js';
+import { listContainers } from '../../../collect/docker/containers.js';
 import { buildImage } from '../../../collect/image/build.js';
+import { cpusByCore } from '../../../collect/observe/cores.js';
+import { allowedCpus } from '../../../collect/observe/process.js';
+import { CAMPAIGN_LABEL } from '../../../collect/stacks/compose/labels.js';
 import type { StudyFault } from '../../../collect/study/fault-table.js';
 import { type Setting, withFault, withoutFault } from '../../../collect/study/settings.js';
 import { packagePath } from '../../common/paths.js';
@@ -10,6 +15,7 @@ import { withDataset } from '../../compat/open.js';
 import { performanceMeans } from '../../results/performance/means.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
+import { reproduce } from '../../workflows/reproduce/reproduce.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 /** Makes one trial of some faults beside "No fault", and returns the means. */
@@ -74,3 +80,56 @@ test('dqlite’s reads find their values, and the faults that are switched are c
     ],
   );
 });
+
+test('a study file sets the nodes and the workload, and its baseline has the CPU of its hogs', async (context) => {
+  const folder = temporaryFolder(context);
+  const file = join(folder, `test${process.pid}.yml`);
+  const fields = {
+    nodes: 5,
+    cpus: 1,
+    workers: 4,
+    curve: [],
+    client: { mix: 'mixed', keys: 100 },
+    faults: ['cpu-contention:1'],
+  };
+  writeFileSync(file, JSON.stringify({ ...fields, trials: 1, crash: { trials: 1, client: { rate: 100 } } }));
+  const seen = new Map<string, string>();
+  const timer = setInterval(() => noteCpus(`study-test${process.pid}`, seen), 1000);
+  context.onTestFinished(() => clearInterval(timer));
+  const { datasetFolder } = await reproduce([file], { out: folder });
+  assert.deepEqual(new Set(seen.values()), new Set([String(cpusByCore()[0])]));
+  assert.ok(seen.size >= 3 * 6 + 1, 'five nodes and a client in each of three runs, and a hog');
+  const rows = await withDataset(datasetFolder, (data) =>
+    data.query<{ run: string }>(
+      `select distinct concat_ws(' ', fault, kind, node_settings) as run
+       from slices join runs using (run_id) where ok > 0 and fault <> 'healthy-control' order by all`,
+    ),
+  );
+  assert.deepEqual(
+    rows.map(({ run }) => run),
+    ['cpu-contention read', 'cpu-contention write', 'none read', 'none write'].map(
+      (run) => `${run} {"count":5,"voters":5}`,
+    ),
+  );
+  assert.match(readFileSync(join(datasetFolder, 'study.yml'), 'utf8'), /^cpus: 1$/m);
+});
+
+/** Asks the kernel which CPUs each running node, client and hog may use. */
+async function noteCpus(campaign: string, seen: Map<string, string>): Promise<void> {
+  const engine = localEngine();
+  const containers = await listContainers<{ Id: string; Command: string }>(
+    engine,
+    `${CAMPAIGN_LABEL}=${campaign}`,
+  );
+  for (const { Id } of containers.filter(({ Command }) =>
+    /node --address|client load|while :/.test(Command),
+  )) {
+    if (seen.has(Id)) continue;
+    // a container may have been removed meanwhile
+    const details = await engine
+      .call<{ State: { Pid: number } }>('GET', `/containers/${Id}/json`)
+      .catch(() => undefined);
+    const cpus = details?.State.Pid ? [...allowedCpus(details.State.Pid)].join() : '';
+    if (cpus) seen.set(Id, cpus);
+  }
+}

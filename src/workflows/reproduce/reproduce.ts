@@ -1,25 +1,28 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { readCampaign } from '../../../collect/campaign/campaign.js';
+import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
+import { cpusByCore } from '../../../collect/observe/cores.js';
+import { localMachine } from '../../../collect/observe/machine.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { describeIngest } from '../../ingest/report.js';
 import { setUpSwap } from '../../setup/setup.js';
-import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
+import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { drawDataset } from '../draw.js';
 import { setupFingerprints } from '../fingerprint.js';
-import { hasBegun, measureOnce } from '../measure.js';
-import { readSystems } from '../systems.js';
-import { type Method, planOf, scenariosOf } from './plan.js';
+import { draftCampaign, type Folders, hasBegun, measureOnce } from '../measure.js';
+import { type PlanOptions, planReproduction } from './plan.js';
 import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
-import { isOnlyDqlite, limitsOfStacks, requireSameStudy, systemsName } from './study.js';
+import { isOnlyDqlite } from './study.js';
 import { summarise } from './summary.js';
 
-export interface ReproduceOptions extends Method {
+const SEED = 2022;
+
+export interface ReproduceOptions extends PlanOptions {
   out?: string;
   fresh?: boolean;
-  runtime?: StartingRuntime;
   network?: string;
 }
 
@@ -35,68 +38,44 @@ export interface Reproduction {
 /**
  * Sets the machine up, runs a campaign, and makes a dataset, figures and a summary. If the load is that of 2022, the summary also has the
  * results of 2022. Unless `fresh` is set, a stopped campaign is resumed, and a finished one is reused.
- * @param args stacks' files and names of built-in databases. Default: dqlite
+ * @param args a study file, drivers and names of built-in databases. Default: our own study
  */
 export async function reproduce(args: readonly string[], options: ReproduceOptions): Promise<Reproduction> {
-  const systems = await readSystems(args);
-  const isDqlite = isOnlyDqlite(systems);
-  if ((options.full || options.today) && !isDqlite)
-    throw new UserError(
-      `--${options.full ? 'full' : 'today'} only works with dqlite: leave it out. For narrower intervals, raise --trials`,
-    );
-  if (options.runtime === 'process' && !isDqlite)
-    throw new UserError('--runtime process only works with dqlite: leave it out');
-  if ((options.full || options.today) && (options.faults || options.kind || options.writeSeconds))
-    throw new UserError(
-      '--full and --today have fixed scenarios: leave out --faults, --kind and --write-seconds',
-    );
-  for (const limit of limitsOfStacks(systems, options)) say(`Note: ${limit}`);
+  const { out, fresh, network } = options;
+  const { plan, draft } = await checkPlan(args, options);
+  const { systems } = plan;
 
   sayPhase('set-up');
-  const setup = await setUpRuntime(scenariosOf(options), isDqlite ? options.runtime : DEFAULT_RUNTIME);
+  const setup = await setUpRuntime(plan.scenarios, plan.runtime);
   if (setup.notice) say(setup.notice);
   const fingerprints = await setupFingerprints(systems.stacks);
+  for (const [build, { content }] of Object.entries(draft.builds ?? {})) fingerprints[build] = content;
 
-  const name = [
-    options.full ? 'full' : 'quick',
-    options.today && 'today',
-    systemsName(systems),
-    setup.runtime !== DEFAULT_RUNTIME && setup.runtime,
-  ]
-    .filter(Boolean)
-    .join('-');
-  const { out } = options;
+  const name = setup.runtime === DEFAULT_RUNTIME ? plan.name : `${plan.name}-${setup.runtime}`;
   const folders = out
     ? { campaign: join(out, 'campaign'), dataset: join(out, 'dataset') }
     : { campaign: `data/${name}-captures`, dataset: `data/${name}` };
   const figuresFolder = out ? join(out, 'figures') : `figures/${name}`;
 
   sayPhase('campaign');
-  const begun = !options.fresh && hasBegun(folders) ? await readCampaign(folders.campaign) : undefined;
-  if (begun && out && begun.name !== name)
-    throw new UserError(
-      `${out} has the campaign ${begun.name}, not ${name}: choose another --out, or add --fresh`,
-    );
-  if (begun) requireSameStudy(options, begun.study, folders.campaign);
-  if (begun?.study && !begun.study.unbroken)
-    say(
-      'NOTE: 0.5.0 began this study, so its writes are measured in slices, which biases them. For the present method, add --fresh',
-    );
-  const condition = systems.files.length > 0 ? ', unless a stack has changed' : '';
-  if (begun) say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
+  const begun = fresh ? undefined : await findBegun(folders, out && name);
   const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);
   if (swapNotice) say(swapNotice);
-  const campaign = {
-    ...planOf(systems, options, scenarios, begun),
-    name,
-    runtime: setup.runtime,
-    seed: 2022,
-    network: options.network,
+  const measure = async () => {
+    const campaign = {
+      ...plan.campaign(scenarios, begun),
+      name,
+      title: plan.title,
+      runtime: setup.runtime,
+      seed: SEED,
+      network,
+    };
+    const condition = Object.keys(fingerprints).length > 0 ? ', unless a stack or build has changed' : '';
+    if (begun) say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
+    const request = isOnlyDqlite(systems) ? undefined : { systems: systems.names, fingerprints };
+    return measureOnce(campaign, folders, fresh, request);
   };
-  const request = isDqlite ? undefined : { systems: systems.names, fingerprints };
-  const report = await measureOnce(campaign, folders, options.fresh, request).finally(
-    () => hasAddedSwap && setUpSwap(null),
-  );
+  const report = await measure().finally(() => hasAddedSwap && setUpSwap(null));
 
   sayPhase('dataset');
   say(describeIngest(report, folders.dataset).trimEnd());
@@ -109,6 +88,42 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
     notices: [setup.notice, swapNotice].flatMap((notice) => notice || []),
     summary: await withDataset(folders.dataset, summarise),
   };
+}
+
+/** Returns what `reproduce` would measure, as text. Starts and installs nothing. */
+export async function dryRun(args: readonly string[], options: PlanOptions): Promise<string> {
+  const { draft } = await checkPlan(args, options);
+  return describeCampaign(draft, localMachine.freeMemoryBytes());
+}
+
+/** @throws UserError for what a system, or the memory of this machine, does not allow */
+async function checkPlan(args: readonly string[], options: PlanOptions) {
+  const plan = await planReproduction(args, options, cpusByCore());
+  for (const note of plan.notes) say(`Note: ${note}`);
+  const campaign = { ...plan.campaign(plan.scenarios), name: plan.name, seed: SEED };
+  const draft = await draftCampaign(campaign, plan.systems.stacks);
+  // other systems do not count their caches as free
+  if (process.platform === 'linux') requireMemory(draft, localMachine.freeMemoryBytes());
+  return { plan, draft };
+}
+
+/** @param name what the campaign must be called, if the user chose its folder */
+async function findBegun(folders: Folders, name: string | undefined) {
+  if (!hasBegun(folders)) return undefined;
+  const { study, name: begunName } = await readCampaign(folders.campaign);
+  if (name && begunName !== name)
+    throw new UserError(
+      `${dirname(folders.campaign)} has the campaign ${begunName}, not ${name}: choose another --out, or add --fresh`,
+    );
+  if (study && !study.unbroken)
+    say(
+      'NOTE: 0.5.0 began this study, so its writes are measured in slices, which biases them. For the present method, add --fresh',
+    );
+  if (study?.hogCpus)
+    say(
+      'NOTE: an earlier release began this study, so only its runs with CPU hogs are confined to two CPUs, which biases them. For the present method, add --fresh',
+    );
+  return { study, folder: folders.campaign };
 }
 
 export function sayPhase(title: string): void {

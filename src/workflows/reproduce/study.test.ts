@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { StackDescription } from '../../../collect/model/stack.js';
 import { systemOf } from '../../../collect/model/system.js';
+import { resolveStudy, toStudy } from '../../../collect/study/resolve.js';
 import { settingsOf } from '../../../collect/study/settings.js';
 import { runCli } from '../../tools/testing/run-cli.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
-import { limitsOfStacks, requireSameStudy, studyPlan, studyScenarios, systemsName } from './study.js';
+import { limitsOfStacks, studyPlan, studyScenarios, systemsName } from './study.js';
 
 const STACK = {
   database: 'mydb',
@@ -51,9 +52,11 @@ test('a system gets the faults that it can have, and is told what it lacks', () 
 
 test('a machine without swap leaves out the limits on memory', () => {
   const systems = systemsOf({});
+  const ours = toStudy(resolveStudy(undefined, {}, 2), { cpus: [0, 1], nodeCounts: [3] });
   const { study, scenarios } = studyPlan(
     systems,
-    studyScenarios().filter((name) => !name.includes('memory')),
+    ours,
+    studyScenarios(ours).filter((name) => !name.includes('memory')),
   );
   assert.deepEqual(scenarios, ['reproduce/leader-killed']);
   assert.deepEqual(
@@ -84,13 +87,3 @@ test.for([['--full'], ['--today'], ['--runtime', 'process']])(
     assert.doesNotMatch(all, /set-up/);
   },
 );
-
-test('a study is only continued with the options that it began with', () => {
-  const { study } = studyPlan(systemsOf({}), studyScenarios(), { kind: 'read' });
-  requireSameStudy({ kind: 'read', trials: 10 }, study, 'mine');
-  assert.throws(() => requireSameStudy({}, study, 'mine'), /in mine was begun with another --kind/);
-  assert.throws(
-    () => requireSameStudy({ kind: 'read', faults: [{ kind: 'crash' }] }, study, 'mine'),
-    /--faults/,
-  );
-});

@@ -1,19 +1,49 @@
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { systemOf } from '../../../collect/model/system.js';
-import type { Study } from '../../../collect/study/settings.js';
-import { MIN_RUN_S } from '../../../collect/study/unbroken-run.js';
+import { UNSTORED_FAULTS } from '../../../collect/study/earlier-design.js';
+import { designOf, type Study } from '../../../collect/study/settings.js';
 import { UserError } from '../../common/errors.js';
+import { DATABASE_NAMES } from '../../vocabulary/database-names.js';
+import { RELEASE_NAMES } from '../../vocabulary/databases.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
-import type { readSystems } from '../systems.js';
+import { readSystems } from '../systems.js';
 
-export type Systems = Awaited<ReturnType<typeof readSystems>>;
+export interface Systems extends Awaited<ReturnType<typeof readSystems>> {
+  /** The folders of the user's builds of dqlite, by name. */
+  builds?: Record<string, string>;
+}
 
-export const STUDY = { trials: 3, seconds: { read: 48, write: MIN_RUN_S }, unbroken: ['write'] } as const;
-
-/** What the user can choose of a study. */
-export interface StudyChoices extends Pick<Study, 'faults' | 'kind'> {
-  trials?: number;
-  writeSeconds?: number;
+/** @param folder what the paths of drivers and builds are relative to */
+export async function readStudySystems(entries: readonly string[], folder: string): Promise<Systems> {
+  const pathOf = (path: string) => (isAbsolute(path) || folder === '.' ? path : join(folder, path));
+  const builds: Record<string, string> = {};
+  const others: string[] = [];
+  for (const entry of entries) {
+    const [, name, path] = /^([^=/]+)=(.+)$/.exec(entry) ?? [];
+    if (!name || !path || existsSync(pathOf(entry))) {
+      others.push(/[./]/.test(entry) ? pathOf(entry) : entry);
+      continue;
+    }
+    if (
+      !/^[a-z][a-z0-9.]*$/.test(name) ||
+      [...DATABASE_NAMES, ...RELEASE_NAMES, ...Object.keys(builds)].includes(name)
+    )
+      throw new UserError(
+        `${entry}: a build needs a name of its own, of lower-case letters, digits and dots, as in mine=../dqlite`,
+      );
+    builds[name] = pathOf(path);
+  }
+  const systems = await readSystems(others);
+  const names = Object.keys(builds);
+  return {
+    ...systems,
+    builds,
+    names: [...systems.names, ...names].sort(),
+    releases: [...systems.releases, ...names],
+  };
 }
 
 /** A machine that can run one of these scenarios can inject its fault in a study. */
@@ -27,45 +57,56 @@ const LEADER_CRASH = 'reproduce/leader-killed';
 export const isOnlyDqlite = ({ names }: Systems): boolean => names.every((name) => name === 'dqlite');
 
 /** The scenarios to try on the machine: the whole runs, and `PROBES`. */
-export function studyScenarios({ faults }: StudyChoices = {}): string[] {
-  const isWanted = (name: string) => faults?.some(({ kind }) => kind === PROBES[name]) ?? true;
-  return [LEADER_CRASH, ...Object.keys(PROBES).filter(isWanted)];
+export function studyScenarios(study: Study): string[] {
+  const faults = [...(study.faults ?? []), ...designOf(study).dqlite.readFaults];
+  return [
+    LEADER_CRASH,
+    ...Object.keys(PROBES).filter((name) => faults.some(({ kind }) => kind === PROBES[name])),
+  ];
 }
 
-/** @throws UserError if the options ask for another study than the one that has begun */
-export function requireSameStudy(
-  { faults, kind, writeSeconds }: StudyChoices,
-  begun: Study | undefined,
-  folder: string,
-): void {
-  const options = {
-    '--faults': [faults, begun?.faults],
-    '--kind': [kind, begun?.kind],
-    '--write-seconds': [writeSeconds, begun?.unbroken && begun.seconds.write],
+/** @throws UserError if the file and the options ask for another study than the one that has begun. Only `trials` may differ */
+export function requireSameStudy(wanted: Study, begun: Study, folder: string): void {
+  const fieldsOf = (study: Study): Record<string, unknown> => {
+    const { writeCurve, cpus, ...design } = designOf(study);
+    const fields = {
+      'faults (--faults)': study.faults ?? UNSTORED_FAULTS,
+      ...design,
+      'kind (--kind)': study.kind,
+      write_curve: writeCurve,
+      ...(begun.unbroken && {
+        read_seconds: study.seconds.read,
+        'write_seconds (--write-seconds)': study.seconds.write,
+      }),
+      ...(begun.design && { cpus }),
+    };
+    // the stored study has lost its undefined fields
+    return JSON.parse(JSON.stringify(fields));
   };
-  for (const [option, [given, earlier]] of Object.entries(options))
-    if (
-      JSON.stringify(given) !== JSON.stringify(earlier) &&
-      (given !== undefined || option !== '--write-seconds')
-    )
-      throw new UserError(
-        `the study in ${folder} was begun with another ${option}. Repeat its options to continue it, choose another --out, or add --fresh`,
-      );
+  const [now, before] = [fieldsOf(wanted), fieldsOf(begun)];
+  const changed = Object.keys({ ...now, ...before }).find(
+    (name) => !isDeepStrictEqual(now[name], before[name]),
+  );
+  if (changed) throw otherStudyError(folder, changed);
+}
+
+export function otherStudyError(folder: string, field: string): UserError {
+  return new UserError(
+    `the study in ${folder} was begun with another value of ${field}. Repeat its file and options to continue it, choose another --out, or add --fresh`,
+  );
 }
 
 /** @param runnable those of `studyScenarios` that this machine can run */
-export function studyPlan(systems: Systems, runnable: readonly string[], choices: StudyChoices = {}) {
-  const { releases, files } = systems;
-  const { trials = STUDY.trials, writeSeconds: write = STUDY.seconds.write, faults, kind } = choices;
-  const isDqlite = isOnlyDqlite(systems);
+export function studyPlan(systems: Systems, study: Study, runnable: readonly string[]) {
+  const { releases, files, builds } = systems;
   const without = Object.entries(PROBES).flatMap(([name, fault]) => (runnable.includes(name) ? [] : fault));
-  const study: Study = { ...STUDY, seconds: { ...STUDY.seconds, write }, trials, faults, kind, without };
   return {
-    study,
+    study: { ...study, without },
     scenarios: runnable.filter((name) => !(name in PROBES)),
     // the runtime chooses dqlite's release
-    ...(!isDqlite && releases.length > 0 && { releases }),
+    ...(!isOnlyDqlite(systems) && releases.length > 0 && { releases }),
     stack: files,
+    builds,
     hitFirstNode: true,
     trials: 1,
     durationS: 1, // the scenarios and the systems say how long a whole run must be
@@ -73,7 +114,7 @@ export function studyPlan(systems: Systems, runnable: readonly string[], choices
 }
 
 /** Returns what the stacks cannot do, a line for each. @throws UserError for a stack that cannot be measured so */
-export function limitsOfStacks({ stacks }: Systems, { kind }: StudyChoices = {}): string[] {
+export function limitsOfStacks({ stacks }: Systems, { kind, design }: Partial<Study> = {}): string[] {
   return Object.entries(stacks).flatMap(([release, { path, description: stack }]) => {
     if (stack.cluster)
       throw new UserError(
@@ -85,6 +126,8 @@ export function limitsOfStacks({ stacks }: Systems, { kind }: StudyChoices = {})
       );
     const { label, nodes, can } = systemOf({ release, stack });
     if (kind === 'read' && !can('reads')) throw new UserError(`${label} has no reads: leave out --kind read`);
+    if (design?.client.mix && !can('reads'))
+      throw new UserError(`${label} has no reads: leave out client.mix`);
     return [
       !can('leader') && `${label} has no leader, so the plots show faults on one node, ${nodes[0]}`,
       !can('peers') && `${label} has only one node, so there are no plots of a follower`,
@@ -98,8 +141,11 @@ const MAX_NAME_LENGTH = 27;
 
 /** The part of the campaign's name that tells its systems. Empty for dqlite alone. */
 export function systemsName(systems: Systems): string {
-  if (isOnlyDqlite(systems)) return '';
-  const whole = systems.names.join('-');
+  return isOnlyDqlite(systems) ? '' : shortName(systems.names.join('-'));
+}
+
+/** Makes a text fit for the name of a campaign. Different texts stay different. */
+export function shortName(whole: string): string {
   const plain = whole.toLowerCase().replace(/[^a-z0-9]+/g, '-');
   if (plain === whole && plain.length <= MAX_NAME_LENGTH) return plain;
   return `${plain.slice(0, MAX_NAME_LENGTH - 7)}-${createHash('sha256').update(whole).digest('hex').slice(0, 6)}`;
