@@ -95,3 +95,12 @@ test.for([
   const alarms = Array.from({ length: 2000 }, () => isWorse(study(side(), side()))).filter(Boolean);
   assert.ok(alarms.length <= 100, `${alarms.length} of 2,000`);
 });
+
+test('a stalled trial does not hide that a fault hurts B twice as much, on a machine twice as fast', () => {
+  const baselines = study(
+    STEADY,
+    STEADY.map((rate) => 2 * rate),
+  ).map((run) => ({ ...run, isBaseline: true }));
+  const withFault = study(STEADY.toReversed(), [0, ...STEADY.slice(1).toReversed()]);
+  assert.deepEqual(verdictsOf([...withFault, ...baselines]), ['undecided', 'worse']);
+});

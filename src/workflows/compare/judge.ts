@@ -107,19 +107,31 @@ export function judge(points: readonly Point[], margin: number): Judgement[] {
 const runsOf = (points: readonly Point[], side: Point['side']): Point[] =>
   points.filter((point) => point.side === side && !point.isBaseline && point.failure !== 'toolkit');
 
+const meanValue = (values: readonly BlockValue[]): number => meanOf(values.map(({ value }) => value));
+
 function failsMoreInB(points: readonly Point[]): boolean {
   const failureRate = (side: Point['side']) =>
     meanOf(runsOf(points, side).map(({ failure }) => (failure ? 1 : 0)));
   return failureRate('B') > failureRate('A');
 }
 
-/** Tests the direction that `ratio` has, with stalled and crashed trials counted as the slowest. */
-function pValueWithStalls(points: readonly Point[], measure: Measure, ratio: number): number | null {
+/** Tests the direction that `ratio` has, with stalled and crashed trials counted as the slowest. With `baselines`, trials are relative to these. */
+function pValueWithStalls(
+  points: readonly Point[],
+  measure: Measure,
+  ratio: number,
+  baselines?: Record<Point['side'], BlockValue[]>,
+): number | null {
   const { worseIf, floor } = MEASURES[measure];
   const toSpeed = (value: number) => (worseIf === 'less' ? value : 1 / value);
+  const divisorOf = (side: Point['side'], block: string) => {
+    if (!baselines) return 1;
+    const ofBlock = baselines[side].filter((run) => run.block === block);
+    return meanValue(ofBlock.length > 0 ? ofBlock : baselines[side]);
+  };
   const speedsOf = (side: Point['side']) =>
     runsOf(points, side).flatMap(({ block, failure, served, [measure]: value }) => {
-      if (value != null) return { block, value: toSpeed(Math.max(value, floor)) };
+      if (value != null) return { block, value: toSpeed(Math.max(value, floor) / divisorOf(side, block)) };
       return failure || served === 0 ? { block, value: 0 } : [];
     });
   const [a, b] = [speedsOf('A'), speedsOf('B')];
@@ -145,19 +157,15 @@ function compareSides(
   const censored = (['A', 'B'] as const).filter((side) =>
     bounds.some((point) => point.side === side && !point.isBaseline),
   );
-  const tested = (ratio: RatioEstimate, p: number | null) => ({
-    ...withLogInterval(ratio),
-    measure,
-    censored,
-    p: censored.length < 2 ? p : null,
-  });
-  const mean = (values: readonly BlockValue[]) => meanOf(values.map(({ value }) => value));
+  const tested = (ratio: RatioEstimate, plain: number | null, winsorized: number | null) => {
+    const isWinsorized = winsorized !== null && winsorized < (plain ?? 1);
+    const p = isWinsorized ? winsorized : plain;
+    return { ...withLogInterval(ratio), measure, censored, isWinsorized, p: censored.length < 2 ? p : null };
+  };
   if (question !== 'cost') {
     const ratio = ratioOfMeans(b, a);
-    const plain = logPValue(b, a);
     const winsorized = question === 'speed' ? pValueWithStalls(points, measure, ratio.value) : null;
-    const isWinsorized = winsorized !== null && winsorized < (plain ?? 1);
-    return { ...tested(ratio, isWinsorized ? winsorized : plain), isWinsorized, a: mean(a), b: mean(b) };
+    return { ...tested(ratio, logPValue(b, a), winsorized), a: meanValue(a), b: meanValue(b) };
   }
 
   const [baselineA, baselineB] = [valuesOf('A', true), valuesOf('B', true)];
@@ -166,7 +174,17 @@ function compareSides(
   const [relativeA, relativeB] = [ratioOfMeans(a, baselineA), ratioOfMeans(b, baselineB)];
   const change = quotient(relativeB, relativeA);
   const relative = { A: relativeA, B: relativeB };
-  return { ...tested(change, pValue(change, 1)), relative, a: relativeA.value, b: relativeB.value };
+  // without a baseline in each block, this test would ignore the baselines' own error
+  const isPaired = relativeA.paired && relativeB.paired;
+  const winsorized = isPaired
+    ? pValueWithStalls(points, measure, change.value, { A: baselineA, B: baselineB })
+    : null;
+  return {
+    ...tested(change, pValue(change, 1), winsorized),
+    relative,
+    a: relativeA.value,
+    b: relativeB.value,
+  };
 }
 
 function verdictOfRatio(

@@ -7,8 +7,8 @@ import { type BlockValue, logPValue } from '../../results/performance/ratio.js';
 const STALL_FACTOR = 2;
 
 /**
- * Tests whether `slow` is slower than `fast`, with stalled trials raised to a bound (winsorized). The bound is that of a stall, or else the
- * slowest other trial. It comes from both sides and applies to both, so it favours neither. Null without a stalled trial, or without a test.
+ * Tests whether `slow` is slower than `fast`, with stalled trials raised to a bound (winsorized). Each bound
+ * comes from both sides and applies to both, so it favours neither. Null without a stalled trial, or without a test.
  * @param slow speeds, with 0 for a crashed trial
  */
 export function winsorizedPValue(slow: readonly BlockValue[], fast: readonly BlockValue[]): number | null {
@@ -16,8 +16,10 @@ export function winsorizedPValue(slow: readonly BlockValue[], fast: readonly Blo
   const completed = speeds.filter((speed) => speed > 0).sort((a, b) => a - b);
   const stallBound = (completed[Math.floor(0.75 * completed.length)] ?? 0) / STALL_FACTOR;
   if (speeds.every((speed) => speed >= stallBound)) return null;
-  const slowestOther = completed.find((speed) => speed >= stallBound) ?? stallBound;
-  const pValues = [stallBound, slowestOther].flatMap((bound) => {
+  const slowestFrom = (least: number) => completed.find((speed) => speed >= least) ?? least;
+  // the last bound keeps the spread of a side that is about half as fast, without which the t-test has fewer degrees of freedom
+  const bounds = [stallBound, slowestFrom(stallBound), slowestFrom(stallBound / STALL_FACTOR)];
+  const pValues = bounds.flatMap((bound) => {
     const [raisedSlow, raisedFast] = [raiseTo(bound, slow), raiseTo(bound, fast)];
     if (meanLog(raisedSlow) > meanLog(raisedFast) - 1e-9) return [];
     return logPValue(raisedSlow, raisedFast) ?? [];
