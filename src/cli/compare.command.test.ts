@@ -39,7 +39,7 @@ const compare = (...args: string[]) => runCli(['compare', ...args], { cwd: folde
 test('two datasets are compared, and drawn together', async () => {
   const { exitCode, stdout } = await compare('before', 'after');
   assert.equal(exitCode, 0);
-  assert.match(stdout, /^No fault +writes +1\.00 .* 1\.60 \(1\.60 to 1\.60\) +worse: mean, p50, p99/m);
+  assert.match(stdout, /^No fault +writes +100% .* 1\.60× \(1\.60 to 1\.60\) +worse: mean, p50, p99/m);
   assert.match(stdout, /not measured side by side/);
   assert.ok(readdirSync(join(folder, 'figures/compare/before-after')).includes('recovery.svg'));
 });
@@ -76,7 +76,7 @@ test('two tables are compared, and what only one has is listed', async () => {
   writeTable('b.csv', 'none,,50 none,,51 none,,49 vacuum,leader,50');
   const { exitCode, stdout } = await compare('a.csv', 'b.csv', '--fail-if-worse');
   assert.equal(exitCode, 1);
-  assert.match(stdout, /No fault +requests +0\.50 .* worse/);
+  assert.match(stdout, /No fault +requests +50% .* worse/);
   assert.match(stdout, /Only in a,.*\n +backup.*\n\nOnly in b,.*\n +vacuum/i);
 });
 

@@ -21,12 +21,12 @@ await runCli(['ingest', file, '--out', data]);
 test('the summary of totals has their shares, and says what they cannot show', async () => {
   const { stdout } = await runCli(['summary', '--data', data]);
   assert.match(stdout, /outages and lost writes are not measured/);
-  assert.match(stdout, /^Crash, leader .* 200\b.* 25 %/m);
+  assert.match(stdout, /^Crash, leader .* 200\b.* 25%/m);
 });
 
 test('their README invents no latency, length or year', async () => {
   const page = await packedPage(data);
-  assert.ok(page.includes('| 25 % | not measured | 300 % |'));
+  assert.ok(page.includes('| 25% | not measured | 3.0× |'));
   assert.ok(page.includes('| Length of a run | not recorded |'));
   assert.doesNotMatch(page, /1970/);
 });

@@ -152,7 +152,7 @@ describe.for([
       ratios.map(({ value }) => near(value)),
       halves,
     );
-    assert.match(read(`figures/${form}/follower-throughput.svg`), />50\s?%/);
+    assert.match(read(`figures/${form}/follower-throughput.svg`), />(50|49\.99)%/);
   });
 
   test('plot', async () => {
@@ -192,7 +192,9 @@ describe.for([
     const [, packed = ''] = /id="block\/sections">([^<]*)/.exec(read(`${form}.html`)) ?? [];
     const page = gunzipSync(Buffer.from(packed, 'base64')).toString();
     assert.deepEqual(
-      [...page.matchAll(/"follower","writes",\d,"([\d.]+)%/g)].map(([, percent]) => Number(percent) / 100),
+      [...page.matchAll(/"follower","writes",\d,"([\d.]+)%/g)].map(([, percent]) =>
+        near(Number(percent) / 100),
+      ),
       halves,
     );
   });
@@ -213,7 +215,7 @@ describe.for([
 test('a configuration whose runs all failed has its row in every output', async () => {
   await run('dataset merge failed-runs laptop --out failed-merged');
   for (const name of ['failed-runs', 'failed-merged']) {
-    await run(`figures --data ${name} --format svg --out ${name}-figures`);
+    await run(`figures --data ${name} --out ${name}-figures`);
     assert.match(read(`${name}-figures/follower-latency.svg`), /3\sruns failed/);
     assert.match(await run(`summary --data ${name} --format latex`), /writes & 0 & 3 runs failed/);
   }

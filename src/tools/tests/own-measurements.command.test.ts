@@ -199,9 +199,9 @@ crash.csv,crash,crash,leader,5,`,
   assert.equal(await highestRate(data), 80);
   assert.match(await cellsOf(data, 'leader-throughput'), /Backup job: 26%/);
   // the mean also has the quick requests that were under way at the fault
-  assert.match(await cellsOf(data, 'leader-latency'), /Backup job: 3\.(8[5-9]|9[0-4])×/);
+  assert.match(await cellsOf(data, 'leader-latency'), /Backup job: 3\.9×/);
   assert.match(await cellsOf(data, 'follower-throughput'), /Backup job: 5[01]%/);
-  assert.match(await cellsOf(data, 'follower-latency'), /Backup job: (1\.9[5-9]|2\.0[0-4])×/);
+  assert.match(await cellsOf(data, 'follower-latency'), /Backup job: (1\.9[5-9]|2\.0)×/);
   assertTells(captions['every-request']!, 'Crash of the leader', 'as stated', 'down for 3.1 s', 'one run');
   assertTells(captions['outage-anatomy'], 'Crash of the leader', 'down for 3.1 s', 'one run');
   assert.deepEqual(
@@ -230,7 +230,7 @@ crash.csv,crash,crash,leader,5,`,
     page,
     /\| Crash, as stated \| leader \| 1 \| down for 3\.1 s \| not measured \| 3\.1 \| not measured \| not measured \|/,
   );
-  assert.match(page, /\| Backup job \| leader \| requests \| 2 \| 26\s%/);
+  assert.match(page, /\| Backup job \| leader \| requests \| 2 \| 26%/);
   const runs = (await reportSections(data)).find(({ id }) => id === 'runs')!.table!;
   const cell = (name: string) => runs.rows.find(([run]) => run === 'crash')![runs.names.indexOf(name)];
   assert.deepEqual(['fault took effect', 'consistency', 'acknowledged writes'].map(cell), [
