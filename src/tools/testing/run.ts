@@ -20,11 +20,14 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   const stages = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
   if (kinds.some((kind) => describeKind(kind).needs))
     stages.push(await stage('installation', () => installAll(kinds)));
-  const untimed = kinds.filter((kind) => !describeKind(kind).alone);
+  const inBrowser = kinds.filter((kind) => describeKind(kind).needs?.includes('chromium'));
+  const untimed = kinds.filter((kind) => !describeKind(kind).alone && !inBrowser.includes(kind));
   const timed = kinds.filter((kind) => describeKind(kind).alone);
   const parallel = [stage(untimed.join(', '), () => vitest(untimed, []))];
   if (timed.length > 0) parallel.push(stage('images and programs (in parallel)', buildForClusters));
   stages.push(...(await Promise.all(parallel)));
+  // each step of an image build adds a network interface, and Chromium then aborts its requests, even to the loopback
+  if (inBrowser.length > 0) stages.push(await stage(inBrowser.join(', '), () => vitest(inBrowser, [])));
   // busy cores would stall the nodes and their load, so nothing runs beside these
   for (const kind of timed) stages.push(await stage(kind, () => runKind(kind, [])));
   if (timed.length > 0) print(`\nTime by stage:\n${stages.map(({ line }) => `  ${line}`).join('')}`);
