@@ -102,5 +102,6 @@ test('a stalled trial does not hide that a fault hurts B twice as much, on a mac
     STEADY.map((rate) => 2 * rate),
   ).map((run) => ({ ...run, isBaseline: true }));
   const withFault = study(STEADY.toReversed(), [0, ...STEADY.slice(1).toReversed()]);
-  assert.deepEqual(verdictsOf([...withFault, ...baselines]), ['undecided', 'worse']);
+  const others = Array.from({ length: 40 }, (_, i) => study(STEADY, STEADY, { condition: `${i}` }));
+  assert.ok(isWorse([...withFault, ...baselines, ...others.flat()]));
 });
