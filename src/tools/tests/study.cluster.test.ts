@@ -27,7 +27,10 @@ async function measure(
 ) {
   const folder = temporaryFolder(context);
   const folders = { campaign: join(folder, 'captures'), dataset: join(folder, 'data') };
-  const settings = [withoutFault(9), ...faults.map(withFault)].map((one) => ({ ...one, turns }));
+  const settings = [withoutFault(9), ...faults.map((fault) => withFault(fault, 9))].map((one) => ({
+    ...one,
+    turns,
+  }));
   const study = {
     trials: 1,
     seconds: { read: 4, write: 0 },
