@@ -1,0 +1,84 @@
+// Marks and texts on one pair of axes.
+
+import { GAP_PX, LINE_PX, type Strip, type TextLine, textLayer, textPanel } from './layout.js';
+import { type Axis, encodeAxis, horizontalTicks, verticalTicks } from './ticks.js';
+
+export interface PanelAxis extends Axis {
+  /** Draws neither line nor ticks. */
+  isHidden?: boolean;
+  /** For an axis whose labels stand at a neighbouring panel. */
+  hidesLabels?: boolean;
+}
+
+/** In the units of the axes. Null breaks a line. */
+export type Position = Partial<Record<'x' | 'y' | 'x2' | 'y2', number | null>>;
+
+export interface Marks {
+  /** All have the same coordinates as the first. */
+  positions: readonly Position[];
+  /** A mark definition of Vega-Lite. */
+  mark: object;
+}
+
+export interface Panel {
+  x: PanelAxis;
+  y: PanelAxis;
+  width: number;
+  height: number;
+  layers: readonly Marks[];
+  texts?: readonly TextLine[];
+}
+
+const TICK_PX = 6;
+
+export function marks(type: string, positions: readonly Position[], style: object = {}): Marks {
+  return { positions, mark: { type, ...style } };
+}
+
+export function dots(positions: readonly Position[], style: object = {}): Marks {
+  return marks('point', positions, { filled: true, opacity: 1, size: 20, ...style });
+}
+
+/** An invisible axis, for marks that are placed in px. */
+export function pixelAxis(from: number, to: number): PanelAxis {
+  return { domain: [from, to], isLog: false, isHidden: true };
+}
+
+/** A text above a panel. Line 0 is the nearest. */
+export function textAbove(text: string, line = 0, bold = true): TextLine {
+  return { text, dy: -9 - LINE_PX * line, bold };
+}
+
+/** Empty room left of a panel, for the labels of its y axis. */
+export function margin(px: number): Strip {
+  return { panels: [textPanel([], Math.max(1, px - GAP_PX))], height: 0 };
+}
+
+export function panel({ x, y, width, height, layers, texts = [] }: Panel): Strip {
+  const channels = Object.entries({
+    x: encodePosition('x', x, width),
+    y: encodePosition('y', y, width),
+    x2: { field: 'x2' },
+    y2: { field: 'y2' },
+  });
+  const markLayers = layers.flatMap(({ positions, mark }) => {
+    const [first] = positions;
+    if (!first) return [];
+    const encoding = Object.fromEntries(channels.filter(([name]) => name in first));
+    return { data: { values: positions }, mark, encoding };
+  });
+  const abovePx = Math.max(0, ...texts.map(({ dy = 0 }) => LINE_PX / 2 - dy));
+  const linesBelow = Number(!x.hidesLabels) + Number(Boolean(x.title));
+  const belowPx = x.isHidden ? 0 : TICK_PX + linesBelow * LINE_PX;
+  return {
+    panels: [{ width, height, layer: [...markLayers, textLayer(texts)] }],
+    height: abovePx + height + belowPx,
+  };
+}
+
+function encodePosition(field: 'x' | 'y', axis: PanelAxis, width: number): object {
+  if (axis.isHidden) return { field, ...encodeAxis(axis, [], {}), axis: null };
+  const style = { title: axis.title || null, labels: !axis.hidesLabels };
+  if (field === 'x') return { field, ...encodeAxis(axis, horizontalTicks(axis, width), style) };
+  return { field, ...encodeAxis(axis, verticalTicks(axis), { ...style, grid: true, labelFlush: false }) };
+}
