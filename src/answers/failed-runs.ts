@@ -20,11 +20,15 @@ export function formatNoTrials(runs: Runs): string {
   return formatSystemFailures(runs) || otherCause;
 }
 
-/** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed` or `new leader in 3 of 5`. */
+/** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `new leader in 3 of 5` or `limit not reached`. */
 export function formatRowWarnings(runs: Runs): string {
-  const replaced = runs.rows.filter(({ note }) => note?.includes(NOTES.leaderReplaced)).length;
+  const trials = runs.rows.length;
+  const countWith = (text: string) => runs.rows.filter(({ note }) => note?.includes(text)).length;
+  const replaced = countWith(NOTES.leaderReplaced);
+  const belowLimit = countWith(NOTES.belowLimit);
   return commaList(
     formatSystemFailures(runs),
-    replaced > 0 && `new leader in ${replaced} of ${runs.rows.length}`,
+    replaced > 0 && `new leader in ${replaced} of ${trials}`,
+    belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,
   );
 }

@@ -150,8 +150,18 @@ function releaseLabels(all: readonly Software[]): (one: Software) => string {
 /** Names the system and the load of some runs in a sentence: `System: dqlite 1.18.1; load: 2022’s reads, 9 workers.` */
 export function systemAndLoadWords(
   all: readonly Configuration[],
-  ownLabelOf?: (one: Configuration) => string | undefined,
+  ownLabelOf?: (configuration: Configuration) => string | undefined,
 ): string {
+  const { systems, load } = systemAndLoadNames(all, ownLabelOf);
+  const parts = [systems && `system: ${systems}`, load && `load: ${load}`].filter(Boolean);
+  return parts.length > 0 ? `${capitalize(parts.join('; '))}.` : '';
+}
+
+/** Names the systems and the load of some runs: `dqlite 1.18.1` and `2022’s reads, 9 workers`. What is not known is empty. */
+export function systemAndLoadNames(
+  all: readonly Configuration[],
+  ownLabelOf?: (one: Configuration) => string | undefined,
+): Record<'systems' | 'load', string> {
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
   const systemOf = (one: Configuration) =>
     (ownLabelOf?.(one) || versionWords(one)) ?? shortDatabaseLabels(all)(one);
@@ -172,14 +182,13 @@ export function systemAndLoadWords(
           all.map(({ workers }) => workers),
           'workers',
         );
-  const name =
-    workload !== OWN_WORKLOAD && workload !== NOT_KNOWN && uncapitalize(RUN_WORKLOADS[workload].label);
+  const hasName = ![OWN_WORKLOAD, SLICED_WORKLOAD, NOT_KNOWN].includes(workload);
+  const name = hasName && uncapitalize(RUN_WORKLOADS[workload].label);
   const isMixed = all.some(
     (other) => other.workload !== workload || (other.arrivals === 'open') !== (arrivals === 'open'),
   );
   const load = isMixed ? 'several workloads' : commaList(mixLabel(all) ?? name, amount);
-  const parts = [systems && `system: ${systems}`, load && `load: ${load}`].filter(Boolean);
-  return parts.length > 0 ? `${capitalize(parts.join('; '))}.` : '';
+  return { systems, load };
 }
 
 /** Returns `95% reads` if all are of a study with that mix. */

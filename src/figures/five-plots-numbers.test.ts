@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { barsIn, cellTextsIn, curvesIn } from '../tools/testing/drawn-marks.js';
+import { barsIn, cellTextsIn, curvesIn, notesIn } from '../tools/testing/drawn-marks.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { openTotals } from '../tools/testing/five-plots.js';
 import { renderSpec } from './render/render.js';
@@ -45,8 +45,21 @@ test('one system has an axis in units, the ratio on each bar, and reads above wr
   assert.deepEqual([writes?.axis.title, writes?.axis.domain?.[0]], ['Throughput (writes/s)', 0]);
 });
 
-test('an error bar is the paired interval of the ratio, with a cap at each end', async () => {
+test('on an axis in units, an error bar is the interval of the mean, also for the baseline', async () => {
   const [reads] = barsIn(await specOf(oneSystem, 'leader-throughput', { faults: ['Backup'] }));
+  assert.deepEqual(
+    reads?.rows.map(({ low, high }) => fourDigits(low, high)),
+    [
+      [75.16, 124.8],
+      [40.06, 59.94],
+    ],
+  );
+});
+
+test('on a relative axis, an error bar is the paired interval of the ratio, with a cap at each end', async () => {
+  const [reads] = barsIn(
+    await specOf(oneSystem, 'leader-throughput', { faults: ['Backup'], kind: 'read', shares: true }),
+  );
   // the trials lie 1, 0 and -1 reads/s from half of their baseline
   assert.deepEqual(fourDigits(...reads!.rules.map(({ to }) => to)), [52.48, 47.52, 52.48]);
 });
@@ -62,7 +75,11 @@ test('with shares, reads and writes have one relative axis', async () => {
 test('distant latencies get a logarithmic axis, and an interval that leaves it has no caps', async () => {
   const [reads] = barsIn(await specOf(oneSystem, 'follower-latency'));
   assert.deepEqual(
-    [reads?.axis.type, reads?.axis.title, reads?.rules.length],
+    [
+      reads?.axis.type,
+      reads?.axis.title,
+      reads?.rules.filter(({ row }) => row > (reads.rows[0]?.dy ?? 0) + 6).length,
+    ],
     ['log', 'Mean latency (ms), log scale', 1],
   );
 });
@@ -123,7 +140,7 @@ const twoSystems = await openTotals(
   B,Quota,leader,0.5,8,80,5`,
 );
 
-test('a plot has every level, from mild to severe, and the overview has the most severe', async () => {
+test('a plot has every level, from mild to severe, and the overview has the most harmful', async () => {
   for (const name of ['follower-throughput', 'quota-follower-levels'])
     assert.deepEqual(cellTextsIn(await specOf(twoSystems, name)), [
       ['No fault: 100/s', 'Quota, 0.5: 90%', 'Quota, 0.05: 10%'],
@@ -213,4 +230,73 @@ test('a user’s faults without a baseline have bars in units', async (t) => {
     barsIn(await specOf(data, 'leader-throughput'))[0]?.rows.map(({ value }) => value),
     [50, 80],
   );
+});
+
+test('the overview shows a mild level that does more harm, but the hardest level of a harmless fault', async (t) => {
+  const data = await openTotals(
+    t,
+    `fault,role,severity,throughput,p99_ms
+    none,,,100,2
+    network-delay,leader,10,95,200
+    network-delay,leader,2000,90,1
+    network-delay,follower,10,98,2
+    network-delay,follower,2000,99,2`,
+  );
+  assert.deepEqual(cellTextsIn(await specOf(data, 'overview'))[0], [
+    'No fault: 100/s',
+    'Network delay, 10 ms: 95%',
+    'Network delay, 2,000 ms: 99%',
+  ]);
+});
+
+test('a caption reports only an effect that is larger than the control’s', async (t) => {
+  const data = await openTotals(
+    t,
+    `fault,target_role,block,kind,throughput,mean_ms
+    ${trials('none,', 100, 1, 2, 0.1)}
+    ${trials('healthy-control,', 110, 1, 2, 0.1)}
+    ${trials('Scan,follower', 95, 1, 2, 0.1)}
+    ${trials('Scan,leader', 80, 1, 2, 0.1)}`,
+  );
+  assertTells(await captionOf(data, 'leader-throughput'), 'Scan', 'of the baseline');
+  for (const options of [{}, { faults: ['Scan'] }])
+    assertTells(
+      await captionOf(data, 'follower-throughput', 'short', options),
+      'No change',
+      'larger than the control’s',
+    );
+});
+
+test('a caption says which system has how many trials', async (t) => {
+  const rows = ['A', 'A', 'A', 'B', 'B'].map(
+    (system, i) => `${system},none,,${100 + i}\n${system},Scan,leader,${50 + i}`,
+  );
+  const data = await openTotals(t, `database,fault,role,throughput\n${rows.join('\n')}`);
+  assertTells(await captionOf(data, 'leader-throughput'), '3 for A', '2 for B');
+});
+
+test('a line of notes that is too long drops the names that stand at the columns', async () => {
+  const labels = { A: 'The present release of our store', B: 'The next release of our store' };
+  assert.equal(
+    notesIn(await specOf(twoSystems, 'leader-throughput', { labels })),
+    '3 to 8 workers. One trial each.',
+  );
+});
+
+test('each role has the same colour in every plot', async () => {
+  const coloursOf = async (name: string) => [
+    ...new Set(JSON.stringify(await specOf(twoSystems, name)).match(/\$(leader|measured|node)/g)),
+  ];
+  assert.deepEqual(await coloursOf('leader-latency'), ['$leader']);
+  assert.deepEqual(await coloursOf('follower-latency'), ['$measured']);
+  assert.deepEqual(await coloursOf('overview'), ['$leader', '$measured', '$node']);
+});
+
+test('a palette’s `measured` colours the leader’s bars, unless they stand beside a follower’s', async () => {
+  const countOwnBars = async (name: string) => {
+    const { svg } = await renderSpec(await specOf(twoSystems, name), { palette: { measured: '#123456' } });
+    return svg.match(/fill="#123456"/g)?.length;
+  };
+  assert.equal(await countOwnBars('leader-throughput'), 2);
+  assert.equal(await countOwnBars('leader-or-follower'), 1);
 });

@@ -71,11 +71,11 @@ const troubled = await openDatasetOfLoads(afterFile, {
 test('a configuration without a bar keeps a row that says why', async () => {
   const [dqlite, etcd] = cellTextsIn(await specOf(troubled, 'leader-latency', { kind: 'write' }));
   assert.deepEqual(
-    dqlite?.map((text) => text.replace('lost,', 'lost')),
+    dqlite?.map((text) => text.replace(/(lost|×),/, '$1')),
     [
       'No fault: 5 ms',
       'Full disk: fault not confirmed',
-      'Memory limit, 100 MB: 1.00×',
+      'Memory limit, 100 MB: 1.00× limit not reached',
       'Memory limit, 50 MB: 2.0×',
       'Memory limit, 10 MB: 1 run failed',
       'Packet loss: over 1% failed',
@@ -85,8 +85,12 @@ test('a configuration without a bar keeps a row that says why', async () => {
   assertTells(etcd?.join(), 'No fault: over 1% failed', '50 MB: 5 ms', 'no baseline', 'Crash: not measured');
 });
 
-test('the picture names a limit that was not reached, and the caption has lost writes first', async () => {
-  assertTells(notesIn(await specOf(troubled, 'leader-throughput')), 'never reached this limit', '100 MB');
+test('the picture has one line of notes, and the short caption has the caveats', async () => {
+  assert.match(notesIn(await specOf(troubled, 'leader-throughput')), /100 requests\/s\. One trial each\.$/);
+  assertTells(await captionOf(troubled, 'leader-throughput'), 'below its resource limit', '100 MB');
+});
+
+test('the caption has lost writes first', async () => {
   assertTells(
     await captionOf(troubled, 'leader-latency', 'long'),
     'Crash',

@@ -93,9 +93,17 @@ test('on a log axis, each bar is a dot inside the picture', async () => {
 
 test('without its title and notes, a plot leaves them to the caption', async () => {
   const options = { withoutTitle: true, withoutNotes: true };
-  assertTells(JSON.stringify(await specOf(data, 'leader-latency')), 'drifts', 'on the leader');
-  assert.doesNotMatch(JSON.stringify(await specOf(data, 'leader-latency', options)), /drifts|on the leader/);
-  assertTells(await captionOf(data, 'leader-latency', 'short', options), 'on the leader', 'drifts');
+  assertTells(JSON.stringify(await specOf(data, 'leader-latency')), '9 workers', 'on the leader');
+  assert.doesNotMatch(
+    JSON.stringify(await specOf(data, 'leader-latency', options)),
+    /9 workers|on the leader/,
+  );
+  assertTells(
+    await captionOf(data, 'leader-latency', 'short', options),
+    'on the leader',
+    '9 workers',
+    'drifts',
+  );
 });
 
 test.for<[string, object, RegExp]>([

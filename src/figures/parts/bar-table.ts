@@ -1,6 +1,6 @@
 // A table of bars: labelled rows, and columns that each have an axis. On a logarithmic axis, dots replace the bars.
 
-import { round } from '../../answers/words.js';
+import { commaList, round } from '../../answers/words.js';
 import { sumOf } from '../../results/core/interval.js';
 import { TooNarrow } from '../render/render.js';
 import type { Layer } from './figure.js';
@@ -14,6 +14,7 @@ import {
   linesOf,
   OWN_COLOUR,
   type Strip,
+  type TextLine,
   textLayer,
   textLines,
   textPanel,
@@ -24,6 +25,8 @@ import { textPx } from './wrap.js';
 
 export interface BarCell {
   text: string;
+  /** What changes how the bar reads. It follows the text, or else stands below the bar. */
+  warning?: string;
   /** Without it, the cell has only its text. */
   bar?: Interval;
   /** The value of the baseline, which is shaded behind the bar. */
@@ -74,15 +77,8 @@ export function barTable(
       const lines = cells ? linesOf(label, labelPx) : boldLinesOf(label, width);
       const placed =
         cells && group.map(([i, { axis }]) => placeText(cells[i] ?? { text: '' }, axis, columnPx));
-      if (placed && remark)
-        placed[0] = { text: remark, lines: linesOf(remark, width - labelPx - GAP_PX), dx: 0, isAbove: false };
-      const lineCounts = (placed ?? []).map((cell) => cell.lines.length + Number(cell.isAbove));
-      return {
-        label,
-        lines,
-        cells: placed,
-        height: Math.max(lines.length, ...lineCounts) * LINE_PX + ROW_GAP_PX,
-      };
+      if (placed && remark) placed[0] = textCell(remark, width - labelPx - GAP_PX);
+      return { label, lines, cells: placed, ...rowSize(lines.length, placed ?? []) };
     });
     return splitRows(measured).map((part) =>
       stripOf(
@@ -96,9 +92,12 @@ export function barTable(
 }
 
 interface PlacedCell extends BarCell {
+  /** From top to bottom. That of the bar is empty if no text has room there. */
   lines: string[];
+  /** Which of the lines has the bar. */
+  barLine: number;
+  /** Where the text of that line begins. */
   dx: number;
-  isAbove: boolean;
 }
 
 interface MeasuredRow {
@@ -106,20 +105,48 @@ interface MeasuredRow {
   lines: string[];
   cells: PlacedCell[] | undefined;
   height: number;
+  /** From its top to the middle of its bars. */
+  barPx: number;
 }
 
-/** The text stands in its bar, or else beside the error bar, or else above. */
+/** The bars of a row stand on one line, whatever texts are above or below them. */
+function rowSize(labelLines: number, cells: readonly PlacedCell[]): Pick<MeasuredRow, 'height' | 'barPx'> {
+  const withBar = cells.filter(({ bar }) => bar);
+  const above = Math.max(0, ...withBar.map(({ barLine }) => barLine));
+  const below = Math.max(0, ...withBar.map(({ lines, barLine }) => lines.length - 1 - barLine));
+  const lineCount = Math.max(labelLines, above + 1 + below, ...cells.map(({ lines }) => lines.length));
+  const height = lineCount * LINE_PX + ROW_GAP_PX;
+  return { height, barPx: (height + (above - below) * LINE_PX) / 2 };
+}
+
+const textCell = (text: string, width: number): PlacedCell => ({
+  text,
+  lines: linesOf(text, width),
+  barLine: 0,
+  dx: 0,
+});
+
+/** The text stands on the line of its bar, or else above. */
 function placeText(cell: BarCell, axis: Axis, width: number): PlacedCell {
-  const { text, bar } = cell;
-  if (!bar || (axis.isLog && bar.value <= 0))
-    return { text, lines: linesOf(text, width), dx: 0, isAbove: false };
+  const { text, warning = '', bar } = cell;
+  const fullText = commaList(text, warning);
+  if (!bar || (axis.isLog && bar.value <= 0)) return textCell(fullText, width);
+  for (const lines of [[fullText], [text, ...linesOf(warning, width)]]) {
+    const dx = textStart(lines[0] ?? '', bar, axis, width);
+    if (dx !== undefined) return { ...cell, lines, barLine: 0, dx };
+  }
+  const above = linesOf(fullText, width);
+  return { ...cell, lines: [...above, ''], barLine: above.length, dx: 0 };
+}
+
+/** In the bar, or else beside the error bar. Undefined if neither has room. */
+function textStart(text: string, bar: Interval, axis: Axis, width: number): number | undefined {
   const dotPx = axis.isLog ? 2 : 0;
   const from = width * placeOn(axis, bar.low ?? bar.value) - dotPx;
   const to = width * placeOn(axis, bar.high ?? bar.value) + dotPx;
   const needed = textPx(text, FONT_PX) + TEXT_GAP_PX;
-  const before = from >= needed + 3 && (axis.isLog ? from - needed : TEXT_GAP_PX - 1);
-  const dx = before || (to + needed <= width + GAP_PX / 2 && to + TEXT_GAP_PX);
-  return { ...cell, lines: dx ? [text] : linesOf(text, width), dx: dx || 0, isAbove: !dx };
+  if (from >= needed + 3) return axis.isLog ? from - needed : TEXT_GAP_PX - 1;
+  return to + needed <= width + GAP_PX / 2 ? to + TEXT_GAP_PX : undefined;
 }
 
 /** A part that begins within a section repeats its heading. */
@@ -141,24 +168,20 @@ function stripOf(
 ): Strip {
   const titlePx = LINE_PX * Math.max(...columns.map(({ title }) => boldLinesOf(title, width).length));
   const height = titlePx + heightOf(rows) + 1;
-  const middles = rows.map(
-    (row, i) => titlePx + heightOf(rows.slice(0, i)) + row.height / 2 + (row.cells ? 0 : 1),
-  );
-  const topOf = (i: number, lineCount: number) => (middles[i] ?? 0) - (lineCount * LINE_PX) / 2;
-  const labels = rows.flatMap(({ lines, cells }, i) =>
-    textLines(lines, topOf(i, lines.length), cells ? {} : { bold: true }),
-  );
+  const placedRows = rows.map((row, i) => ({ ...row, top: titlePx + heightOf(rows.slice(0, i)) }));
+  const labels = placedRows.flatMap((row) => {
+    const top = textTop(row, row.lines.length);
+    return row.cells ? textLines(row.lines, top) : textLines(row.lines, top + 1, { bold: true });
+  });
   const panels = columns.map(({ title, axis }, column) => {
     const texts = textLines(boldLinesOf(title, width), 0, { bold: true });
     const bars: PlacedBar[] = [];
-    for (const [i, { label, cells }] of rows.entries()) {
-      const cell = cells?.[column];
+    for (const row of placedRows) {
+      const cell = row.cells?.[column];
       if (!cell) continue;
-      const lineCount = cell.lines.length + Number(cell.isAbove);
-      const top = topOf(i, lineCount);
-      texts.push(...textLines(cell.lines, top, { dx: cell.dx }).map((text) => ({ label, ...text })));
+      texts.push(...cellTexts(cell, row));
       if (cell.bar)
-        bars.push({ ...cell, bar: scaleEstimate(cell.bar), label, row: top + (lineCount - 0.5) * LINE_PX });
+        bars.push({ ...cell, bar: scaleEstimate(cell.bar), label: row.label, row: row.top + row.barPx });
     }
     return {
       description: title,
@@ -169,6 +192,22 @@ function stripOf(
   });
   const axisLines = 1.5 + Math.max(...columns.map(({ axis }) => linesOf(axis.title ?? '', width).length));
   return { panels: [textPanel(labels, labelPx, height), ...panels], height: height + axisLines * LINE_PX };
+}
+
+type PlacedRow = MeasuredRow & { top: number };
+
+/** Centres lines on the bars of their row, as far as the row has room. */
+function textTop({ top, height, barPx }: PlacedRow, lineCount: number): number {
+  const textHeight = lineCount * LINE_PX;
+  const centred = barPx - textHeight / 2;
+  return top + Math.max(ROW_GAP_PX / 2, Math.min(centred, height - ROW_GAP_PX / 2 - textHeight));
+}
+
+function cellTexts({ bar, lines, barLine, dx }: PlacedCell, row: PlacedRow): TextLine[] {
+  const top = bar ? row.top + row.barPx - (barLine + 0.5) * LINE_PX : textTop(row, lines.length);
+  return textLines(lines, top)
+    .map((line, i) => ({ label: row.label, ...line, dx: i === barLine ? dx : 0 }))
+    .filter(({ text }) => text);
 }
 
 /** `row` is its middle, in px from the top. */

@@ -7,14 +7,14 @@ import {
   someLostWords,
   trialsWordsOf,
 } from '../../answers/impact-words.js';
-import { commaList, isUnclear, onRole } from '../../answers/words.js';
+import { commaList, isUnclear, levelLabel, onRole } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
 import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
+import { exceedsControl } from '../../results/performance/harm.js';
 import { isMeasured, type Mean } from '../../results/performance/means.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
-import { NOTES } from '../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type CaptionParts, caveats, methodSentences, sentences } from './captions.js';
 import { labelFor } from './choices.js';
@@ -31,13 +31,15 @@ import {
   THROUGHPUT,
 } from './statistic.js';
 
-/** Describes a plot of faults. It names an effect only if its confidence interval excludes no change. */
+/** Describes a plot of faults. The findings are about the first of the drawn statistics, and the caveats about all. */
 export function faultCaption(
   faults: ChosenFaults,
-  statistic: Statistic,
+  drawnStatistics: Statistic | readonly Statistic[],
   subject: string,
-  scope = ' of the ratios',
+  scope = '',
 ): CaptionParts {
+  const statistics = [drawnStatistics].flat();
+  const [statistic = THROUGHPUT] = statistics;
   const { means, outages, available, choices } = faults;
   const all = everyFault(faults);
   const labelOf = rowLabels(faults);
@@ -52,13 +54,11 @@ export function faultCaption(
   };
   const [loss] = outages.toSorted(worstFirst);
   const findings = [
-    sentences(failureSentence(means, nameOf), effectSentence(means, statistic, nameOf)),
+    sentences(failureSentence(means, nameOf), effectSentence(faults, statistic, nameOf)),
     loss ? `${nameOf(loss)}: ${meanOutcomeWords(loss)}${meanTrialsWords([loss])}.` : '',
   ];
   if (loss && someLostWords(loss.runs)) findings.reverse();
   const drawn = withBaselines(means);
-  const drawsP99 = [statistic, choices.statistic].some((name) => name?.startsWith('p99'));
-  const isRelevant = (note: string) => drawsP99 || !note.toLowerCase().startsWith(NOTES.fewRequests);
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   return {
     subject: subject.replace('no fault', (usual) => labelFor(choices, NO_FAULT_NAMES) ?? usual),
@@ -68,10 +68,10 @@ export function faultCaption(
     notes: [
       fractionsNote(means),
       loss ? `Outages: ${trialsWordsOf(outages)}${ownLoadWords(outages, drawn)}.` : '',
-      ...caveats(drawn, nameOf).filter(isRelevant),
+      ...caveats(drawn, nameOf, false, statistics),
     ],
     details: [
-      ...caveats(drawn, nameOf, true).filter(isRelevant),
+      ...caveats(drawn, nameOf, true, statistics),
       outages.some(({ runs }) => runs.some(isNotBack))
         ? `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`
         : '',
@@ -81,11 +81,9 @@ export function faultCaption(
 }
 
 function fractionsNote(means: readonly Mean[]): string {
-  if (means.every(({ severity_share }) => severity_share == null)) return '';
-  const hasAbsolute = means.some(
-    ({ fault, severity_share }) => fault.endsWith('-limit') && severity_share == null,
-  );
-  return hasAbsolute ? 'Fractions are of normal use.' : 'Limits are fractions of normal use.';
+  const relative = means.find(({ severity_share }) => severity_share != null);
+  if (!relative) return '';
+  return `A limit such as ${levelLabel({ ...relative, severity: null })} is relative to the node’s fault-free usage.`;
 }
 
 function failureSentence(means: readonly Mean[], nameOf: (mean: Mean) => string): string {
@@ -95,8 +93,9 @@ function failureSentence(means: readonly Mean[], nameOf: (mean: Mean) => string)
   return `${nameOf(first)}, ${first.kind}s: ${formatSystemFailures(first)}${more}.`;
 }
 
+/** Names the worst effect whose confidence interval excludes both no change and a change as large as the control's. */
 function effectSentence(
-  means: readonly Mean[],
+  { means, available }: ChosenFaults,
   statistic: Statistic,
   nameOf: (mean: Mean) => string,
 ): string {
@@ -108,12 +107,15 @@ function effectSentence(
   });
   const direction = statistic === THROUGHPUT ? 1 : -1;
   const [worst] = tested
-    .filter(({ ratio }) => !isUnclear(ratio))
+    .filter(({ mean }) => roleOf(mean) !== 'control' && exceedsControl(mean, statistic, available.means))
     .sort((a, b) => direction * (a.ratio.value - b.ratio.value));
-  if (!worst)
-    return tested.length === means.filter((mean) => isMeasured(mean) || formatSystemFailures(mean)).length
+  if (!worst) {
+    const results = means.filter((mean) => isMeasured(mean) || formatSystemFailures(mean));
+    if (tested.length < results.length) return '';
+    return tested.every(({ ratio }) => isUnclear(ratio))
       ? `No ${statisticWords(statistic)} differs significantly from its baseline.`
-      : '';
+      : `No change in ${statisticWords(statistic)} is clearly larger than the control’s.`;
+  }
   const amount = formatRatioValue(worst.ratio, ratioUnitOf(statistic)).replace('%', '% of');
   return `${nameOf(worst.mean)}: ${metricWords(statistic, worst.mean.kind)} is ${amount} the baseline.`;
 }

@@ -12,10 +12,12 @@ import { type Configuration, levelKey } from '../../results/derived/configuratio
 import { type LeaderOutage, leaderOutages } from '../../results/derived/impacts.js';
 import { systemKey } from '../../results/derived/systems.js';
 import { countExcluded } from '../../results/performance/excluded-runs.js';
+import { mostHarmfulLevel } from '../../results/performance/harm.js';
 import { levelRanks, mildness } from '../../results/performance/levels.js';
 import { loadOf } from '../../results/performance/load-curve.js';
 import { configurationSummaries, isMeasured, type Mean } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
+import { METRICS } from '../../results/performance/table.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type Choices, isAmong } from './choices.js';
@@ -113,8 +115,11 @@ export function comparableStatistic(
     });
 }
 
-/** Keeps each fault's most severe level, for each system and role, and those with failed runs. Of several loads, it takes the one that most faults have, or else the highest. */
-export function mostSevere(faults: ChosenFaults): ChosenFaults {
+/**
+ * Keeps each fault's most harmful level, for each system and role, and those with failed runs. In a tie, it takes the nominally hardest.
+ * Of several loads, it takes the one that most faults have, or else the highest.
+ */
+export function mostHarmful(faults: ChosenFaults, statistics: readonly Statistic[] = METRICS): ChosenFaults {
   const peers = groupBy(faults.means, ({ baseline }) => baseline?.setting);
   const rivals = groupBy(faults.means, (mean) =>
     [systemKey(mean), roleOf(mean), faultVariantWords(mean), isOwnLoad(mean) && mean.variant].join(),
@@ -123,7 +128,7 @@ export function mostSevere(faults: ChosenFaults): ChosenFaults {
     const measured = group.filter(isMeasured);
     const rankOf = levelRanks(measured);
     const peerCount = ({ baseline }: Mean) => peers.get(baseline?.setting)?.length ?? 0;
-    const [chosen] = measured.toSorted(
+    const preferredFirst = measured.toSorted(
       (a, b) =>
         Number(!a.baseline) - Number(!b.baseline) ||
         rankOf(b) - rankOf(a) ||
@@ -131,6 +136,10 @@ export function mostSevere(faults: ChosenFaults): ChosenFaults {
         loadOf(b) - loadOf(a) ||
         mildness(a) - mildness(b),
     );
+    const levels = [...groupBy(preferredFirst, levelKey).values()].map((ofLevel) =>
+      ofLevel.filter(({ setting }) => setting === ofLevel[0]?.setting),
+    );
+    const [chosen] = mostHarmfulLevel(levels, statistics);
     const isNamed = (mean: Mean) => faults.choices.faults?.some((name) => isAmong(name, levelNames(mean)));
     const failing = group.filter((mean) => !isMeasured(mean) || countExcluded(mean, 'system') > 0);
     const kept = new Set([chosen, ...failing].map((mean) => mean?.setting));
@@ -138,6 +147,8 @@ export function mostSevere(faults: ChosenFaults): ChosenFaults {
   });
   return { ...faults, means };
 }
+
+export const mostSevere = mostHarmful;
 
 /** The baselines, and then the faults. */
 export function withBaselines(means: readonly Mean[]): Mean[] {

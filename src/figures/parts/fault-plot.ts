@@ -147,13 +147,11 @@ export function roleTable(
         prefix && (row.isBaseline || row.items.length === 0)
           ? `${prefix}: ${uncapitalize(row.label)}`
           : row.label;
-      const colour = row.items[0]?.target_role === 'leader' ? '$leader' : '$measured';
       const [item] = row.items;
       if (item && 'text' in item) return { label, cells: [], remark: item.text };
       const bars = barRow(
         { ...row, label },
         cuts.map((cut) => ({ ...cut, system })),
-        colour,
       );
       // an empty heading ends the section above a further baseline
       return row.isBaseline && systemIndex + i > 0 ? [{ label: ' ' }, bars] : bars;
@@ -164,7 +162,7 @@ export function roleTable(
       cells.filter((_, i) => cuts[i]?.statistic === cut.statistic),
     );
     const axis = barAxis(cells, cut, choices);
-    const title = capitalize(metricWords(cut.statistic, cut.kind));
+    const title = capitalize(metricWords(cut.statistic, cut.kind)).replace('P99', 'p99');
     const names = [...axisNames(cut.statistic, cut.kind, true), ...axisNames(cut.statistic, cut.kind)];
     return {
       title: relabel(choices, title, ...names),

@@ -13,7 +13,7 @@ import { systemKey } from '../../results/derived/systems.js';
 import { levelDirection } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
-import { CONTROL_FAULT, faultDescription, severityRank } from '../../vocabulary/faults.js';
+import { faultDescription, severityRank } from '../../vocabulary/faults.js';
 import type { BarCell, BarRow } from './bar-table.js';
 import { type Choices, isAmong, relabel } from './choices.js';
 import { type ChosenFaults, type Remark, ROLES, roleOf } from './fault-choice.js';
@@ -114,11 +114,14 @@ function inOrder(
   );
 }
 
-export function barRow(row: FaultRow, cuts: readonly Cut[], colour?: string): BarRow {
+export function barRow(row: FaultRow, cuts: readonly Cut[]): BarRow {
   if (row.items.length === 0) return { label: row.label };
-  return { label: row.label, cells: cuts.map((cut) => ({ colour, ...cellOf(row, cut) })) };
+  return { label: row.label, cells: cuts.map((cut) => cellOf(row, cut)) };
 }
 
+const BAR_COLOURS = { leader: '$leader', follower: '$measured', node: '$node', control: '$ended' } as const;
+
+/** The error bar is the confidence interval of what the axis shows: the ratio, or the mean. */
 function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRelative }: Cut): BarCell {
   const item = items.find(
     (candidate) => systemKey(candidate) === system && ('text' in candidate || candidate.kind === kind),
@@ -126,18 +129,17 @@ function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRe
   if (!item || 'text' in item) return { text: item?.text ?? NOT_MEASURED };
   const [mean, ratio] = [item.means[statistic], item.ratios[statistic]];
   if (!mean) return { text: absenceText(item, statistic) };
-  const amount = commaList(amountText(statistic, mean.value), formatRowWarnings(item));
-  const unit = statistic === THROUGHPUT ? 100 : 1;
-  if (isBaseline) return { text: amount, colour: '$ended', bar: exactly(isRelative ? unit : mean.value) };
-  if (!ratio) return { text: `${amount}, no baseline`, bar: isRelative ? undefined : mean };
-  // on an axis in units too, the error bar is that of the ratio, which the changing speed of the machine does not widen
-  const reference = isRelative ? unit : ratio.value && mean.value / ratio.value;
-  return {
-    text: commaList(formatRatioValue(ratio, ratioUnitOf(statistic)), formatRowWarnings(item)),
-    bar: scaleEstimate(ratio, reference),
-    reference,
-    ...(item.fault === CONTROL_FAULT && { colour: '$ended' }),
+  const amount = amountText(statistic, mean.value);
+  const cell = {
+    warning: formatRowWarnings(item),
+    colour: BAR_COLOURS[isBaseline ? 'control' : roleOf(item)],
   };
+  const unit = statistic === THROUGHPUT ? 100 : 1;
+  if (isBaseline) return { ...cell, text: amount, bar: isRelative ? exactly(unit) : mean };
+  if (!ratio) return { ...cell, text: `${amount}, no baseline`, bar: isRelative ? undefined : mean };
+  const text = formatRatioValue(ratio, ratioUnitOf(statistic));
+  if (isRelative) return { ...cell, text, bar: scaleEstimate(ratio, unit), reference: unit };
+  return { ...cell, text, bar: mean, reference: item.baseline?.means[statistic]?.value };
 }
 
 /** Beyond this multiple of the baseline, its bar would vanish on a linear axis. */

@@ -4,9 +4,9 @@ import { round } from '../../answers/words.js';
 import type { FixedLayout } from '../render/fixed-layout.js';
 import type { Spec } from '../render/spec.js';
 import { noteBelow } from './axis.js';
-import { type CaptionParts, sentences } from './captions.js';
+import type { CaptionParts } from './captions.js';
 import type { Layer } from './figure.js';
-import { labelLinesWithin, wrapPx } from './wrap.js';
+import { labelLinesWithin, textPx, wrapPx } from './wrap.js';
 
 /** 7.5 pt. */
 export const FONT_PX = 10;
@@ -84,11 +84,11 @@ export function chunks<T>(all: readonly T[], maxLength: number): T[][] {
   return Array.from({ length }, (_, i) => all.slice(i * size, (i + 1) * size));
 }
 
-/** The method and the notes of the caption stand below the picture. */
+/** One line below the picture gives the method. Caveats are left to the caption. */
 export function stackSpec(
   strips: readonly Strip[],
   heading: string,
-  { method, notes, choices }: CaptionParts,
+  { method, choices }: CaptionParts,
   widthPx: number,
 ): Spec {
   const width = contentWidth(widthPx);
@@ -98,14 +98,12 @@ export function stackSpec(
     height: headingLines.length * LINE_PX,
   };
   const all = headingLines.length > 0 ? [title, ...strips] : strips;
-  const noteLines = choices.withoutNotes
-    ? []
-    : wrapPx(sentences(method.brief, ...notes), FONT_PX, width).flatMap((line) => linesOf(line, width));
+  const note = choices.withoutNotes ? '' : noteLine(method, width);
   const spacing = 8;
   const fixedLayout: FixedLayout = { width: widthPx, heights: all.map(({ height }) => height + spacing) };
   return {
     usermeta: { fixedLayout },
-    ...(noteLines.length > 0 && { title: { ...noteBelow(noteLines), fontSize: FONT_PX, offset: spacing } }),
+    ...(note !== '' && { title: { ...noteBelow([note]), fontSize: FONT_PX, offset: spacing } }),
     config: {
       axis: {
         labelFontSize: FONT_PX,
@@ -120,4 +118,9 @@ export function stackSpec(
     spacing,
     vconcat: all.map(({ panels }) => ({ bounds: 'flush', spacing: GAP_PX, hconcat: panels })),
   } as Spec;
+}
+
+function noteLine({ brief, shorter = [] }: CaptionParts['method'], width: number): string {
+  const fitting = [brief, ...shorter].find((text) => textPx(text, FONT_PX) <= width);
+  return fitting ?? `${wrapPx(brief, FONT_PX, width - FONT_PX)[0]}…`;
 }

@@ -1,6 +1,6 @@
 // The names by which the options `faults` and `labels` find a fault or a system.
 
-import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
+import { systemAndLoadNames, systemAndLoadWords, systemLabels } from '../../answers/labels.js';
 import {
   commaList,
   faultLabel,
@@ -63,8 +63,17 @@ export function systemLabel(one: Configuration, all: readonly Configuration[], c
 
 /** Names the systems, under the user's labels, and the load. */
 export function settingSentence(all: readonly Configuration[], choices: Choices): string {
-  return systemAndLoadWords(
-    bySystem(all).flat(),
-    (one) => choices.labels && labelFor(choices, systemNames(all)(one)),
-  );
+  return systemAndLoadWords(bySystem(all).flat(), ownSystemLabels(all, choices));
+}
+
+/** The names in `settingSentence`. */
+export function settingWords(
+  all: readonly Configuration[],
+  choices: Choices,
+): Record<'systems' | 'load', string> {
+  return systemAndLoadNames(bySystem(all).flat(), ownSystemLabels(all, choices));
+}
+
+function ownSystemLabels(all: readonly Configuration[], choices: Choices) {
+  return (system: Configuration) => choices.labels && labelFor(choices, systemNames(all)(system));
 }

@@ -56,12 +56,23 @@ export function valueAt({ domain: [min, max], isLog }: Scale, place: number): nu
 
 export const fewestTicks = (scale: Scale) => tickSets(scale).at(-1);
 
-function labelled({ suffix = '' }: Axis, values: readonly number[]): [number, string][] {
-  return values.map((value) => [value, `${LABEL_FORMAT.format(value)}${value ? suffix : ''}`]);
+function tickLabel({ suffix = '' }: Axis, value: number): string {
+  return `${LABEL_FORMAT.format(value)}${value ? suffix : ''}`;
+}
+
+function labelled(axis: Axis, values: readonly number[]): [number, string][] {
+  return values.map((value) => [value, tickLabel(axis, value)]);
 }
 
 export function verticalTicks(axis: Axis): NonNullable<Axis['ticks']> {
-  return axis.ticks ?? labelled(axis, tickSets(axis)[0] ?? axis.domain);
+  const sets = tickSets(axis);
+  return axis.ticks ?? labelled(axis, withBaselineTick(axis, sets)[0] ?? sets[0] ?? axis.domain);
+}
+
+/** Keeps the sets that have 100% or, on a log axis, 1×. On an axis that shows no ratio, it keeps none. */
+function withBaselineTick({ suffix, isLog }: Axis, sets: readonly number[][]): number[][] {
+  if (suffix === '%') return sets.filter((values) => values.includes(100));
+  return suffix === '×' && isLog ? sets.filter((values) => values.includes(1)) : [];
 }
 
 export function horizontalTicks(axis: Axis, widthPx: number): NonNullable<Axis['ticks']> {
@@ -77,18 +88,27 @@ export function horizontalTicks(axis: Axis, widthPx: number): NonNullable<Axis['
   };
   const sets = tickSets(axis);
   const triples = axis.isLog ? sets.map((values) => values.toSpliced(2, values.length - 3)) : [];
-  const pairs = [...sets, axis.domain].flatMap(([first = 0, ...rest]) =>
-    rest.toReversed().map((last) => [first, last]),
-  );
+  const pairs = [...sets, axis.isLog ? roundNumbers(axis.domain, [1]) : [], axis.domain].flatMap(pairsOf);
   const fitting = (candidates: readonly number[][], gapPx: number) =>
     candidates.map((values) => labelled(axis, values)).find((ticks) => fits(ticks, gapPx));
-  return axis.ticks ?? fitting(sets, 12) ?? fitting([...sets, ...triples, ...pairs], 3) ?? [];
+  const all = [...sets, ...triples, ...pairs];
+  const withBaseline = fitting(withBaselineTick(axis, sets), 12) ?? fitting(withBaselineTick(axis, all), 3);
+  return axis.ticks ?? withBaseline ?? fitting(sets, 12) ?? fitting(all, 3) ?? [];
+}
+
+/** The widest pair comes first. */
+function pairsOf(values: readonly number[]): number[][] {
+  return values.flatMap((first, i) =>
+    values
+      .slice(i + 1)
+      .toReversed()
+      .map((last) => [first, last]),
+  );
 }
 
 /** The encoding of a position in Vega-Lite. */
-export function encodeAxis({ domain, isLog }: Scale, ticks: NonNullable<Axis['ticks']>, style: object) {
-  const [values, labels] = [ticks.map(([value]) => value), ticks.map(([, label]) => label)];
-  const labelExpr = `${JSON.stringify(labels)}[indexof(${JSON.stringify(values)}, datum.value)]`;
+export function encodeAxis(axis: Axis, ticks: NonNullable<Axis['ticks']>, style: object) {
+  const { domain, isLog } = axis;
   return {
     type: 'quantitative',
     scale: {
@@ -98,8 +118,8 @@ export function encodeAxis({ domain, isLog }: Scale, ticks: NonNullable<Axis['ti
       ...(!isLog && { zero: false }),
     },
     axis: {
-      values,
-      labelExpr,
+      values: ticks.map(([value]) => value),
+      labelExpr: labelExpression(axis, ticks),
       labelOverlap: false,
       labelFlush: FLUSH_PX,
       domain: true,
@@ -108,6 +128,15 @@ export function encodeAxis({ domain, isLog }: Scale, ticks: NonNullable<Axis['ti
       ...style,
     },
   };
+}
+
+/** Formats a label from its value, so that a tick which a user adds to the spec has one too. Only other labels are listed. */
+function labelExpression(axis: Axis, ticks: NonNullable<Axis['ticks']>): string {
+  const suffix = axis.suffix ? ` + (datum.value ? ${JSON.stringify(axis.suffix)} : '')` : '';
+  const exceptions = ticks
+    .filter(([value, label]) => label !== tickLabel(axis, value))
+    .map(([value, label]) => `datum.value === ${value} ? ${JSON.stringify(label)} : `);
+  return `${exceptions.join('')}format(datum.value, ',.6~r')${suffix}`;
 }
 
 /** The roundest ticks come first. The last set has three that lie far apart. */
@@ -130,7 +159,8 @@ function logSets(domain: Scale['domain']): number[][] {
   const fine = roundNumbers(domain, [1, 2, 5]);
   const endsAndMiddle = fine.filter((_, i) => [0, Math.floor(fine.length / 2), fine.length - 1].includes(i));
   const others = [[1, 3], [5], [2]].map((factors) => roundNumbers(domain, factors));
-  return [powers, powers.filter((_, i) => i % 2 === 0), fine, ...others, endsAndMiddle];
+  const alternatePowers = [0, 1].map((start) => powers.filter((_, i) => i % 2 === start));
+  return [powers, ...alternatePowers, fine, ...others, endsAndMiddle];
 }
 
 /** The products of a factor and a power of ten within a range. */

@@ -48,5 +48,18 @@ export function labelLinesWithin(text: string, fontPx: number, maxPx: number): s
   if (fits(text)) return [text];
   const halves = wrapLabel(text, text.length - 1).split('\n');
   const lines = halves.every(fits) ? halves : wrapPx(text, fontPx, maxPx);
-  return lines.flatMap((line) => (fits(line) ? line : fillLines([...line], fontPx, maxPx, '')));
+  return lines.flatMap((line) => (fits(line) ? line : breakWord(line, fontPx, maxPx)));
+}
+
+const AFTER_SEPARATOR = /(?<=[_= ]|\p{L}{2}[/-])/u;
+const NUMBER_OR_LETTER = /-?\d+(?:(?:[.,/]|e[+-]?)\d+)*[%×]?|./gsu;
+
+/** Breaks after a separator such as `_` or `=`, or else between letters, but never inside a number. */
+function breakWord(word: string, fontPx: number, maxPx: number): string[] {
+  const pieces = word
+    .split(AFTER_SEPARATOR)
+    .flatMap((piece) =>
+      textPx(piece.trimEnd(), fontPx) <= maxPx ? piece : (piece.match(NUMBER_OR_LETTER) ?? []),
+    );
+  return fillLines(pieces, fontPx, maxPx, '').map((line) => line.trim());
 }

@@ -25,6 +25,7 @@ const PALETTE = {
   $none: { light: '#f0cdb8', dark: '#6b3a1d' },
   $measured: { light: '#7fb3d9', dark: '#3b69a8' },
   $leader: { light: '#f0a35e', dark: '#9a5a1c' },
+  $node: { light: '#8fcfae', dark: '#2c6e52' },
   $strong: { light: '#0b5c94', dark: '#569bfb' },
   $published: { light: '#b3470f', dark: '#e87b3c' },
   $ok: { light: '#a9d2ee', dark: '#3b69a8' },
@@ -46,8 +47,9 @@ export const COLOUR_NAMES: readonly string[] = Object.keys(PALETTE).map((name) =
 
 /** Replaces each name of a colour in a spec, such as `$ink`, with its value in `overrides`, or else in the theme. */
 export function resolveColours(spec: Spec, theme: Theme, overrides: Palette = {}): Spec {
-  const palette = themeColours(theme, overrides);
-  return JSON.parse(JSON.stringify(spec), (key, value) => {
+  const json = JSON.stringify(spec);
+  const palette = themeColours(theme, withBarColour(overrides, json));
+  return JSON.parse(json, (key, value) => {
     // these hold the user's names
     if (key === 'text' || key === 'label') return value;
     if (typeof value !== 'string' || !/^\$[a-z]+$/.test(value)) return value;
@@ -56,6 +58,14 @@ export function resolveColours(spec: Spec, theme: Theme, overrides: Palette = {}
       throw new Error(`unknown colour in a spec: ${value}; there are: ${Object.keys(palette).join(', ')}`);
     return colour;
   });
+}
+
+/** A user's `measured` colours the bars of any role, unless a figure must tell roles apart. */
+function withBarColour(overrides: Palette, json: string): Palette {
+  const { measured } = overrides;
+  if (!measured) return overrides;
+  const roleColours = ['$leader', '$measured', '$node'].filter((name) => json.includes(`"${name}"`));
+  return roleColours.length > 1 ? overrides : { leader: measured, node: measured, ...overrides };
 }
 
 /** Replaces the colours of the light theme by their names, so that a drawn spec can get another theme or palette. */
@@ -72,8 +82,9 @@ function themeColours(theme: Theme, overrides: Palette): Readonly<Record<string,
   return Object.fromEntries(colours);
 }
 
-/** The colours of series are about equally bright, so they need greys of their own. */
+/** The colours of series, and of roles, are about equally bright, so they need greys of their own. */
 const GREYS: Palette = {
+  $leader: '#8c8c8c',
   $strong: '#111111',
   $published: '#8a8a8a',
   $third: '#c4c4c4',

@@ -65,9 +65,12 @@ test.for([
     const ofCell = estimatesIn(readFileSync(join(folder, `${name}.vl.json`), 'utf8'));
     const figure = await data.figure(name, { kind: 'read' });
     assert.ok('spec' in figure);
-    // a fault's error bar is that of its ratio, so only the baseline's intervals are the same
     const ofFigure = [
-      ...barsIn(figure.spec).flatMap(({ rows }) => rows.flatMap(({ value }) => value?.toPrecision(6) ?? [])),
+      ...barsIn(figure.spec).flatMap(({ rows }) =>
+        rows.flatMap(({ value, low = 0, high = 0 }) =>
+          value === undefined ? [] : digits([value, low, high]),
+        ),
+      ),
       ...curvesIn(figure.spec).flatMap(({ points }) =>
         points.flatMap((point) =>
           ['x', 'y'].map((axis) =>
@@ -103,14 +106,14 @@ async function runCells(folder: string, cells: readonly string[]): Promise<strin
 
 const digits = (numbers: number[]) => numbers.map((value) => value.toPrecision(6)).join(' ');
 
-/** Returns each mean of a spec, alone and with its interval. */
+/** Returns each mean of a spec with its interval. */
 function estimatesIn(spec: string): string[] {
   const found = new Set<string>();
   JSON.parse(spec, (_, row) => {
     for (const low of Object.keys(Object(row)).filter((name) => /^low$| \(low\)$/.test(name))) {
       const mean = low === 'low' ? 'value' : low.replace(' (low)', '');
       const numbers = [row[mean], row[low], row[low.replace('low', 'high')]];
-      if (numbers.every(Number.isFinite)) found.add(digits(numbers)).add(digits([row[mean]]));
+      if (numbers.every(Number.isFinite)) found.add(digits(numbers));
     }
     return row;
   });

@@ -8,7 +8,7 @@ import { smallestFontPx } from '../../figures/render/svg.js';
 import { openDataset as openInCell } from '../../index.js';
 import { closeCommitted, openCommitted, studyMean } from '../testing/committed-datasets.js';
 import { barsIn } from '../testing/drawn-marks.js';
-import { assertMarksAreMeans, specOf, WHOLE_SET } from '../testing/five-plots.js';
+import { assertMarksAreMeans, captionOf, specOf, WHOLE_SET } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
 
@@ -108,12 +108,10 @@ test('another call without a dataset says which one it takes', async (t) => {
   assert.match(warn.mock.calls[0]![0], /this is data\/reference/);
 });
 
-test('the note tells that the outage is of fewer runs than the bars, and what a limit is a share of', async (t) => {
-  const out = temporaryFolder(t);
-  await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
+test('the caption says that the outage is of fewer runs than the bars, and what a limit is a fraction of', async () => {
   assert.match(
-    readFileSync(join(out, 'leader-throughput.svg'), 'utf8'),
-    /20 trials.*Fractions are of.*normal.*mean.*3.*trials,.*1,000.*requests\/s/s,
+    await captionOf(await openCommitted('shipped/study'), 'leader-throughput'),
+    /20 trials.*relative to the node’s fault-free usage.*mean of 3 trials, at 1,000 requests\/s/,
   );
 });
 
@@ -209,6 +207,6 @@ test('the levels of the study of 0.5.0 still choose their bars', async (t) => {
 test('only a plot of the p99 warns that it has few requests', async () => {
   const study = await openCommitted('shipped/study');
   const warns = async (options: object) =>
-    /fewer.{1,4}than/.test(JSON.stringify(await specOf(study, 'leader-latency', options)));
+    /fewer than/.test(await captionOf(study, 'leader-latency', 'short', options));
   assert.deepEqual([await warns({}), await warns({ statistic: 'p99' })], [false, true]);
 });

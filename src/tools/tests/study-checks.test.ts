@@ -7,8 +7,8 @@ import { ingest } from '../../ingest/ingest.js';
 import { performanceMeans } from '../../results/performance/means.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { afterFile } from '../testing/after-file.js';
-import { cellTextsIn, notesIn } from '../testing/drawn-marks.js';
-import { specOf } from '../testing/five-plots.js';
+import { cellTextsIn } from '../testing/drawn-marks.js';
+import { captionOf, specOf } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { type MadeUpSetting, writeStudyTrial } from '../testing/made-up-study.js';
 import { runCli } from '../testing/run-cli.js';
@@ -54,11 +54,8 @@ test('a falling rate and a p99 of few requests are flagged', () => {
   assert.ok(!flagged(NOTES.fewRequests).includes('none 9 read'));
 });
 
-test('a figure says whether a note is about reads or writes', async () => {
-  assert.match(
-    notesIn(await specOf(data, 'follower-throughput')),
-    /not reliable \(Control \(no fault\), writes\)/,
-  );
+test('a caption says whether a note is about reads or writes', async () => {
+  assert.match(await captionOf(data, 'follower-throughput'), /not reliable \(Control \(no fault\), writes\)/);
 });
 
 test('no note says that etcd’s followers are idle during reads', () => {
