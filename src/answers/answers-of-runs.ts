@@ -6,7 +6,13 @@ import { faultWindows } from '../results/derived/fault-windows.js';
 import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
 import { commonestErrorWords } from './causes.js';
-import { runDisruptionWords, runOutageWords, sicknessWords, windowWords } from './disruption-words.js';
+import {
+  runDisruptionWords,
+  runOutageWords,
+  sicknessWords,
+  windowWords,
+  withThreshold,
+} from './disruption-words.js';
 import { returnWords, slowerWords, stillWorseWords, whyNotShownBack } from './ending-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
@@ -25,7 +31,7 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
     const [whole, ...others] = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
     const ofWindows = (windows.get(run.run_id) ?? []).map(
       (one) =>
-        `${windowWords(one)}: ${commaList(runDisruptionWords(one) ?? NOT_MEASURED, sicknessWords(one))}`,
+        `${windowWords(one)}: ${commaList(withThreshold(runDisruptionWords(one)) ?? NOT_MEASURED, sicknessWords(one))}`,
     );
     const sentences = [
       ...ofWindows,
@@ -56,7 +62,7 @@ function sentencesOf(run: Row<'runs'>, impact: RunImpact, error: string | undefi
   const returned = returnWords(impact);
   const missing = commaList(...unmeasured, run.consistency === null && 'consistency');
   return [
-    runOutageWords(impact),
+    withThreshold(runOutageWords(impact)),
     sicknessWords(impact),
     isNotBack(impact) && (stillWorseWords(impact) ?? whyNotShownBack(impact)),
     slowerWords(impact),

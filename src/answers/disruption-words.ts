@@ -1,9 +1,11 @@
 import { sumOf } from '../results/core/interval.js';
 import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { LATE_AFTER_S } from '../vocabulary/back.js';
 import type { RunValues } from './measures.js';
 import {
   meanAndRangeText,
   meanOutage,
+  meanReading,
   outageMeasureOf,
   phraseOf,
   type Reading,
@@ -13,6 +15,7 @@ import {
 import { commaList } from './words.js';
 
 export const NO_DISRUPTION = 'no outage';
+export const NO_LONG_OUTAGE = `${NO_DISRUPTION} over ${LATE_AFTER_S} s`;
 export const NOT_BACK = 'not recovered';
 const NOT_SHOWN_BACK = 'recovery unclear';
 export const DOWN_BEFORE = 'already down before the fault';
@@ -104,7 +107,7 @@ export function depthWords(runs: readonly RunValues[]): string {
 export function runDisruptionWords(run: RunValues, limit?: number): string | undefined {
   const length = runReading(run, 'disruption_s');
   if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
-  if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : NO_DISRUPTION;
+  if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : noOutageWords([run]);
   const told = `${depthWords([run])} for ${valueText(length, limit)}`;
   if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_BACK}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
@@ -154,16 +157,42 @@ export function meanDisruptionWords(
     withRange ? meanAndRangeText(mean, textOf) : textOf(mean);
   const length =
     outageMeasureOf(one.runs) === 'disruption_s'
-      ? depthAndLengthWords(disruptedRuns(one.runs), lengthWords(valueText))
+      ? depthAndLengthWords(one.runs, lengthWords(valueText))
       : lengthWords(phraseOf);
-  if (isShort && length !== NO_DISRUPTION)
+  if (isShort && !length.startsWith(NO_DISRUPTION))
     return commaList(length, endsWithLift(one) && 'until lifted', unfinished);
   const told = commaList(length, endsWithLift(one) && UNTIL_LIFT);
   return unfinished ? `${unfinished}, otherwise ${told}` : told;
 }
 
-function depthAndLengthWords(disrupted: readonly RunValues[], length: string): string {
-  return disrupted.length === 0 ? NO_DISRUPTION : `${depthWords(disrupted)} for ${length}`;
+function depthAndLengthWords(runs: readonly RunValues[], length: string): string {
+  const disrupted = disruptedRuns(runs);
+  return disrupted.length === 0 ? noOutageWords(runs) : `${depthWords(disrupted)} for ${length}`;
+}
+
+/** A shorter time without a response also occurs in healthy runs. */
+const MIN_STALL_S = 0.25;
+
+/** Whether responses stopped, but so briefly that no request was late. */
+function hasStalled({ disruption_s, longest_gap_s: gapS }: RunValues): boolean {
+  return disruption_s === 0 && gapS != null && gapS >= MIN_STALL_S && gapS <= LATE_AFTER_S;
+}
+
+function noOutageWords(runs: readonly RunValues[]): string {
+  return runs.some(hasStalled) ? NO_LONG_OUTAGE : NO_DISRUPTION;
+}
+
+/** Adds the threshold to any `no outage`. Only for stored results, because `check` and `failover` can judge by another. */
+export function withThreshold(words: string | undefined): string | undefined {
+  return words === NO_DISRUPTION ? NO_LONG_OUTAGE : words;
+}
+
+/** Returns `no response for 0.7 s` if responses stopped, but no trial had an outage. */
+export function stallWords(impact: Impact): string | undefined {
+  const { runs } = impact;
+  if (!runs.some(hasStalled) || runs.some(({ disruption_s }) => disruption_s)) return undefined;
+  const gap = runs.length > 1 ? meanReading(impact, 'longest_gap_s') : runReading(runs[0], 'longest_gap_s');
+  return gap && phraseOf(gap);
 }
 
 /** Names one of the stated faults of a run: `fault 2, at 40 s`. */

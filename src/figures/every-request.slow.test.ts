@@ -16,9 +16,9 @@ async function panelsOf(context: TestContext, loads: Record<string, MadeUpLoad>)
     writeCapture(join(folder, 'in', name), madeUpClient(load));
   await ingestInto(folder, join(folder, 'data'));
   const answer = await withDataset(join(folder, 'data'), (data) => everyRequest.query(data, {}));
-  const runs = answer as { run: { run_id: string } }[];
-  const { vconcat } = JSON.parse(JSON.stringify(everyRequest.spec(runs)));
-  return runs.map(({ run }, i) => [run.run_id, vconcat[i].layer[0].encoding.x.scale.domain[1]]);
+  const { runs } = answer as { runs: { run: { run_id: string } }[] };
+  const { vconcat } = JSON.parse(JSON.stringify(everyRequest.spec(answer)));
+  return runs.map(({ run }, i) => [run.run_id, vconcat[i].hconcat[1].layer[0].encoding.x.scale.domain[1]]);
 }
 
 const crash = (target_role: 'leader' | 'follower', durationS: number, arrivals: 'open' | 'closed') => ({
@@ -65,17 +65,20 @@ test('a worse run is drawn even if it has a closed loop, or else the caption tel
     const loads = { open: crash('leader', 8, 'open'), closed: crash('leader', durationS, 'closed') };
     return everyRequest.caption(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
   };
-  assert.match(await captionWith(20), /^Crash.* not recovered: down for ≥ 18 s.* one run/);
+  assert.match(
+    await captionWith(20),
+    /^Latency of requests.* Crash.* not recovered: down for ≥ 18 s.* one run/,
+  );
   assert.match(
     await captionWith(10),
     /: not recovered: down for ≥ 8\.\d s in the worst run; not recovered: down for ≥ 6\.\d s in the one run/,
   );
 });
 
-test('a note says that each panel is one run', async (context) => {
+test('a note says that each panel is one run, and which is the worst', async (context) => {
   const loads = { short: crash('follower', 2, 'closed'), long: crash('leader', 8, 'closed') };
   const { title } = everyRequest.spec(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
-  assert.deepEqual(Object(title).text, ['Each panel is one run']);
+  assert.match(Object(title).text.join(), /One run per panel; the last is the worst\.$/);
 });
 
 test('a run in which every request failed shows that, and a long answer stays clear of the heading', async (context) => {
@@ -89,7 +92,7 @@ test('a run in which every request failed shows that, and a long answer stays cl
     layoutAt(everyRequest.spec(await everyRequest.query(data, { run })));
   const dead = await layoutOf('dead');
   const texts = dead.texts.map(({ text }) => text);
-  for (const text of ['failed', 'no request succeeded', 'already down before the fault'])
+  for (const text of ['failed', 'no request succeeded', 'Already down before the fault'])
     assert.ok(texts.includes(text), `${text} among ${texts}`);
   assert.deepEqual([...textProblems(dead), ...textProblems(await layoutOf('third'))], []);
 });

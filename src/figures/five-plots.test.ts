@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../tools/testing/after-file.js';
 import { cellTextsIn, curvesIn, notesIn } from '../tools/testing/drawn-marks.js';
+import { areasIn, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { assertMarksAreMeans, captionOf, specOf, WHOLE_SET } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
@@ -101,8 +102,6 @@ test('the caption has lost writes first', async () => {
   );
 });
 
-test('the overview has a tick for successful writes, and none during the outage', async () => {
-  const [, times = ''] = /"time":(\[.*?\])/.exec(JSON.stringify(await specOf(troubled, 'overview'))) ?? [];
-  const seconds = new Set((JSON.parse(times) as number[]).map((time) => Math.round(time) + 0));
-  assert.deepEqual([...seconds], [-2, -1, 0, 4, 5, 6]);
+test('the overview shows no throughput during the outage', async () => {
+  assert.deepEqual(areasIn(await specOf(troubled, 'overview')).map(silenceIn), [[0, 4]]);
 });

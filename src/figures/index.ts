@@ -17,6 +17,7 @@ import { added } from './parts/added.js';
 import type { Figure, Queryable } from './parts/figure.js';
 import { type FormerName, withFormerNames } from './parts/former-figures.js';
 import published from './published.js';
+import timeline from './timeline.js';
 import witness from './witness.js';
 
 const builtIn: (Figure | Figure[])[] = [
@@ -35,6 +36,7 @@ const builtIn: (Figure | Figure[])[] = [
   outageAnatomy,
   overview,
   published,
+  timeline,
   witness,
 ];
 
@@ -69,6 +71,7 @@ const OF_STUDY: readonly string[] = [
   'load-curve',
   'leader-or-follower',
   'latency-distribution',
+  'timeline',
   'every-request',
   'outage-anatomy',
   'errors',
@@ -105,4 +108,5 @@ export type FigureName =
   | 'outage-anatomy'
   | 'overview'
   | 'published'
+  | 'timeline'
   | 'witness';

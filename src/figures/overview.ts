@@ -1,14 +1,16 @@
+import { withThreshold } from '../answers/disruption-words.js';
+import { meanTrialsWords } from '../answers/impact-words.js';
 import { commaList } from '../answers/words.js';
 import { capitalize } from '../common/capitalize.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { worstFirst } from '../results/derived/impacts.js';
 import { bySystem } from '../results/derived/systems.js';
 import { loadCurves } from '../results/performance/load-curve.js';
+import { rangeAroundOutage, type Timeline, timelineOf } from '../results/runs/timeline.js';
 import { baselineOffer } from './baseline.js';
 import { headingNames, noBarError } from './faults.js';
 import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
-import { curvePanel } from './parts/curve-panel.js';
 import { faultCaption } from './parts/fault-caption.js';
 import {
   type ChosenFaults,
@@ -16,26 +18,28 @@ import {
   comparableStatistic,
   everyFault,
   faultsOf,
-  mostSevere,
+  mostHarmful,
   ROLES,
   requireFewRows,
   roleOf,
 } from './parts/fault-choice.js';
-import { faultOffer, rowLabels } from './parts/fault-labels.js';
+import { faultOffer } from './parts/fault-labels.js';
 import { roleTable } from './parts/fault-plot.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
 import { kindsIn } from './parts/kinds.js';
-import { beside, contentWidth, GAP_PX, stackSpec, textPanel } from './parts/layout.js';
-import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load-plot.js';
-import { NO_FAULT_NAMES, systemLabel } from './parts/names.js';
-import { type OutageTicks, outageStrip, outageTicks } from './parts/outage-strip.js';
+import { contentWidth, stackSpec } from './parts/layout.js';
+import { hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load-plot.js';
+import { systemLabel } from './parts/names.js';
+import { type Outage, overviewPanels } from './parts/overview-panels.js';
 import {
+  isUnbounded,
   metricWords,
   requireMeasured,
   type Statistic,
   statisticWords,
-  THROUGHPUT,
 } from './parts/statistic.js';
+import { timelineTitles } from './parts/timeline-panels.js';
+import { faultHeading, timelineDetails } from './parts/timeline-words.js';
 import type { Spec } from './render/spec.js';
 
 interface Overview {
@@ -43,12 +47,9 @@ interface Overview {
   statistics: Statistic[];
   load: LoadPlot | undefined;
   /** Of the worst outage. */
-  ticks: OutageTicks | undefined;
+  timeline: Timeline | undefined;
 }
 
-/** In a narrower picture, the lower panels stand below each other. */
-const MIN_PAIR_PX = 500;
-const PANEL_HEIGHT_PX = 110;
 const HEADING = 'Performance with a fault, relative to no fault';
 
 export default figure<Overview>({
@@ -60,12 +61,14 @@ export default figure<Overview>({
   namesDatabase: true,
   isWide: () => true,
   spec,
-  offer: ({ faults, statistics, load }) => {
-    const offer = faultOffer(chooseFaults(faults.available, faults.choices), statistics);
+  offer: ({ faults, statistics, load, timeline }) => {
+    // earlier releases drew the mean, so papers may have labels for it
+    const named: Statistic[] = [...statistics, 'mean_ms'];
+    const offer = faultOffer(chooseFaults(faults.available, faults.choices), named);
     const headings = ROLES.flatMap((role) =>
-      statistics.flatMap((statistic) => headingNames({ statistic, choices: {} }, role)),
+      named.flatMap((statistic) => headingNames({ statistic, choices: {} }, role)),
     );
-    const titles = statistics.flatMap((statistic) =>
+    const titles = named.flatMap((statistic) =>
       kindsIn(faults.means).map((kind): Names => [capitalize(metricWords(statistic, kind))]),
     );
     return {
@@ -76,6 +79,7 @@ export default figure<Overview>({
         [HEADING],
         ...titles,
         ...(load ? baselineOffer(load).labels : []),
+        ...(timeline ? timelineTitles(timeline) : []),
         ['', ...headings],
       ],
     };
@@ -93,66 +97,70 @@ async function query(data: Queryable, options: FigureOptions): Promise<Overview>
       'fewer than two of: a load curve, a ratio for a fault on the leader, and one for a fault on a follower',
     );
   requireMeasured(all.means, choices);
-  const faults = mostSevere(chooseFaults(all, choices));
-  requireFewRows(faults);
-  const statistics = (['throughput', 'latency'] as const).flatMap(
-    (measure) => comparableStatistic(faults, [measure]) ?? [],
+  const chosen = chooseFaults(all, choices);
+  const statistics = [comparableStatistic(chosen, ['throughput']), latencyStatistic(chosen)].flatMap(
+    (statistic) => statistic ?? [],
   );
   if (statistics.length === 0) throw noBarError(all, choices);
+  const faults = mostHarmful(chosen, statistics);
+  requireFewRows(faults);
   const [outage] = faults.outages.toSorted(worstFirst);
+  const timeline = outage && (await timelineOf(data, [outage], rangeAroundOutage(outage)));
   return {
     faults,
     statistics,
     load: hasCurve ? await loadPlot(data, choices) : undefined,
-    ticks: outage && (await outageTicks(data, outage)),
+    timeline: timeline?.rows.length ? timeline : undefined,
   };
 }
 
-function caption({ faults, statistics, load, ticks }: Overview): CaptionParts {
-  const below = [load && 'the baseline by load', ticks && 'an outage'].filter(Boolean).join(', and ');
+/** In a closed loop, mean latency only inverts the throughput. So p99 is preferred, unless a row would lose its bar. */
+function latencyStatistic(faults: ChosenFaults): Statistic | undefined {
+  const usual = comparableStatistic(faults, ['latency']);
+  if (!usual || faults.choices.statistic) return usual;
+  const hasP99 = faults.means.every(
+    (mean) => !mean.ratios[usual] || mean.ratios.p99_ms || isUnbounded(mean, 'p99_ms'),
+  );
+  const p99 = comparableStatistic({ ...faults, choices: { statistic: 'p99' } }, ['latency']);
+  return (hasP99 && p99) || usual;
+}
+
+function caption({ faults, statistics, load, timeline }: Overview): CaptionParts {
+  const outage = faults.outages.length > 1 ? 'the worst outage' : 'the outage';
+  const below = [load && 'the baseline at selected loads', timeline && `${outage} over time`]
+    .filter(Boolean)
+    .join(', and ');
   const subject = `${capitalize(statistics.map(statisticWords).join(' and '))} relative to no fault${below && `; below, ${below}`}.`;
-  const parts = faultCaption(faults, statistics[0] ?? THROUGHPUT, subject, '');
+  const parts = faultCaption(faults, statistics, subject, '');
   const isSelection = chooseFaults(faults.available, faults.choices).means.length > faults.means.length;
   return {
     ...parts,
-    notes: [isSelection ? 'Most severe level of each fault, at one load.' : '', ...parts.notes],
+    notes: [isSelection ? 'Most harmful level of each fault, at one load.' : '', ...parts.notes],
+    details: [...(parts.details ?? []), ...(timeline ? timelineDetails(timeline) : [])],
   };
 }
 
 function spec(overview: Overview, widthPx = COLUMN_PX): Spec {
-  const { faults, statistics, load, ticks } = overview;
+  const { faults, statistics, load } = overview;
   const width = contentWidth(widthPx);
-  const { strips, labelPx } = roleTable(faults, statistics, width);
-  const isPaired = width >= MIN_PAIR_PX;
-  // the lower panels begin where columns of bars do
-  const marginPx = isPaired ? labelPx + GAP_PX : 0;
-  const panelPx = isPaired ? 2 * Math.floor((width - labelPx) / 4) - GAP_PX : width;
-  const panels = load ? baselinePanels(load) : [];
-  const heading = `${relabel(faults.choices, ...NO_FAULT_NAMES)}, by load`;
-  const curves = panels
-    .filter((panel) => panel.heading === panels[0]?.heading)
-    .map((panel) =>
-      curvePanel(
-        { ...panel, heading, marginPx, height: PANEL_HEIGHT_PX },
-        ticks ? marginPx + panelPx : width,
-      ),
-    );
-  const [outage] = faults.outages.toSorted(worstFirst);
-  if (ticks && outage) {
-    const all = everyFault(faults);
-    const title = commaList(
-      `${rowLabels(faults)(outage)} on the leader`,
-      bySystem(all).length > 1 && systemLabel(outage, all, faults.choices),
-    );
-    const partner = isPaired ? curves.pop() : undefined;
-    const strip = outageStrip(ticks, title, partner ? panelPx : width, PANEL_HEIGHT_PX);
-    curves.push(partner ? beside(partner, strip) : strip);
-  }
-  const gap = { panels: [textPanel([], width)], height: 1 };
+  const outage = drawnOutage(overview);
+  // a single outage is named above its timeline, and needs no row
+  const inTable = outage && faults.outages.length === 1 ? { ...faults, outages: [] } : faults;
   return stackSpec(
-    [...strips, ...curves.flatMap((strip) => [gap, strip])],
+    [...roleTable(inTable, statistics, width).strips, ...overviewPanels(load, outage, faults.choices, width)],
     relabel(faults.choices, HEADING),
     caption(overview),
     widthPx,
   );
+}
+
+function drawnOutage({ faults, timeline }: Overview): Outage | undefined {
+  const [worst] = faults.outages.toSorted(worstFirst);
+  if (!timeline || !worst) return undefined;
+  const all = everyFault(faults);
+  const name = commaList(
+    faultHeading(worst, faults.choices),
+    bySystem(all).length > 1 && systemLabel(worst, all, faults.choices),
+  );
+  return { timeline, heading: `${name}: ${withThreshold(worst.text)}${meanTrialsWords([worst])}` };
 }

@@ -94,7 +94,7 @@ If you stop the command, type it again to continue. With a larger --trials, it a
       print(summary);
       const isDrawn = (name: string) =>
         figures.some((one) => one.figure.name === name && one.missing === undefined);
-      const first = ['overview', 'baseline', 'every-request'].find(isDrawn);
+      const first = ['overview', 'baseline', 'timeline'].find(isDrawn);
       say(`All numbers: npm run summary -- --data ${datasetFolder}`);
       print(
         `figures are in ${figuresFolder}\n${first ? `Main figure: ${figuresFolder}/${first}.png\n` : ''}`,

@@ -13,9 +13,8 @@ export const FORMER_NAMES = {
   outage: ['outage-anatomy'],
   recovery: ['outage-anatomy'],
   'response-times': ['latency-distribution'],
-  'service-over-time': ['every-request'],
+  'service-over-time': ['timeline'],
   'severity-heat': ['danger-zone'],
-  timeline: ['every-request'],
   'timeline-cut': ['every-request'],
   'timeline-pause': ['every-request'],
 } as const satisfies Record<string, readonly string[]>;

@@ -18,6 +18,8 @@ export interface Marks {
   positions: readonly Position[];
   /** A mark definition of Vega-Lite. */
   mark: object;
+  /** Stores the positions as CSV, which keeps a spec with thousands of them small. */
+  isCompact?: boolean;
 }
 
 export interface Panel {
@@ -61,11 +63,11 @@ export function panel({ x, y, width, height, layers, texts = [] }: Panel): Strip
     x2: { field: 'x2' },
     y2: { field: 'y2' },
   });
-  const markLayers = layers.flatMap(({ positions, mark }) => {
+  const markLayers = layers.flatMap(({ positions, mark, isCompact }) => {
     const [first] = positions;
     if (!first) return [];
     const encoding = Object.fromEntries(channels.filter(([name]) => name in first));
-    return { data: { values: positions }, mark, encoding };
+    return { data: isCompact ? csvData(positions) : { values: positions }, mark, encoding };
   });
   const abovePx = Math.max(0, ...texts.map(({ dy = 0 }) => LINE_PX / 2 - dy));
   const linesBelow = Number(!x.hidesLabels) + Number(Boolean(x.title));
@@ -74,6 +76,13 @@ export function panel({ x, y, width, height, layers, texts = [] }: Panel): Strip
     panels: [{ width, height, layer: [...markLayers, textLayer(texts)] }],
     height: abovePx + height + belowPx,
   };
+}
+
+function csvData(positions: readonly Position[]): object {
+  const fields = Object.keys(positions[0] ?? {}) as (keyof Position)[];
+  const rows = positions.map((position) => fields.map((field) => position[field]));
+  const parse = Object.fromEntries(fields.map((field) => [field, 'number']));
+  return { values: [fields, ...rows].join('\n'), format: { type: 'csv', parse } };
 }
 
 function encodePosition(field: 'x' | 'y', axis: PanelAxis, width: number): object {

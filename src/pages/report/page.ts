@@ -6,8 +6,7 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
 import { defaultTitle, isDefaultTitle, titleInFolder } from '../../dataset/title.js';
-import everyRequest from '../../figures/every-request.js';
-import { captionsOf } from '../../figures/parts/figure.js';
+import { exampleFindings } from '../../figures/every-request.js';
 import { orEmpty } from '../../results/core/query.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
@@ -90,10 +89,7 @@ ${parts.scripts}`;
   return htmlPage(title, parts.head ?? html``, body, PAGE_STYLE);
 }
 
-/** The caption of `every-request`. If that figure is broken, `reportSections` tells why. */
+/** The findings of `every-request`. If that figure is broken, `reportSections` tells why. */
 function headline(data: Dataset): Promise<string> {
-  return everyRequest.query(data, {}).then(
-    (runs) => captionsOf(everyRequest, runs).long,
-    () => '',
-  );
+  return exampleFindings(data).catch(() => '');
 }

@@ -93,10 +93,11 @@ export async function queryTrials(data: Queryable, condition: string): Promise<T
   const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${condition}`);
   if (rows.length === 0) return [];
   const [chosen, copies] = [new Set(rows.map(({ run_id }) => run_id)), await copiedRuns(data)];
-  return (await allRuns(data)).filter(({ run_id }) => chosen.has(run_id) && !copies.has(run_id));
+  return (await runsAsTrials(data)).filter(({ run_id }) => chosen.has(run_id) && !copies.has(run_id));
 }
 
-const allRuns = cached((data) =>
+/** Every run, also those that figures leave out. */
+export const runsAsTrials = cached((data) =>
   data.query<Trial>(
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,

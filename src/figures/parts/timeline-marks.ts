@@ -1,0 +1,144 @@
+// The y axis and the curves of a timeline's panels.
+
+import { commaList, number, round } from '../../answers/words.js';
+import { areAdjacent, type Bin, failureRateOf, quantileOf, throughputOf } from '../../results/runs/bins.js';
+import type { Timeline, TimelineRow } from '../../results/runs/timeline.js';
+import { latencyAxis } from './latency-axis.js';
+import { LINE_PX } from './layout.js';
+import type { LegendEntry } from './legend.js';
+import { type Marks, marks, type Position } from './panel.js';
+import { type Axis, clamp, verticalTicks } from './ticks.js';
+
+export interface Curves {
+  y: Axis;
+  layers: Marks[];
+  /** Names what lies beyond the axis. */
+  warning?: string;
+  /** When curves reach the top line of the panel, which the warning avoids. */
+  highTimesS?: number[];
+}
+
+const STEPS = {
+  interpolate: 'step-after',
+  order: false,
+  invalid: 'break-paths-filter-domains',
+  clip: true,
+  aria: false,
+};
+const MEDIAN = { color: '$ink', strokeWidth: 1 };
+const OTHERS = { color: '$line', strokeWidth: 0.6 };
+const FAILED = { color: '$fail', opacity: 0.8 };
+const OTHERS_FAILED = { color: '$fail', opacity: 0.35 };
+/** A backlog drains at many times the usual throughput, which would flatten the rest. */
+const MAX_PEAK_RATIO = 1.7;
+/** Rows share their throughput axis unless it would be this many times too long for one. */
+const MAX_SHARED_RATIO = 2;
+const MIN_FAILED_PX = 2;
+
+export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: number): Curves {
+  const tops = rows.map(axisEndOf);
+  const isShared = Math.max(...tops) <= MAX_SHARED_RATIO * Math.min(...tops);
+  const top = isShared ? Math.max(...tops) : axisEndOf(row);
+  const failedOf = (bin: Bin) =>
+    bin.failed > 0 ? Math.max(failureRateOf(bin), (top * MIN_FAILED_PX) / height) : null;
+  const isHigh = (bin: Bin) => Math.max(throughputOf(bin), failureRateOf(bin)) > top * (1 - LINE_PX / height);
+  const successes = steps([row.median], throughputOf);
+  return {
+    y: throughputAxis(top, height),
+    layers: [
+      area(successes, { color: fillOf(row, rows), opacity: 0.4 }),
+      line(steps(row.others, throughputOf), OTHERS),
+      area(steps(row.others, failedOf), OTHERS_FAILED),
+      area(steps([row.median], failedOf), { ...FAILED, stroke: FAILED.color, strokeWidth: 0.5 }),
+      line(successes, MEDIAN),
+    ],
+    warning: peakWords(row, top),
+    highTimesS: binsOf(row)
+      .filter(isHigh)
+      .flatMap(({ fromS, toS }) => [fromS, toS]),
+  };
+}
+
+export function latencyCurves(row: TimelineRow, { rows, range }: Timeline, height: number): Curves {
+  const y = latencyAxis(rows.flatMap(latenciesOf), height);
+  if (latenciesOf(row).length === 0) {
+    // a panel needs a mark to have axes
+    const floor = marks('rule', [{ x: range[0], x2: range[1], y: y.domain[0] }], OTHERS);
+    return { y, layers: [floor], warning: 'Not measured' };
+  }
+  const latencyOf = ({ maxMs }: Bin) => (maxMs === null ? null : clamp(y, maxMs));
+  return {
+    y,
+    layers: [line(steps(row.others, latencyOf), OTHERS), line(steps([row.median], latencyOf), MEDIAN)],
+  };
+}
+
+export function curveLegend({ rows }: Timeline): LegendEntry[] {
+  const hasTrials = rows.some(({ others }) => others.length > 0);
+  const hasFailures = rows.flatMap(binsOf).some(({ failed }) => failed > 0);
+  return [
+    hasTrials && { label: 'Median trial', style: MEDIAN },
+    hasTrials && { label: 'Other trials', style: OTHERS },
+    !hasTrials && hasFailures && { label: 'Successful', style: MEDIAN },
+    hasFailures && { label: 'Failed', style: { ...FAILED, shape: 'square', size: 60 } },
+  ].flatMap((entry) => entry || []);
+}
+
+export const binsOf = ({ median, others }: TimelineRow): Bin[] => [median, ...others].flat();
+
+export const latenciesOf = (row: TimelineRow): number[] => binsOf(row).flatMap(({ maxMs }) => maxMs ?? []);
+
+/** A step function for each trial. It breaks between trials, and where a bin is missing or has no value. */
+function steps(trials: readonly Bin[][], valueIn: (bin: Bin) => number | null): Position[] {
+  return trials.flatMap((trial) => {
+    const bins = trial.filter((bin) => valueIn(bin) !== null);
+    return bins.flatMap((bin, i) => {
+      const y = round(valueIn(bin), 4);
+      const start = { x: round(bin.fromS, 7), y };
+      const end = { x: round(bin.toS, 7), y };
+      const next = bins[i + 1];
+      return next && areAdjacent(bin, next) ? [start] : [start, end, { ...end, y: null }];
+    });
+  });
+}
+
+function line(positions: readonly Position[], style: object): Marks {
+  return { ...marks('line', positions, { ...STEPS, ...style }), isCompact: true };
+}
+
+function area(positions: readonly Position[], style: object): Marks {
+  const toZero = positions.map((position) => ({ ...position, y2: 0 }));
+  return { ...marks('area', toZero, { ...STEPS, ...style }), isCompact: true };
+}
+
+function fillOf({ configuration }: TimelineRow, rows: readonly TimelineRow[]): string {
+  const fills: Record<string, string> = { leader: '$leader', follower: '$measured' };
+  const showsRoles = rows.some((row) => row.configuration.target_role in fills);
+  return fills[configuration.target_role] ?? (showsRoles ? '$ended' : '$measured');
+}
+
+function axisEndOf(row: TimelineRow): number {
+  const bins = binsOf(row);
+  const faultS = row.faultPeriods[0]?.[0] ?? -Infinity;
+  const usualIn = (some: readonly Bin[]) => quantileOf(some.map(throughputOf).filter(Boolean), 0.9);
+  const usual = Math.max(usualIn(bins), usualIn(bins.filter(({ toS }) => toS <= faultS)));
+  const peak = quantileOf([...bins.map(throughputOf), ...bins.map(failureRateOf)], 1);
+  return round(Math.min(1.1 * peak, MAX_PEAK_RATIO * (usual || peak)), 3) || 1;
+}
+
+function throughputAxis(top: number, height: number): Axis {
+  const axis: Axis = { domain: [0, top], isLog: false };
+  const ticks = verticalTicks(axis);
+  const stride = Math.ceil((LINE_PX * top) / (height * (ticks[1]?.[0] ?? top)));
+  return { ...axis, ticks: ticks.filter((_, i) => i % stride === 0) };
+}
+
+function peakWords(row: TimelineRow, top: number): string {
+  const successes = quantileOf(binsOf(row).map(throughputOf), 1);
+  const failures = quantileOf(binsOf(row).map(failureRateOf), 1);
+  const peaks = commaList(
+    successes > top && `${number(successes)}/s`,
+    failures > top && `${number(failures)} failed/s`,
+  );
+  return peaks && `Peak: ${peaks}`;
+}

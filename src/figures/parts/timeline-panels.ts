@@ -1,0 +1,149 @@
+// The panels of a timeline, for `timeline` and `overview`.
+
+import { round } from '../../answers/words.js';
+import type { Timeline, TimelineRow } from '../../results/runs/timeline.js';
+import { TooNarrow } from '../render/render.js';
+import { type Choices, type Names, relabel } from './choices.js';
+import { beside, FONT_PX, GAP_PX, LINE_PX, linesOf, type Strip, type TextLine, textLines } from './layout.js';
+import type { LegendEntry } from './legend.js';
+import { type Marks, margin, marks, panel, textAbove } from './panel.js';
+import { type Axis, clamp, placeOn, type Scale, valueAt } from './ticks.js';
+import { eventLabels, eventLegend, eventLines, eventsWithin } from './timeline-events.js';
+import {
+  binsOf,
+  type Curves,
+  curveLegend,
+  latenciesOf,
+  latencyCurves,
+  throughputCurves,
+} from './timeline-marks.js';
+import { textPx } from './wrap.js';
+
+export interface Metric {
+  title: string;
+  curvesOf(row: TimelineRow, timeline: Timeline, height: number): Curves;
+}
+
+/** What all panels of a figure share. */
+export interface Frame {
+  timeline: Timeline;
+  choices: Choices;
+  time: Axis;
+  /** The room for the labels of the y axis. */
+  marginPx: number;
+  width: number;
+  height: number;
+}
+
+interface PanelTexts {
+  hasTitle: boolean;
+  hasTimeLabels: boolean;
+  namesEvents: boolean;
+  /** Lines above the title. */
+  heading: readonly string[];
+}
+
+const THROUGHPUT: Metric = { title: 'Throughput (requests/s)', curvesOf: throughputCurves };
+const LATENCY: Metric = { title: 'Maximum latency', curvesOf: latencyCurves };
+const MIN_WIDTH_PX = 40;
+
+export function timelinePanel(row: TimelineRow, metric: Metric, frame: Frame, shown: PanelTexts): Strip {
+  const { timeline, choices, time, marginPx, width, height } = frame;
+  const { y, layers, warning = '', highTimesS = [] } = metric.curvesOf(row, timeline, height);
+  const labels = shown.namesEvents ? directLabels(frame) : [];
+  const labelLines = Math.min(1, labels.length);
+  const title = shown.hasTitle ? linesOf(relabel(choices, metric.title), width) : [];
+  const above = [...shown.heading, ...title].reverse();
+  const texts = [
+    ...labels,
+    ...above.map((text, i) => textAbove(text, labelLines + i, i >= title.length)),
+    ...warningLines(warning, [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)], frame),
+    ...endLabel(row, frame),
+  ];
+  const lineTop = valueAt(y, 1 + (labelLines * LINE_PX) / height);
+  const events = eventLines(eventsWithin(row.milestones, time), y.domain[0], lineTop);
+  const x = shown.hasTimeLabels ? time : { ...time, title: '', hidesLabels: true };
+  return beside(
+    margin(marginPx),
+    panel({ x, y, width, height, layers: [faultShade(row, time, y), ...layers, ...events], texts }),
+  );
+}
+
+/** @param fullWidth of one panel, with the labels of its y axis */
+export function frameOf(timeline: Timeline, choices: Choices, fullWidth: number, height: number): Frame {
+  const ticks = metricsOf(timeline).flatMap(({ curvesOf }) =>
+    timeline.rows.flatMap((row) => curvesOf(row, timeline, height).y.ticks ?? []),
+  );
+  const marginPx = Math.ceil(Math.max(GAP_PX + 1, ...ticks.map(([, label]) => textPx(label, FONT_PX) + 7)));
+  const width = Math.floor(fullWidth - marginPx);
+  if (width < MIN_WIDTH_PX)
+    throw new TooNarrow('it needs more width: give a larger width, or a smaller font size');
+  const [fromS, toS] = timeline.range;
+  const fitsTitle = textPx(timeTitle(timeline), FONT_PX) <= width;
+  const title = relabel(choices, fitsTitle ? timeTitle(timeline) : 'Time (s)', timeTitle(timeline));
+  return {
+    timeline,
+    choices,
+    marginPx,
+    width,
+    height,
+    time: { domain: [round(fromS), round(toS)], isLog: false, title },
+  };
+}
+
+export function metricsOf({ rows }: Timeline): Metric[] {
+  return rows.some((row) => latenciesOf(row).length > 0) ? [THROUGHPUT, LATENCY] : [THROUGHPUT];
+}
+
+/** The curves, and the events unless they are named at their lines. */
+export function timelineLegend(frame: Frame): LegendEntry[] {
+  const events = frame.timeline.rows.flatMap(({ milestones }) => eventsWithin(milestones, frame.time));
+  return [...curveLegend(frame.timeline), ...(directLabels(frame).length > 0 ? [] : eventLegend(events))];
+}
+
+/** The titles that the option `labels` can replace. */
+export function timelineTitles(timeline: Timeline): Names[] {
+  return [[timeTitle(timeline), 'Time (s)'], ...metricsOf(timeline).map(({ title }): Names => [title])];
+}
+
+function timeTitle({ rows, startsAtFault }: Timeline): string {
+  if (!startsAtFault) return 'Time (s)';
+  const isRepeated = rows.some(({ faultPeriods }) => faultPeriods.length > 1);
+  return `Time since the ${isRepeated ? 'first ' : ''}fault (s)`;
+}
+
+/** Stands at the top of the panel, as far right as it is free of lines. */
+function warningLines(warning: string, busyTimesS: readonly number[], { time, width }: Frame): TextLine[] {
+  const neededPx = Math.min(width, textPx(warning, FONT_PX) + 2);
+  const busyPx = busyTimesS.map((timeS) => width * placeOn(time, timeS));
+  const crossings = (endPx: number) => busyPx.filter((px) => px > endPx - neededPx && px < endPx + 2).length;
+  const ends = [width, ...busyPx.map((px) => px - 3)].filter((endPx) => endPx >= neededPx);
+  const [dx] = ends.sort((a, b) => crossings(a) - crossings(b) || b - a);
+  return textLines(linesOf(warning, width), 0, { dx, align: 'right', colour: '$muted' });
+}
+
+/** Without it, the end of a shorter run could be taken for an outage. */
+function endLabel(row: TimelineRow, { time, width, height }: Frame): TextLine[] {
+  const endS = binsOf(row).reduce((latest, { toS }) => Math.max(latest, toS), -Infinity);
+  const dx = width * placeOn(time, endS) + 4;
+  const text = ['end of run', 'end'].find((words) => dx + textPx(words, FONT_PX) <= width);
+  return text ? [{ text, dx, dy: height - LINE_PX / 2, colour: '$muted' }] : [];
+}
+
+function directLabels({ timeline, time, width }: Frame) {
+  const [row, second] = timeline.rows;
+  return row && !second ? eventLabels(eventsWithin(row.milestones, time), time, width) : [];
+}
+
+/** A fault that stays needs no shade. */
+function faultShade(
+  { faultPeriods, milestones }: TimelineRow,
+  time: Scale,
+  { domain: [y, y2] }: Scale,
+): Marks {
+  const periods = milestones.some(({ type }) => type === 'removal') ? faultPeriods : [];
+  const positions = periods
+    .map(([fromS, toS]) => ({ x: round(clamp(time, fromS)), x2: round(clamp(time, toS)), y, y2 }))
+    .filter(({ x, x2 }) => x < x2);
+  return marks('rect', positions, { color: '$line', opacity: 0.2 });
+}

@@ -1,0 +1,190 @@
+import { formatSystemFailures } from '../answers/failed-runs.js';
+import { meanTrialsWords } from '../answers/impact-words.js';
+import { faultLabels } from '../answers/labels.js';
+import { capitalize, commaList, faultLabel } from '../answers/words.js';
+import { counted } from '../common/counted.js';
+import { MissingData, orEmpty, type Queryable } from '../results/core/query.js';
+import { type Impact, worstFirst } from '../results/derived/impacts.js';
+import { bySystem, systemKey } from '../results/derived/systems.js';
+import { configurationSummaries } from '../results/performance/means.js';
+import { allRuns, splitRunNames } from '../results/runs/run.js';
+import { type Timeline, type TimelineRow, timelineOf } from '../results/runs/timeline.js';
+import {
+  configurationsOverTime,
+  singleRuns,
+  typicalConfigurations,
+} from '../results/runs/timeline-choice.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
+import { type Choices, choicesIn, type Offer, relabel } from './parts/choices.js';
+import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
+import { contentWidth, stackSpec } from './parts/layout.js';
+import { allNames, faultsNamed, settingSentence, systemLabel, systemNames } from './parts/names.js';
+import { type RowHeading, timelineStrips } from './parts/timeline-layout.js';
+import { metricsOf, timelineTitles } from './parts/timeline-panels.js';
+import { faultHeading, outcomeOf, rangeWords, timelineDetails } from './parts/timeline-words.js';
+
+interface TimelinePlot extends Timeline {
+  choices: Choices;
+  leftOut: Impact[];
+  /** For each row, the runs that failed, in words. */
+  failures: string[];
+}
+
+export default figure<TimelinePlot>({
+  name: 'timeline',
+  order: 9.5,
+  title: 'Throughput and latency over time',
+  question: 'How do throughput and latency change when a node is slow or lost, and when do they recover?',
+  ofRun: true,
+  namesDatabase: true,
+  query,
+  isWide: ({ rows }) => rows.length > 2,
+  spec,
+  offer,
+  ...captionsFrom(caption),
+});
+
+async function query(data: Queryable, options: FigureOptions): Promise<TimelinePlot> {
+  const { run, faults = [], xRange } = options;
+  const available = run
+    ? await singleRuns(data, await splitRunNames(data, run))
+    : await configurationsOverTime(data);
+  const named = [...new Set(faults.flatMap((name) => faultsNamed(available, name)))];
+  const usual = run ? available : typicalConfigurations(available);
+  // faults or a range that match nothing here may be meant for another figure. `offer` refuses them if not
+  const chosen = named.length > 0 ? named : usual;
+  const inRange = await timelineOf(data, chosen, xRange);
+  const timeline = inRange.rows.length > 0 ? inRange : await timelineOf(data, chosen);
+  const drawn = configurationsOf(timeline);
+  if (drawn.length === 0) throw new MissingData('neither requests nor a time series of these runs');
+  return {
+    ...timeline,
+    choices: choicesIn(options),
+    leftOut: available.filter((configuration) => !drawn.includes(configuration)),
+    failures: await Promise.all(
+      drawn.map((configuration) => (run ? statusOf : failuresOf)(data, configuration)),
+    ),
+  };
+}
+
+async function failuresOf(data: Queryable, { trials }: Impact): Promise<string> {
+  const summaries = await orEmpty(configurationSummaries(data));
+  const summary = summaries.find((mean) => trials.some(({ run_id }) => run_id === mean.trials[0]?.run_id));
+  return (summary && formatSystemFailures(summary)) || '';
+}
+
+async function statusOf(data: Queryable, { trials }: Impact): Promise<string> {
+  const run = (await allRuns(data)).find(({ run_id }) => run_id === trials[0]?.run_id);
+  return run && run.status !== 'complete' ? `${run.status} run` : '';
+}
+
+function spec(plot: TimelinePlot, widthPx = COLUMN_PX): Spec {
+  const { rows, choices, failures } = plot;
+  const fault = commonFault(plot);
+  // a single row names its fault in its own heading
+  const title = rows.length > 1 ? fault : '';
+  const namesFault = !fault || (!title && !choices.withoutTitle);
+  const headingOf = (row: TimelineRow): RowHeading => {
+    const name = relabel(choices, rowName(row.configuration, plot, namesFault));
+    const outcome = commaList(outcomeOf(row.configuration), failures[rows.indexOf(row)]);
+    return { name, outcome: name ? outcome : capitalize(outcome) };
+  };
+  const strips = timelineStrips(plot, headingOf, choices, contentWidth(widthPx));
+  return stackSpec(strips, relabel(choices, title), caption(plot), widthPx);
+}
+
+function offer(plot: TimelinePlot): Offer {
+  const drawn = configurationsOf(plot);
+  const options = ['faults', 'labels', 'withoutTitle', 'withoutNotes'] as const;
+  return {
+    options: plot.range === plot.choices.xRange ? [...options, 'xRange'] : options,
+    faults: [...drawn, ...plot.leftOut].map(allNames),
+    labels: [
+      [commonFault(plot)],
+      ...drawn.map(allNames),
+      ...drawn.map(systemNames(drawn)),
+      ...timelineTitles(plot),
+    ],
+  };
+}
+
+function caption(plot: TimelinePlot): CaptionParts {
+  const { choices } = plot;
+  const drawn = configurationsOf(plot);
+  const system = bySystem(drawn).length === 1 && drawn[0] && systemLabel(drawn[0], drawn, choices);
+  const trials = trialsSentence(plot);
+  const findings = drawn
+    .filter(outcomeOf)
+    .sort(worstFirst)
+    .slice(0, 3)
+    .map(
+      (row) =>
+        `${rowName(row, plot, true)}: ${outcomeOf(row)}${row.runs.length > 1 ? meanTrialsWords([row]) : ''}.`,
+    );
+  return {
+    subject:
+      metricsOf(plot).length > 1
+        ? 'Throughput and maximum latency (log scale) over time.'
+        : 'Throughput over time.',
+    method: {
+      full: sentences(bySystem(drawn).length <= 3 && settingSentence(drawn, choices), trials),
+      brief: sentences(system && `${system}.`, trials),
+      shorter: [trials],
+    },
+    findings,
+    notes: [leftOutSentence(plot)],
+    details: timelineDetails(plot),
+    choices,
+  };
+}
+
+function configurationsOf({ rows }: Timeline): Impact[] {
+  return rows.map(({ configuration }) => configuration);
+}
+
+/** Empty if the rows differ in their faults. A system without a leader lost another node, which its row says. */
+function commonFault(plot: TimelinePlot): string {
+  const drawn = configurationsOf(plot);
+  const withLeader = drawn.filter(({ leaderless }) => !leaderless);
+  const [first = '', second] = new Set(
+    withLeader.map((configuration) => faultHeading(configuration, plot.choices)),
+  );
+  return second || new Set(drawn.map(faultLabel)).size > 1 ? '' : first;
+}
+
+/** Names a configuration by what tells it from the others. */
+function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean): string {
+  const drawn = configurationsOf(plot);
+  const hasSystems = bySystem(drawn).length > 1;
+  const nameOf = (row: Impact) =>
+    commaList(
+      withFault && faultHeading(row, plot.choices),
+      hasSystems && systemLabel(row, drawn, plot.choices),
+      !withFault && row.leaderless && 'no leader',
+    );
+  const tied = drawn.filter((other) => nameOf(other) === nameOf(configuration));
+  const settingsOf = faultLabels(tied, () => '');
+  const settingsDiffer = new Set(tied.map(settingsOf)).size === tied.length;
+  return commaList(
+    nameOf(configuration),
+    settingsDiffer ? settingsOf(configuration) : configuration.trials[0]?.run_id,
+  );
+}
+
+function trialsSentence({ rows }: Timeline): string {
+  const drawn = rangeWords(rows.map(({ others }) => others.length + 1));
+  const measured = rangeWords(rows.map(({ configuration }) => configuration.trials.length));
+  const each = rows.length > 1 ? ' each' : '';
+  if (measured === '1') return `One run${each}.`;
+  return `${drawn === measured ? drawn : `${drawn} of ${measured}`} trials${each}; outages are means.`;
+}
+
+function leftOutSentence(plot: TimelinePlot): string {
+  const { leftOut, choices } = plot;
+  if (leftOut.length === 0) return '';
+  const drawn = configurationsOf(plot);
+  const absent = leftOut.filter((configuration) => !drawn.map(systemKey).includes(systemKey(configuration)));
+  const names = bySystem(absent).map(([first]) => systemLabel(first, [...drawn, ...absent], choices));
+  const including = names.length > 0 ? `, including all of ${names.join('; ')}` : '';
+  return `Not drawn: ${counted(leftOut.length, 'other configuration')}${including}.`;
+}

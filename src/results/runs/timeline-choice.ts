@@ -1,0 +1,88 @@
+// Which configurations a timeline shows.
+
+import { groupBy } from '../../common/group.js';
+import { faultVariantWords } from '../../vocabulary/fault-labels.js';
+import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
+import type { Queryable } from '../core/query.js';
+import { isOwnLoad } from '../core/setting.js';
+import { isControl } from '../derived/baseline.js';
+import { levelKey } from '../derived/configurations.js';
+import { type Impact, impactByRun, impacts, worstFirst } from '../derived/impacts.js';
+import { losesLeaderOrPeer } from '../derived/leader-losses.js';
+import { bySystem } from '../derived/systems.js';
+import { runsAsTrials } from '../derived/trials.js';
+import { exampleRuns } from './examples.js';
+import { runByName } from './run.js';
+import { storedSeries } from './time-series.js';
+
+const MAX_FAULTS = 5;
+const MAX_IMPORTED = 12;
+
+/** @throws MissingData if no run can be shown over time */
+export async function configurationsOverTime(data: Queryable): Promise<Impact[]> {
+  const stored = await storedSeries(data);
+  const all = stored.size > 0 ? await impacts(data) : [];
+  const withSeries = all.filter(({ trials }) => trials.some(({ run_id }) => stored.has(run_id)));
+  if (withSeries.length > 0) return withSeries;
+  const { runs } = await exampleRuns(data);
+  return singleRuns(
+    data,
+    runs.map(({ run_id }) => run_id),
+  );
+}
+
+/** Makes each run a configuration of its own. @throws UserError for an unknown name */
+export async function singleRuns(data: Queryable, names: readonly string[]): Promise<Impact[]> {
+  const runs = await Promise.all(names.map((name) => runByName(data, name)));
+  const trials = await runsAsTrials(data);
+  const byRun = await impactByRun(data);
+  return runs
+    .flatMap((run) => trials.filter(({ run_id }) => run_id === run.run_id))
+    .map((trial) => {
+      const impact = byRun.get(trial.run_id);
+      return { ...trial, trials: [trial], missed: 0, runs: impact ? [impact] : [], estimates: {}, rows: [] };
+    });
+}
+
+/** All of a few request logs. Otherwise, one fault on several systems, or the worst faults of one system. */
+export function typicalConfigurations(all: readonly Impact[]): Impact[] {
+  if (all.length <= MAX_IMPORTED && all.every(isOwnLoad)) return bySystem(all).flat();
+  const faults = prefer(all, (candidate) => candidate.fault !== NO_FAULT && !isControl(candidate));
+  const underLoad = prefer(faults, ({ inject_at_s }) => (inject_at_s ?? 0) > 0);
+  const ranked = underLoad.toSorted(
+    (a, b) => worstFirst(a, b) || severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity),
+  );
+  if (bySystem(ranked).length > 1) return commonFault(ranked);
+  const byFault = groupBy(ranked, (candidate) =>
+    [faultKey(candidate), isOwnLoad(candidate) && candidate.scenario].join(),
+  );
+  return [...byFault.values()].flatMap((levels) => levels.slice(0, 1)).slice(0, MAX_FAULTS);
+}
+
+/** The fault that most systems have, preferably a loss of the leader, and then the first by name. */
+function commonFault(ranked: readonly Impact[]): Impact[] {
+  const groups = groupBy(ranked, (candidate) => [faultKey(candidate), levelKey(candidate)].join());
+  const candidates = [...groups].map(([name, same]) => ({
+    name,
+    losesLeader: same.some(losesLeaderOrPeer),
+    rows: bySystem(same).map(([worst]) => worst),
+  }));
+  candidates.sort(
+    (a, b) =>
+      b.rows.length - a.rows.length ||
+      Number(b.losesLeader) - Number(a.losesLeader) ||
+      a.name.localeCompare(b.name, 'en'),
+  );
+  return candidates[0]?.rows ?? [];
+}
+
+function faultKey(configuration: Impact): string {
+  return [
+    faultVariantWords(configuration),
+    configuration.leaderless ? 'leader' : configuration.target_role,
+  ].join();
+}
+
+function prefer(all: readonly Impact[], isBetter: (candidate: Impact) => boolean): readonly Impact[] {
+  return all.some(isBetter) ? all.filter(isBetter) : all;
+}

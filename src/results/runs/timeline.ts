@@ -1,0 +1,103 @@
+// The trials of some configurations on one time axis.
+
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { Queryable } from '../core/query.js';
+import { faultWindows } from '../derived/fault-windows.js';
+import { type Impact, isNotBack, outageS } from '../derived/impacts.js';
+import type { Bin } from './bins.js';
+import { faultPeriods, type Milestone, marksByRun, milestonesOf } from './milestones.js';
+import { allRuns } from './run.js';
+import { type AlignedRun, type TimeRange, timeSeries } from './time-series.js';
+
+export interface Timeline {
+  rows: TimelineRow[];
+  range: TimeRange;
+  /** Whether time 0 is the first fault of each run, and not the start of its workload. */
+  startsAtFault: boolean;
+}
+
+export interface TimelineRow {
+  configuration: Impact;
+  /** The trial with the median outage. The milestones and the fault periods are its own. */
+  median: Bin[];
+  others: Bin[][];
+  milestones: Milestone[];
+  faultPeriods: TimeRange[];
+}
+
+/** A configuration without any bin in the range has no row. By default, the range covers all runs. */
+export async function timelineOf(
+  data: Queryable,
+  configurations: readonly Impact[],
+  chosenRange?: TimeRange,
+): Promise<Timeline> {
+  const runs = await alignRuns(data, configurations);
+  const range = chosenRange ?? [
+    Math.min(...runs.map(({ zeroS }) => 0 - zeroS)),
+    Math.max(...runs.map(({ run, zeroS }) => run.duration_s - zeroS)),
+  ];
+  const series = await timeSeries(data, runs, range);
+  const binsOf = ({ run }: AlignedRun) => series.get(run.run_id) ?? [];
+  const rows: TimelineRow[] = [];
+  for (const configuration of configurations) {
+    const trials = trialsByOutage(configuration, runs).filter((trial) => binsOf(trial).length > 0);
+    const median = trials[Math.floor(trials.length / 2)];
+    if (!median) continue;
+    const others = trials.filter((trial) => trial !== median).map(binsOf);
+    rows.push({
+      configuration,
+      median: binsOf(median),
+      others,
+      ...(await eventsOf(data, median, configuration)),
+    });
+  }
+  return { rows, range, startsAtFault: runs.some(({ zeroS }) => zeroS > 0) };
+}
+
+/** The time around the outages of a configuration. Undefined unless every trial had one fault under load, and recovered. */
+export function rangeAroundOutage({ runs, inject_at_s, duration_s, faults }: Impact): TimeRange | undefined {
+  const recoveredS = Math.max(1, ...runs.map(({ back_s }) => back_s ?? Infinity));
+  if (!inject_at_s || inject_at_s < 0 || faults || recoveredS === Infinity) return undefined;
+  return [-Math.min(inject_at_s, recoveredS / 3), Math.min(duration_s - inject_at_s, 1.8 * recoveredS)];
+}
+
+/** Aligns the runs at their faults, if all of these began under load. A run without a fault is shifted like the first that has one. */
+async function alignRuns(data: Queryable, configurations: readonly Impact[]): Promise<AlignedRun[]> {
+  const names = new Set(configurations.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
+  const runs = (await allRuns(data)).filter(({ run_id }) => names.has(run_id));
+  const marks = await marksByRun(data);
+  const onsetOf = (run: AlignedRun['run']) => faultPeriods(run, marks.get(run.run_id) ?? [])[0]?.[0] ?? 0;
+  const faulty = runs.filter(({ fault }) => fault !== NO_FAULT);
+  const [first] = faulty;
+  const canAlign = first && faulty.every((run) => onsetOf(run) > 0 && run.inject_at_s !== 0);
+  return runs.map((run) => ({ run, zeroS: canAlign ? onsetOf(run) || onsetOf(first) : 0 }));
+}
+
+function trialsByOutage({ trials, runs: impacts }: Impact, all: readonly AlignedRun[]): AlignedRun[] {
+  const ranked = impacts.toSorted(
+    (a, b) =>
+      Number(isNotBack(a)) - Number(isNotBack(b)) ||
+      outageS(a) - outageS(b) ||
+      (a.longest_gap_s ?? 0) - (b.longest_gap_s ?? 0),
+  );
+  // a failed run has no impact
+  const names = new Set([...ranked, ...trials].map(({ run_id }) => run_id));
+  return [...names].flatMap((name) => all.find(({ run }) => run.run_id === name) ?? []);
+}
+
+async function eventsOf(
+  data: Queryable,
+  { run, zeroS }: AlignedRun,
+  configuration: Impact,
+): Promise<Pick<TimelineRow, 'milestones' | 'faultPeriods'>> {
+  const marks = (await marksByRun(data)).get(run.run_id) ?? [];
+  const windows = run.faults ? (await faultWindows(data)).get(run.run_id) : undefined;
+  const impact = configuration.runs.find(({ run_id }) => run_id === run.run_id);
+  return {
+    milestones: milestonesOf(run, marks, impact, windows).map(({ type, timeS }) => ({
+      type,
+      timeS: timeS - zeroS,
+    })),
+    faultPeriods: faultPeriods(run, marks).map(([fromS, toS]) => [fromS - zeroS, toS - zeroS]),
+  };
+}
