@@ -1,34 +1,37 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { type Sweep, sweeps } from '../results/derived/sweep.js';
+import type { Sweep } from '../results/derived/sweep.js';
+import { afterFile } from '../tools/testing/after-file.js';
+import { levelPanelsIn } from '../tools/testing/level-marks.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
-import dangerZone from './danger-zone.js';
+import dangerZone, { type DangerZone } from './danger-zone.js';
 
-test('two releases have plots with different titles', async (context) => {
-  const client = await openClientDataset(context);
-  const of = (all: readonly Sweep[], debian_release: string) =>
-    all.map((one) => ({ ...one, debian_release }));
-  const trixie = of(await sweeps(client), 'trixie');
-  const both = [...trixie, ...of(trixie, 'sid')];
-  const titles = (spec: object) =>
-    [...JSON.stringify(spec).matchAll(/"text":"(Network delay[^"]*)"/g)].map(([, title]) => title);
-  assert.deepEqual(titles(dangerZone.spec(trixie)), [
-    'Network delay on the leader',
-    'Network delay on a follower',
-  ]);
-  assert.deepEqual(titles(dangerZone.spec(both)), [
-    'Network delay on the leader, trixie',
-    'Network delay on a follower, trixie',
-    'Network delay on the leader, sid',
-    'Network delay on a follower, sid',
-  ]);
+const plot = (await dangerZone.query(await openClientDataset(afterFile), {})) as DangerZone;
+const leader = plot.sweeps.find(({ target_role, for_s }) => target_role === 'leader' && for_s === 4)!;
+const follower = plot.sweeps.find(({ target_role, for_s }) => target_role === 'follower' && for_s === 4)!;
+
+test('a point is the percentage of the requests that were served in time', () => {
+  const during = { value: 0.3, low: 0.2, high: 0.45, trials: 3 };
+  const points = [{ severity: 50, trials: 3, write: { during, after: null } }];
+  const [panel] = levelPanelsIn(dangerZone.spec({ ...plot, sweeps: [{ ...leader, points }] }));
+  assert.deepEqual(
+    panel?.points.map(({ level, y, y_low, y_high }) => [level, y, y_low, y_high]),
+    [[50, 70, 55, 80]],
+  );
 });
 
-test('a fault on a follower costs nothing only if it was as hard, as long, and in the same setting', async (context) => {
-  const all = await sweeps(await openClientDataset(context));
-  const leader = all.find(({ target_role, for_s }) => target_role === 'leader' && for_s === 4)!;
-  const follower = all.find(({ target_role, for_s }) => target_role === 'follower' && for_s === 4)!;
-  const caption = (changes: Partial<Sweep>) => dangerZone.caption([leader, { ...follower, ...changes }]);
+test('each release has its own panels, with a curve for each role', () => {
+  const sweeps = ['trixie', 'sid'].flatMap((debian_release) =>
+    [leader, follower].map((sweep) => ({ ...sweep, debian_release })),
+  );
+  const [trixie, sid] = levelPanelsIn(dangerZone.spec({ ...plot, sweeps }));
+  assert.match(`${trixie?.text} / ${sid?.text}`, /trixie.* \/ sid/);
+  assert.deepEqual(Object.keys(sid?.curves ?? {}).sort(), ['On a follower', 'On the leader']);
+});
+
+test('a fault on a follower costs nothing only if it was as hard, as long, and in the same setting', () => {
+  const caption = (changes: Partial<Sweep>) =>
+    dangerZone.caption({ ...plot, sweeps: [leader, { ...follower, ...changes }] });
   assert.match(caption({}), /on a follower costs nothing/);
   assert.match(caption({ points: follower.points.slice(-1) }), /on a follower costs nothing/);
   assert.doesNotMatch(caption({ points: follower.points.slice(0, 1) }), /follower/);

@@ -1,13 +1,15 @@
 import { capitalize, commaList, faultWords, onRole } from '../answers/words.js';
+import { uncapitalize } from '../common/capitalize.js';
 import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
 import { campaignAdvice } from '../results/core/setting.js';
 import { levelKey } from '../results/derived/configurations.js';
+import { failoverRuns } from '../results/derived/failover-runs.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { bySystem } from '../results/derived/systems.js';
-import { isMeasured } from '../results/performance/means.js';
+import { isMeasured, type Mean } from '../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
-import { captionsFrom } from './parts/captions.js';
+import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import {
   CHOICE_NAMES,
   type Choices,
@@ -31,7 +33,7 @@ import {
   roleOf,
 } from './parts/fault-choice.js';
 import { faultOffer } from './parts/fault-labels.js';
-import { type FaultPlot, faultCurves, faultStrips } from './parts/fault-plot.js';
+import { faultCurves } from './parts/fault-plot.js';
 import {
   COLUMN_PX,
   type Figure,
@@ -42,6 +44,8 @@ import {
 } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
 import { allNames } from './parts/names.js';
+import { controlSentence, type RolePlot, roleCurves, roleStrips } from './parts/role-curves.js';
+import { hasSeveralSeverityCurves, severityLevels } from './parts/severity-figure.js';
 import { type Measure, requireMeasured, statisticWords, THROUGHPUT } from './parts/statistic.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {
@@ -121,22 +125,13 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
     );
   });
   const ofNodes = roleFigures('node', { throughput: 6.1, latency: 6.2 });
-  return [...ofNodes, ...levels].filter((one) => plotOf(all, one)).map(faultFigure);
+  const ofRoles = [...ofNodes, ...levels].filter((definition) => plotOf(all, definition)).map(faultFigure);
+  return hasSeveralSeverityCurves(all) ? [severityLevels, ...ofRoles] : ofRoles;
 }
 
 function faultFigure(definition: Definition): Figure {
   const { role, measures, faults, ...metadata } = definition;
-  const caption = (plot: RolePlot) => {
-    const hasCurves = faultCurves(plot).length > 0;
-    const subject = `${capitalize(statisticWords(plot.statistic))} ${hasCurves ? 'at each load, ' : ''}${plot.levelsOf ? 'at each level of one' : 'with a'} fault ${onRole(role)}${hasCurves ? '' : ', compared with no fault'}.`;
-    const ownHeading = plot.choices.withoutTitle && labelFor(plot.choices, headingNames(plot, role));
-    return faultCaption(
-      plot,
-      plot.statistic,
-      ownHeading ? `${ownHeading}.` : subject,
-      hasCurves ? '' : undefined,
-    );
-  };
+  const caption = (plot: RolePlot) => roleCaption(plot, role);
   return figure<RolePlot & WithOpenLoops>({
     ...metadata,
     ...captionsFrom(caption),
@@ -146,21 +141,22 @@ function faultFigure(definition: Definition): Figure {
     isWide: (plot) => bySystem(everyFault(plot)).length > 2,
     spec: (plot, widthPx = COLUMN_PX) =>
       stackSpec(
-        faultStrips(plot, contentWidth(widthPx)),
-        relabel(plot.choices, ...headingNames(plot, role)),
+        roleStrips(plot, contentWidth(widthPx)),
+        relabel(plot.choices, ...plotHeadings(plot, role)),
         caption(plot),
         widthPx,
       ),
     offer: (plot) => {
       const { faults, labels } = faultOffer(plot, [plot.statistic]);
+      const curves = roleCurves(plot);
       const unused = [
         plot.statistic === THROUGHPUT && 'statistic',
-        faultCurves(plot).length === 0 && 'yRange',
+        !curves && faultCurves(plot).length === 0 && 'yRange',
       ];
       return {
         options: CHOICE_NAMES.filter((name) => !unused.includes(name)),
         faults,
-        labels: [...labels, headingNames(plot, role)],
+        labels: [...labels, ...(curves?.names ?? []), plotHeadings(plot, role)],
       };
     },
     tables: ({ means, outages, statistic, openLoops }) =>
@@ -168,9 +164,49 @@ function faultFigure(definition: Definition): Figure {
   });
 }
 
-interface RolePlot extends FaultPlot {
-  /** Set for a plot of the levels of this fault. */
-  levelsOf?: string;
+function roleCaption(plot: RolePlot, role: Role): CaptionParts {
+  const { choices, statistic } = plot;
+  const ownHeading = choices.withoutTitle && labelFor(choices, plotHeadings(plot, role));
+  const subject = `${ownHeading || subjectOf(plot, role)}.`;
+  const ofRole = faultCaption(plot, statistic, subject);
+  const curves = roleCurves(plot);
+  if (!curves) return ofRole;
+  const drawn = { ...plot, means: [...new Set([...plot.means, ...curves.means])] };
+  const { details = [], ...ofDrawn } = faultCaption(drawn, statistic, subject);
+  const hasBothRoles = drawn.means.length > plot.means.length;
+  const findings = ofRole.findings.map((finding) =>
+    finding && hasBothRoles ? `${capitalize(onRole(role))}, ${uncapitalize(finding)}` : finding,
+  );
+  return { ...ofDrawn, findings, details: [controlSentence(plot), ...details] };
+}
+
+function subjectOf(plot: RolePlot, role: Role): string {
+  const quantity = capitalize(statisticWords(plot.statistic)).replace('P99', 'p99');
+  const curves = roleCurves(plot);
+  if (curves)
+    return commaList(
+      `${quantity} against ${curves.against}`,
+      `with a fault ${targetWords(plot, role)}`,
+      curves.isRelative && 'relative to no fault',
+    );
+  const fault = `${plot.levelsOf ? 'at each level of one' : 'with a'} fault ${onRole(role)}`;
+  if (faultCurves(plot).length > 0) return `${quantity} at each load, ${fault}`;
+  return `${quantity} ${fault}, compared with no fault`;
+}
+
+/** Returns `on the leader`, or `on the leader or a follower` if both have a curve. */
+function targetWords(plot: RolePlot, role: Role): string {
+  const counterpart = roleCurves(plot)?.means.find(
+    (mean) => roleOf(mean) !== role && roleOf(mean) !== 'control',
+  );
+  return counterpart
+    ? `${onRole(role)} ${onRole(counterpart.target_role).replace('on', 'or')}`
+    : onRole(role);
+}
+
+function plotHeadings(plot: RolePlot, role: Role): Names {
+  const names = headingNames(plot, role);
+  return [names[0].replace(`${onRole(role)}:`, `${targetWords(plot, role)}:`), ...names];
 }
 
 export function headingNames(
@@ -227,8 +263,21 @@ async function queryFaults(
   if (!plot) throw noBarError(usual, choices);
   if (options.shares && !plot.means.some(({ baseline }) => baseline))
     throw new UnmetChoice('ratios need runs without a fault, which the data lacks');
-  requireFewRows(plot);
-  return plot;
+  const onCurves = roleCurves(plot)?.means ?? [];
+  requireFewRows({ ...plot, means: plot.means.filter((mean) => !onCurves.includes(mean)) });
+  if (onCurves.length === 0) return plot;
+  return {
+    ...plot,
+    counterparts: counterpartsOf(plot, all, definition.role),
+    failovers: await failoverRuns(data),
+  };
+}
+
+function counterpartsOf({ levelsOf, choices }: RolePlot, all: Faults, role: Role): readonly Mean[] {
+  if (role === 'node') return [];
+  const otherRole = role === 'leader' ? 'follower' : 'leader';
+  const ofOtherRole = filterFaults(all, (item) => item.fault === levelsOf && roleOf(item) === otherRole);
+  return chooseFaults(ofOtherRole, choices).means;
 }
 
 export function noBarError(available: Faults, { faults = [], kind, statistic }: Choices): UnmetChoice {

@@ -1,10 +1,12 @@
 import { capitalize } from '../common/capitalize.js';
 import { MissingData } from '../results/core/query.js';
 import { type CaptionParts, captionsFrom, methodSentences } from './parts/captions.js';
-import { curvePanel } from './parts/curve-panel.js';
+import { choicesIn } from './parts/choices.js';
+import { curvePanel, MAX_CURVES, seriesStyle } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { beside, contentWidth, GAP_PX, stackSpec } from './parts/layout.js';
-import { loadPanels } from './parts/load-panels.js';
+import { beside, chunks, contentWidth, GAP_PX, type Strip, stackSpec } from './parts/layout.js';
+import { legend } from './parts/legend.js';
+import { type LoadSeries, loadPanels } from './parts/load-panels.js';
 import {
   hasSeveralLoads,
   type LoadPlot,
@@ -16,6 +18,7 @@ import {
   statisticsOf,
 } from './parts/load-plot.js';
 import { statisticWords } from './parts/statistic.js';
+import { warningLines } from './parts/warning-lines.js';
 
 export default figure<LoadPlot>({
   name: 'load-curve',
@@ -23,27 +26,45 @@ export default figure<LoadPlot>({
   title: 'Throughput and latency by load',
   question: 'At which load does throughput stop growing, and waiting begin?',
   namesDatabase: true,
-  query: async (data) => {
+  query: async (data, options) => {
     const plot = await loadPlot(data, {}, 'mean_ms');
     if (!hasSeveralLoads(plot)) throw new MissingData('fewer than two loads without a fault');
-    return plot;
+    const { withoutTitle, withoutNotes } = options;
+    return { ...plot, choices: choicesIn({ withoutTitle, withoutNotes }) };
   },
   spec: (plot, widthPx = COLUMN_PX) => {
-    const columns = statisticsOf(plot).map((statistic) => loadPanels(seriesOf(plot), 'load', statistic, {}));
-    const width = (contentWidth(widthPx) + GAP_PX) / columns.length - GAP_PX;
-    const length = Math.max(...columns.map((panels) => panels.length));
-    const strips = Array.from({ length }, (_, row) =>
-      beside(
-        ...columns
-          .flatMap((panels) => panels[row] ?? [])
-          .map((panel) => curvePanel({ ...panel, height: 90, marginPx: 40 }, width)),
-      ),
-    );
+    const width = contentWidth(widthPx);
+    const strips = [
+      ...chunks(seriesOf(plot), MAX_CURVES).flatMap((series) => gridOf(plot, series, width)),
+      ...warningLines([...(plot.failed ?? []), ...plot.curves.flat()], width),
+    ];
     return stackSpec(strips, '', caption(plot), widthPx);
   },
   tables: loadCsv,
   ...captionsFrom(caption),
 });
+
+/** A column for each statistic, a row for each operation type, and one legend. */
+function gridOf(plot: LoadPlot, series: readonly LoadSeries[], width: number): Strip[] {
+  const columns = statisticsOf(plot).map((statistic) => loadPanels(series, 'load', statistic, {}));
+  const panelPx = (width + GAP_PX) / columns.length - GAP_PX;
+  const labels = [...new Set(series.map(({ label }) => label))];
+  const sharesLegend = labels.length > 1 && labels.length === series.length;
+  const length = Math.max(...columns.map((panels) => panels.length));
+  const rows = Array.from({ length }, (_, row) => {
+    const strips = columns
+      .flatMap((panels) => panels[row] ?? [])
+      .map((panel) =>
+        curvePanel({ ...panel, height: 90, marginPx: 40, isUnlabelled: sharesLegend }, panelPx),
+      );
+    return beside(...strips);
+  });
+  const entries = labels.map((label, i) => {
+    const { colour, shape } = seriesStyle(i);
+    return { label, style: { color: colour, shape } };
+  });
+  return sharesLegend ? [...rows, legend(entries, width)] : rows;
+}
 
 function caption(plot: LoadPlot): CaptionParts {
   return {
@@ -51,6 +72,6 @@ function caption(plot: LoadPlot): CaptionParts {
     method: methodSentences(plot.curves.flat(), {}),
     findings: [plateauSentence(plot)],
     notes: loadNotes(plot),
-    choices: {},
+    choices: plot.choices,
   };
 }

@@ -86,7 +86,7 @@ test('labels reach the picture and the caption', async () => {
 
 test('on a log axis, each bar is a dot inside the picture', async () => {
   const { points = [], width } = await layoutAt(
-    await specOf(data, 'cpu-levels', { scale: 'log', without2022: true }),
+    await specOf(data, 'leader-throughput', { faults: ['cpu-contention'], scale: 'log', without2022: true }),
   );
   assert.equal(points.filter(({ left, right }) => left > 0 && right < width).length, 4);
 });

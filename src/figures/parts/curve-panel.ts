@@ -46,6 +46,8 @@ export interface Curve {
   /** Chooses its colour and marker. */
   style: number;
   points: readonly CurvePoint[];
+  /** Single trials, as faint dots. */
+  trials?: readonly CurvePoint[];
 }
 
 export interface CurvePanel {
@@ -65,10 +67,11 @@ const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'triangle-down', '
 export const MAX_CURVES = SHAPES.length;
 const CAP_PX = 2;
 
-const styleOf = ({ style }: Curve) => ({
-  colour: SERIES_COLOURS[style % MAX_CURVES],
-  shape: SHAPES[style % MAX_CURVES],
+export const seriesStyle = (index: number): Record<'colour' | 'shape', string> => ({
+  colour: SERIES_COLOURS[index % MAX_CURVES] ?? '$strong',
+  shape: SHAPES[index % MAX_CURVES] ?? 'circle',
 });
+const styleOf = ({ style }: Curve) => seriesStyle(style);
 
 export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
   const { x, y, heading = '', height = 120 } = panel;
@@ -81,7 +84,9 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
   const isInside = (point: CurvePoint) =>
     clamp(x, point.x.value) === point.x.value && clamp(y, point.y.value) === point.y.value;
   const curves = panel.curves.map((curve) => ({ ...curve, points: curve.points.filter(isInside) }));
-  const outside = panel.curves.flatMap(({ points }) => points).filter((point) => !isInside(point)).length;
+  const outside = panel.curves
+    .flatMap(({ points, trials = [] }) => [...points, ...trials])
+    .filter((point) => !isInside(point)).length;
   const frame = { x, y, width, height };
 
   const errorBars = curves.flatMap((curve) =>
@@ -125,6 +130,11 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
       };
     }),
   );
+  const trialDots = curves.flatMap((curve) =>
+    (curve.trials ?? [])
+      .filter(isInside)
+      .map((trial) => ({ x: round(trial.x.value), y: round(trial.y.value), colour: styleOf(curve).colour })),
+  );
 
   const xTitle = linesOf(x.title ?? '', width);
   const encoding = {
@@ -136,6 +146,7 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
     color: OWN_COLOUR,
   };
   const layer = layersWithRows([
+    { data: { values: trialDots }, mark: { type: 'circle', size: 7, opacity: 0.4 }, encoding },
     {
       data: { values: errorBars },
       mark: { type: 'rule', strokeWidth: 0.6, opacity: 0.5 },
@@ -222,14 +233,18 @@ function labelsBeside(
     }),
     ...errorBars.map((line) => ({ from: at(line.x, line.y), to: at(line.x2, line.y2), cost: 40 })),
   ];
-  const all = [...anchors, ...ends.map((end) => ({ ...end, text: end.curve.label }))];
+  const trials = curves
+    .flatMap((curve) => curve.trials ?? [])
+    .map(({ x, y }) => ({ text: '', position: at(x.value, y.value) }));
+  const unnamed = [...trials, ...anchors];
+  const all = [...unnamed, ...ends.map((end) => ({ ...end, text: end.curve.label }))];
   const offsets = placeLabels(
     all.map(({ text }) => text),
     [{ width, height, points: all.map(({ position }) => position), lines }],
   );
-  if (offsets.slice(anchors.length).includes(null)) return undefined;
+  if (offsets.slice(unnamed.length).includes(null)) return undefined;
   return all.flatMap(({ text, position: [x, y] }, i): TextLine | [] => {
-    const [offset, isName] = [offsets[i], i >= anchors.length];
+    const [offset, isName] = [offsets[i], i >= unnamed.length];
     if (!offset) return [];
     return {
       text,

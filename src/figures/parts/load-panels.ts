@@ -13,18 +13,20 @@ import { type CurvePanel, type CurvePoint, MAX_CURVES } from './curve-panel.js';
 import { kindsIn } from './kinds.js';
 import { chunks } from './layout.js';
 import { exactly } from './scale-estimate.js';
-import { axisNames, type Statistic, THROUGHPUT } from './statistic.js';
+import { axisNames, type Statistic, type THROUGHPUT } from './statistic.js';
 import { scaleFor } from './ticks.js';
+import { valueScale } from './value-axis.js';
 
 /** A system, a variant or a fault at each of its loads. */
 export interface LoadSeries {
   label: string;
   points: readonly Mean[];
+  /** Draws each trial in place of error bars. */
+  showsTrials?: boolean;
 }
 
 /** On a longer curve, only the first, second, fourth, eighth … and the last point get a label and error bars, which would bury it. */
 export const MAX_MARKED_POINTS = 8;
-const MAX_LINEAR_RATIO = 20;
 
 export const loadText = (mean: Mean): string =>
   mean.arrivals === 'open' ? `${number(loadOf(mean))}/s` : counted(loadOf(mean), 'worker');
@@ -47,26 +49,20 @@ export function loadPanels(
   const panelKey = ({ kind, arrivals }: Mean) => `${kind} ${x === 'load' && arrivals === 'open'}`;
   return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
     const curves = all
-      .map(({ label, points }) => ({
-        label,
-        points: curvePoints(
-          points.filter((mean) => panelKey(mean) === key),
-          x,
-          y,
-        ),
-      }))
+      .map(({ label, points, showsTrials }) => {
+        const own = points.filter((mean) => panelKey(mean) === key);
+        return {
+          label,
+          ...(showsTrials ? withTrials(own, x, y) : { points: curvePoints(own, x, y), trials: [] }),
+        };
+      })
       .filter(({ points }) => points.length > 0);
-    const points = curves.flatMap((curve) => curve.points);
+    const points = curves.flatMap((curve) => [...curve.points, ...curve.trials]);
     if (!first || points.length === 0) return [];
-    const heights = points.map((point) => point.y.value);
-    const isSpread =
-      y !== THROUGHPUT &&
-      Math.min(...heights) > 0 &&
-      Math.max(...heights) > MAX_LINEAR_RATIO * Math.min(...heights);
-    const yScale = scaleFor(
+    const yScale = valueScale(
       points.map((point) => point.y),
-      choices.scale ? choices.scale === 'log' : isSpread,
-      choices.yRange,
+      y,
+      choices,
     );
     const loadTitle = first.arrivals === 'open' ? 'Offered load (requests/s)' : 'Workers';
     const axes = {
@@ -83,18 +79,44 @@ export function loadPanels(
         title: commaList(relabel(choices, ...axisNames(y, first.kind)), yScale.isLog && 'log scale'),
       },
     };
+    const highestLoad = Math.max(...points.map(({ load = 0 }) => load));
     const keepsStyles =
       labels.length <= MAX_CURVES && new Set(curves.map(({ label }) => label)).size === curves.length;
     return chunks(curves, MAX_CURVES).map((group) => ({
       ...axes,
       heading: kindsIn(means).length > 1 ? `${capitalize(first.kind)}s` : '',
-      curves: group.map(({ label, points }, i) => ({
+      curves: group.map(({ label, points, trials }, i) => ({
         label,
+        trials,
         style: keepsStyles ? labels.indexOf(label) : i,
-        points: group.length > 3 ? points.map((point) => ({ ...point, text: '' })) : points,
+        points: group.length > 1 ? withFewTexts(points, highestLoad) : points,
       })),
     }));
   });
+}
+
+/** Loads would crowd the names of several curves. The note gives their range, so only a curve that ends early names its last. */
+function withFewTexts(points: readonly CurvePoint[], highestLoad: number): CurvePoint[] {
+  const keepsText = (point: CurvePoint) => point === points.at(-1) && point.load !== highestLoad;
+  return points.map((point) => (keepsText(point) ? point : { ...point, text: '' }));
+}
+
+/** A line through all noisy means would zigzag, so it joins only the marked loads. */
+function withTrials(
+  means: readonly Mean[],
+  xName: 'load' | typeof THROUGHPUT,
+  yName: Statistic,
+): Record<'points' | 'trials', CurvePoint[]> {
+  const points = curvePoints(means, xName, yName)
+    .filter(({ hidesErrorBars }) => !hidesErrorBars)
+    .map((point) => ({ ...point, x: exactly(point.x.value), y: exactly(point.y.value) }));
+  const trials = means.flatMap((mean) =>
+    mean.rows.flatMap((row) => {
+      const [x, y] = [xName === 'load' ? loadOf(mean) : row[xName], row[yName]];
+      return x === null || y === null ? [] : { x: exactly(x), y: exactly(y) };
+    }),
+  );
+  return { points, trials };
 }
 
 function curvePoints(

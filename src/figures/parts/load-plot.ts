@@ -26,6 +26,7 @@ import type { CurvePanel } from './curve-panel.js';
 import { kindsIn, withoutRareWrites } from './kinds.js';
 import { type LoadSeries, loadPanels, loadText, variantOf } from './load-panels.js';
 import { systemLabel } from './names.js';
+import { variantOrder } from './parameter-rows.js';
 import { requireMeasured, type Statistic, statisticsFor, THROUGHPUT } from './statistic.js';
 
 export interface LoadPlot {
@@ -92,26 +93,38 @@ export function seriesOf({ curves, choices }: LoadPlot): LoadSeries[] {
     );
     return { label: label && relabel(choices, label), points: curves[i] ?? [] };
   });
-  return series.sort((a, b) => naturalOrder(a.label, b.label));
+  return series.sort(seriesOrder);
+}
+
+function seriesOrder(a: LoadSeries, b: LoadSeries): number {
+  const [[ofA], [ofB]] = [a.points, b.points];
+  const amongVariants = ofA && ofB && systemKey(ofA) === systemKey(ofB) && variantOrder(ofA, ofB);
+  return amongVariants || naturalOrder(a.label, b.label);
 }
 
 /** Latency against throughput. If only one of them was measured, it is plotted against the load. */
-export function baselinePanels(plot: LoadPlot): CurvePanel[] {
+export function baselinePanels(plot: LoadPlot, showsTrials = false): CurvePanel[] {
   const [first = THROUGHPUT, second] = statisticsOf(plot);
   const series = seriesOf(plot).map(({ label, points }) => ({
     label,
+    showsTrials,
     points: points.filter(({ kind }) => hasCurve(plot, kind)),
   }));
   return loadPanels(series, second ? THROUGHPUT : 'load', second ?? first, plot.choices);
 }
 
-export function loadNotes({ curves, leftOut, failed = [] }: LoadPlot): string[] {
+export function loadNotes(plot: LoadPlot): string[] {
+  const { curves, leftOut, failed = [] } = plot;
   const named =
     leftOut.length > 2 ? `${leftOut.length} other configurations without a fault` : leftOut.join('; ');
   const failures = failed.map(
     (mean) => `${configurationLabel(mean)}, ${mean.kind}s: ${formatNoTrials(mean)}.`,
   );
-  return [...failures, ...caveats(curves.flat(), loadText), named && `Not drawn: ${named}.`];
+  return [
+    ...failures,
+    ...caveats(curves.flat(), loadText, false, statisticsOf(plot)),
+    named && `Not drawn: ${named}.`,
+  ];
 }
 
 /** A further load may add this much throughput, at the upper end of its interval, to a curve that has levelled off. */

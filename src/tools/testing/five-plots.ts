@@ -7,6 +7,7 @@ import { captionsOf, type FigureOptions, type Queryable } from '../../figures/pa
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { severityWords } from '../../vocabulary/faults.js';
 import { barsIn, curvesIn } from './drawn-marks.js';
+import { levelPanelsIn } from './level-marks.js';
 import { ingestLogs } from './logs.js';
 
 export async function specOf(data: Queryable, name: string, options: FigureOptions = {}) {
@@ -58,6 +59,11 @@ export async function assertMarksAreMeans(
       }
       continue;
     }
+    marks += assertLevelsAreRatios(
+      spec,
+      name,
+      all.filter((mean) => mean.workers === workers),
+    );
     for (const [i, { axis, rows }] of barsIn(spec).entries()) {
       const column = axis.title?.includes('/s') ? 'per_s' : axis.title?.includes('99') ? 'p99_ms' : 'mean_ms';
       const roles = ['none', name.startsWith('follower') ? 'follower' : 'leader'];
@@ -78,6 +84,23 @@ export async function assertMarksAreMeans(
         marks++;
       }
     }
+  }
+  return marks;
+}
+
+/** For the curves of `cpu-levels` and `memory-levels`. Returns the number of marks, with the line of the baseline. */
+function assertLevelsAreRatios(spec: object, name: string, all: readonly Means[]): number {
+  const fault = name === 'cpu-levels' ? 'cpu-contention' : 'memory-limit';
+  let marks = 0;
+  for (const [i, { points, text }] of levelPanelsIn(spec).entries()) {
+    const ofKind = all.filter(({ kind, target_role }) => kind === KINDS[i] && target_role !== 'follower');
+    const baseline = ofKind.find((mean) => mean.fault === 'none')?.per_s ?? Number.NaN;
+    assert.ok(isRounded(text.replace(/.*No fault: /, ''), baseline), text);
+    for (const { level, y } of points) {
+      const truth = ofKind.find((mean) => mean.fault === fault && mean.severity === level);
+      assertNear((y / 100) * baseline, truth?.per_s ?? Number.NaN, `${name}, ${level}`);
+    }
+    marks += points.length + 1;
   }
   return marks;
 }

@@ -52,7 +52,7 @@ const LEGENDS: Record<string, Record<string, string[]>> = {
     'leader-or-follower': ['On the leader', 'On a follower'],
   },
   'leader-lost': { 'outage-anatomy': ['no leader', 'clients still wait', 'some responses'] },
-  lengths: { 'danger-zone': ['% not served within 1 s, by the severity of the fault'] },
+  lengths: { 'danger-zone': ['Writes served within 1 s', 'On the leader, for 30 s'] },
 };
 
 test.for([
@@ -62,7 +62,7 @@ test.for([
   ['settings', 7],
   ['silent-loss', 5],
   ['slow-follower', 8],
-  ['sweeps', 20],
+  ['sweeps', 21],
   ['lengths', 4],
   ['partial-failures', 5],
   ['releases', 13],
