@@ -300,3 +300,13 @@ test('a palette’s `measured` colours the leader’s bars, unless they stand be
   assert.equal(await countOwnBars('leader-throughput'), 2);
   assert.equal(await countOwnBars('leader-or-follower'), 1);
 });
+
+test('a bar says so if only some of its trials have its statistic', async (t) => {
+  const data = await openTotals(
+    t,
+    'fault,role,throughput,mean_ms\nnone,,100,2\nScan,leader,50,4\nScan,leader,52,',
+  );
+  assert.deepEqual(cellTextsIn(await specOf(data, 'leader-latency')), [
+    ['No fault: 2 ms', 'Scan: 2.0×, 1 of 2 trials'],
+  ]);
+});

@@ -86,9 +86,20 @@ test('a configuration without a bar keeps a row that says why', async () => {
   assertTells(etcd?.join(), 'No fault: over 1% failed', '50 MB: 5 ms', 'no baseline', 'Crash: not measured');
 });
 
-test('the picture has one line of notes, and the short caption has the caveats', async () => {
+test('only the long caption repeats a warning that stands at its row', async () => {
   assert.match(notesIn(await specOf(troubled, 'leader-throughput')), /100 requests\/s\. One trial each\.$/);
-  assertTells(await captionOf(troubled, 'leader-throughput'), 'below its resource limit', '100 MB');
+  assert.doesNotMatch(await captionOf(troubled, 'leader-throughput'), /resource limit/);
+  assertTells(await captionOf(troubled, 'leader-throughput', 'long'), 'below its resource limit', '100 MB');
+});
+
+test('the line of notes says so if an outage has fewer trials than the bars', async (t) => {
+  const uneven = await openDatasetOfLoads(t, {
+    healthy: {},
+    first: { run: memory(50, { trial: 1 }) },
+    second: { run: memory(50, { trial: 2 }) },
+    crash: { outage: { fromS: 5, toS: 9 }, run: on('leader', 'crash', { inject_at_s: 5 }) },
+  });
+  assertTells(notesIn(await specOf(uneven, 'leader-throughput')), '2 trials', 'Outage: one run');
 });
 
 test('the caption has lost writes first', async () => {

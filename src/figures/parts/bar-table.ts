@@ -116,7 +116,9 @@ function rowSize(labelLines: number, cells: readonly PlacedCell[]): Pick<Measure
   const below = Math.max(0, ...withBar.map(({ lines, barLine }) => lines.length - 1 - barLine));
   const lineCount = Math.max(labelLines, above + 1 + below, ...cells.map(({ lines }) => lines.length));
   const height = lineCount * LINE_PX + ROW_GAP_PX;
-  return { height, barPx: (height + (above - below) * LINE_PX) / 2 };
+  // the gap shows which of two bars a warning between them belongs to
+  const gapPx = below > 0 ? ROW_GAP_PX : 0;
+  return { height: height + gapPx, barPx: (height + (above - below) * LINE_PX) / 2 };
 }
 
 const textCell = (text: string, width: number): PlacedCell => ({
@@ -207,6 +209,7 @@ function cellTexts({ bar, lines, barLine, dx }: PlacedCell, row: PlacedRow): Tex
   const top = bar ? row.top + row.barPx - (barLine + 0.5) * LINE_PX : textTop(row, lines.length);
   return textLines(lines, top)
     .map((line, i) => ({ label: row.label, ...line, dx: i === barLine ? dx : 0 }))
+    .map((line, i) => (bar && i > barLine ? { ...line, colour: '$muted' } : line))
     .filter(({ text }) => text);
 }
 

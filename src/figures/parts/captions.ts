@@ -23,7 +23,7 @@ export function sentences(...all: (string | false | undefined)[]): string {
 }
 
 /** The system, the load, the trials and the error bars. */
-interface Method {
+export interface Method {
   /** For the caption. */
   full: string;
   /** For the line below the picture. */

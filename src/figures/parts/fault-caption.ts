@@ -8,6 +8,7 @@ import {
   trialsWordsOf,
 } from '../../answers/impact-words.js';
 import { commaList, isUnclear, levelLabel, onRole } from '../../answers/words.js';
+import { capitalize } from '../../common/capitalize.js';
 import { counted } from '../../common/counted.js';
 import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
@@ -15,8 +16,10 @@ import { exceedsControl } from '../../results/performance/harm.js';
 import { isMeasured, type Mean } from '../../results/performance/means.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { type CaptionParts, caveats, methodSentences, sentences } from './captions.js';
+import { type CaptionParts, caveats, type Method, methodSentences, sentences } from './captions.js';
+import { caveatWords } from './caveat-words.js';
 import { labelFor } from './choices.js';
 import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './fault-choice.js';
 import { rowLabels } from './fault-labels.js';
@@ -30,6 +33,9 @@ import {
   statisticWords,
   THROUGHPUT,
 } from './statistic.js';
+
+/** The picture shows this at its mark, so the short caption does not repeat it. */
+const BELOW_LIMIT = capitalize(caveatWords(NOTES.belowLimit));
 
 /** Describes a plot of faults. The findings are about the first of the drawn statistics, and the caveats about all. */
 export function faultCaption(
@@ -60,15 +66,21 @@ export function faultCaption(
   if (loss && someLostWords(loss.runs)) findings.reverse();
   const drawn = withBaselines(means);
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
+  const method = methodSentences(
+    drawn,
+    choices,
+    means.some(({ baseline }) => baseline) ? scope : '',
+    statistic,
+  );
   return {
     subject: subject.replace('no fault', (usual) => labelFor(choices, NO_FAULT_NAMES) ?? usual),
     choices,
-    method: methodSentences(drawn, choices, means.some(({ baseline }) => baseline) ? scope : '', statistic),
+    method: withOutageTrials(method, faults),
     findings,
     notes: [
       fractionsNote(means),
       loss ? `Outages: ${trialsWordsOf(outages)}${ownLoadWords(outages, drawn)}.` : '',
-      ...caveats(drawn, nameOf, false, statistics),
+      ...caveats(drawn, nameOf, false, statistics).filter((note) => !note.startsWith(BELOW_LIMIT)),
     ],
     details: [
       ...caveats(drawn, nameOf, true, statistics),
@@ -77,6 +89,19 @@ export function faultCaption(
         : '',
       hasRareWrites ? 'The few writes of a read workload are not drawn.' : '',
     ],
+  };
+}
+
+/** The line below the picture must not suggest that the outages have as many trials as the bars. */
+function withOutageTrials(method: Method, { means, outages }: ChosenFaults): Method {
+  if (outages.length === 0 || trialsWordsOf(outages) === trialsWordsOf(means.filter(isMeasured)))
+    return method;
+  const outageTrials = `Outage: ${trialsWordsOf(outages).replace('mean of ', '')}.`;
+  const { brief, shorter = [] } = method;
+  return {
+    ...method,
+    brief: sentences(brief, outageTrials),
+    shorter: shorter.flatMap((line) => [sentences(line, outageTrials), line]),
   };
 }
 

@@ -130,8 +130,9 @@ function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRe
   const [mean, ratio] = [item.means[statistic], item.ratios[statistic]];
   if (!mean) return { text: absenceText(item, statistic) };
   const amount = amountText(statistic, mean.value);
+  const someTrials = mean.trials < item.rows.length && `${mean.trials} of ${item.rows.length} trials`;
   const cell = {
-    warning: formatRowWarnings(item),
+    warning: commaList(formatRowWarnings(item), someTrials),
     colour: BAR_COLOURS[isBaseline ? 'control' : roleOf(item)],
   };
   const unit = statistic === THROUGHPUT ? 100 : 1;

@@ -51,7 +51,7 @@ test('a run in which the leader was replaced counts, and its row says how often 
   ]);
   const data = await study(context, trials);
   assert.match(await performanceText(data), /writes +3 +450 .*the leader was replaced in 2 of 3 trials/s);
-  assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /50%, new leader in 2 of 3/);
+  assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /50% new leader in 2 of 3/);
 });
 
 test.for([
