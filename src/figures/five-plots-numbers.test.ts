@@ -249,6 +249,22 @@ test('the overview shows a mild level that does more harm, but the hardest level
   ]);
 });
 
+test('a mild level replaces the hardest in the overview only if their intervals do not overlap', async (t) => {
+  const data = await openTotals(
+    t,
+    `fault,target_role,severity,block,kind,throughput,mean_ms
+    ${trials('none,,', 100, 0, 2, 0)}
+    ${trials('network-delay,leader,10', 50, 1, 2, 0)}
+    ${trials('network-delay,leader,100', 70, 1, 2, 0)}
+    ${trials('network-delay,follower,10', 50, 1, 2, 0)}
+    ${trials('network-delay,follower,100', 70, 10, 2, 0)}`,
+  );
+  assert.deepEqual(cellTextsIn(await specOf(data, 'overview'))[0]?.slice(1), [
+    'Network delay, 10 ms: 50%',
+    'Network delay, 100 ms: 70%',
+  ]);
+});
+
 test('a caption reports only an effect that is larger than the control’s', async (t) => {
   const data = await openTotals(
     t,

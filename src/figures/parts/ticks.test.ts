@@ -34,3 +34,11 @@ test('a tick that a user adds to a spec gets a label', async () => {
   const spec = { data: { values: [{ ratio: 1 }] }, mark: 'point', encoding: { x: { field: 'ratio', ...x } } };
   assert.match((await renderSpec(spec as Spec)).svg, />0<.*>limit<.*>1,250\.5×</s);
 });
+
+test('an axis that begins below 0 has round ticks', () => {
+  const ticks = horizontalTicks({ domain: [-2.47, 9.9], isLog: false }, 600);
+  assert.deepEqual(
+    ticks.map(([value]) => value),
+    [-2, 0, 2, 4, 6, 8],
+  );
+});

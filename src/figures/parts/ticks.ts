@@ -146,7 +146,7 @@ function tickSets({ domain, isLog }: Scale): number[][] {
 }
 
 function linearSets([min, max]: Scale['domain']): number[][] {
-  const range = [(max - min) / MAX_TICKS, (max - min) / 2] as const;
+  const range = [(max - min) / (MAX_TICKS + 1), (max - min) / 2] as const;
   const widest = roundNumbers(range, [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9]).slice(-2);
   return [...roundNumbers(range, [1, 2, 5]), ...widest].map((step) => {
     const first = Math.ceil(min / step);

@@ -9,34 +9,45 @@ type Level = readonly Mean[];
 
 /** Slowdowns within this factor of each other are a tie. */
 const TIE_FACTOR = 1.1;
-/** A larger slowdown counts even if its confidence interval includes no change, as it does when only some trials suffer. */
+/** A larger difference counts even if the confidence intervals overlap, as they do when only some trials suffer. */
 const MAX_NOISE_FACTOR = 3;
 
-/** Returns the level with the largest slowdown in any of the metrics. In a tie, the earlier one wins. */
+/** Half the throughput, or twice the latency, is a slowdown of 2. */
+type Slowdown = Record<'value' | 'low' | 'high', number>;
+
+/** Returns the level with the largest slowdown in any of the metrics. Without a clear difference, the earlier one wins. */
 export function mostHarmfulLevel(levels: readonly Level[], metrics: readonly Metric[]): Level {
   let worst = levels[0] ?? [];
-  for (const level of levels.slice(1))
-    if (largestSlowdown(level, worst, metrics) > TIE_FACTOR * largestSlowdown(worst, level, metrics))
-      worst = level;
+  for (const level of levels.slice(1)) if (isClearlyWorse(level, worst, metrics)) worst = level;
   return worst;
 }
 
-/** Only counts what the rival has too, which must not seem harmless because its p99 falls on failed requests. */
-function largestSlowdown(level: Level, rival: Level, metrics: readonly Metric[]): number {
-  const slowdowns = level.flatMap((mean) => {
+/** Only compares what both have: a level must not seem harmless because its p99 falls on failed requests. */
+function isClearlyWorse(level: Level, rival: Level, metrics: readonly Metric[]): boolean {
+  const pairs = level.flatMap((mean) => {
     const counterpart = rival.find(({ kind }) => kind === mean.kind);
-    return metrics.filter((metric) => counterpart?.ratios[metric]).map((metric) => slowdownOf(mean, metric));
+    return metrics.flatMap((metric) => {
+      const own = slowdownOf(mean, metric);
+      const other = counterpart && slowdownOf(counterpart, metric);
+      return own && other ? { own, other } : [];
+    });
   });
-  return Math.max(1, ...slowdowns);
+  const worstOfRival = Math.max(1, ...pairs.map(({ other }) => other.value));
+  return pairs.some(({ own, other }) => {
+    const isSignificant = own.low > Math.max(1, other.high);
+    return own.value > (isSignificant ? TIE_FACTOR : MAX_NOISE_FACTOR) * worstOfRival;
+  });
 }
 
-/** Half the throughput, or twice the latency, is a slowdown of 2. */
-function slowdownOf({ ratios }: Mean, metric: Metric): number {
+function slowdownOf({ ratios }: Mean, metric: Metric): Slowdown | undefined {
   const ratio = ratios[metric];
-  if (!ratio) return 1;
-  const slowdown = metric === 'throughput_per_s' ? 1 / ratio.value : ratio.value;
-  const isSignificant = (ratio.low ?? ratio.value) > 1 || (ratio.high ?? ratio.value) < 1;
-  return isSignificant || slowdown > MAX_NOISE_FACTOR ? slowdown : 1;
+  if (!ratio) return undefined;
+  const { value } = ratio;
+  const low = ratio.low ?? value;
+  const high = ratio.high ?? value;
+  return metric === 'throughput_per_s'
+    ? { value: 1 / value, low: 1 / high, high: 1 / low }
+    : { value, low, high };
 }
 
 /** Whether the whole confidence interval of a ratio is further from 1 than the ratio of its control among `all`, in either direction. */
