@@ -6,7 +6,12 @@ import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset, queryFigureInAny } from '../tools/testing/open-client.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { figures } from './index.js';
-import { captionsOf } from './parts/figure.js';
+import { checkChoices } from './output/check-choices.js';
+import { COLUMN_PX, captionsOf, type FigureOptions } from './parts/figure.js';
+import { textsOf } from './parts/notes.js';
+import { withTextOptions } from './parts/text-options.js';
+import { textPx } from './parts/wrap.js';
+import { MIN_FONT_PX } from './render/theme.js';
 
 const benchmark = await openSynthetic(afterFile, { operations: 60_000 });
 const client = await openClientDataset(afterFile);
@@ -44,6 +49,28 @@ for (const figure of figures) {
     assert.ok(captions.short.split(/\s+/).length <= 60, captions.short);
   });
 }
+
+for (const figure of figures.filter(({ drawnAs }) => !drawnAs))
+  test(`${figure.name}: has one line of notes, and leaves its title and notes to the caption on request`, async () => {
+    const draw = async (options: FigureOptions) => {
+      await checkChoices([figure], async () => client, options);
+      const answer = await queryFigureInAny(
+        { ...figure, query: (data) => figure.query(data, options) },
+        benchmark,
+        client,
+      );
+      const shown = withTextOptions(figure, { ...options, datasetNote: 'mine' });
+      return { ...textsOf(shown.spec(answer)), caption: captionsOf(shown, answer).short };
+    };
+    const [line = '', ...moreLines] = (await draw({})).notes;
+    assert.deepEqual(moreLines, []);
+    assert.match(line, /Dataset: mine\.$/);
+    assert.ok(textPx(line, MIN_FONT_PX) < COLUMN_PX, line);
+
+    const bare = await draw({ withoutTitle: true, withoutNotes: true });
+    assert.deepEqual([bare.heading, bare.notes], [[], []]);
+    assert.match(bare.caption, /Dataset: mine/);
+  });
 
 // `published` compares dqlite with the dqlite of 2022. The query of `at-a-glance` gives each row its system's name, as its own tests show
 const NAMED_OTHERWISE = ['published', 'at-a-glance'];

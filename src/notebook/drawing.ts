@@ -2,6 +2,7 @@ import { UserError } from '../common/errors.js';
 import { checkChoices } from '../figures/output/check-choices.js';
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
 import { checkOptions } from '../figures/parts/options.js';
+import { withTextOptions } from '../figures/parts/text-options.js';
 import { type Rendered, type RenderOptions, renderAtWidth } from '../figures/render/render.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { figureTooltips } from './interactive/meanings.js';
@@ -62,7 +63,12 @@ export interface MissingDrawing {
 
 export interface DrawingOptions extends Style, Pick<RenderOptions, 'title' | 'fonts'>, FigureOptions {}
 
-export async function drawFigure(data: Queryable, figure: Figure, options: DrawingOptions): Promise<Drawing> {
+export async function drawFigure(
+  data: Queryable,
+  original: Figure,
+  options: DrawingOptions,
+): Promise<Drawing> {
+  const figure = withTextOptions(original, options);
   const { name, title, question } = figure;
   checkOptions(options, ['title', 'fonts']);
   await checkChoices([figure], async () => data, options);

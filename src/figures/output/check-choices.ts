@@ -22,7 +22,7 @@ export async function checkChoices(
   options: FigureOptions,
   needsAll = true,
 ): Promise<void> {
-  if (givenChoices(options).length === 0) return;
+  if (choicesToCheck(options).length === 0) return;
   const offers: Offer[] = [];
   const unmet: UserError[] = [];
   for (const figure of figures) {
@@ -38,8 +38,15 @@ export async function checkChoices(
   refuseUnused(options, offers);
 }
 
-function unusedOption(choices: Choices, offers: readonly Offer[]): keyof Choices | undefined {
-  return givenChoices(choices).find((name) => !offers.some(({ options }) => options.includes(name)));
+type CheckedChoice = keyof typeof CHOICE_OPTIONS;
+
+/** The others apply to every figure. */
+function choicesToCheck(choices: Choices): CheckedChoice[] {
+  return givenChoices(choices).filter((name): name is CheckedChoice => name in CHOICE_OPTIONS);
+}
+
+function unusedOption(choices: Choices, offers: readonly Offer[]): CheckedChoice | undefined {
+  return choicesToCheck(choices).find((name) => !offers.some(({ options }) => options.includes(name)));
 }
 
 export function refuseUnused(choices: Choices, offers: readonly Offer[]): void {

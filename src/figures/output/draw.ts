@@ -9,8 +9,9 @@ import {
   type FigureOptions,
   MissingData,
   type Queryable,
-  withNote,
 } from '../parts/figure.js';
+import { withNote } from '../parts/notes.js';
+import { type TextOptions, withTextOptions } from '../parts/text-options.js';
 import { refuseUnknownFields } from '../render/fields.js';
 import { PAGE_HEIGHT_PX, pagesOfSpec } from '../render/fixed-layout.js';
 import type { Fonts } from '../render/fonts.js';
@@ -39,10 +40,8 @@ export interface Drawing extends FigureNotes {
   files: Record<string, string | Uint8Array>;
 }
 
-export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions {
+export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions, TextOptions {
   skipPictures?: boolean;
-  /** The picture names this dataset. */
-  datasetNote?: string;
 }
 
 /** Draws figures one after another, as SVG, PDF, PNG and spec. The queries of later figures run while earlier figures are drawn. */
@@ -79,11 +78,12 @@ export async function* drawFigures(
 }
 
 export async function drawFigure(
-  figure: Figure,
+  original: Figure,
   query: Promise<unknown>,
   options: DrawOptions,
   onLaidOut?: () => void,
 ): Promise<Drawing> {
+  const figure = withTextOptions(original, options);
   let isQueryDone = false;
   try {
     const answer = await query;
@@ -127,20 +127,17 @@ async function renderParts(
   answer: unknown,
   options: DrawOptions & RenderOptions,
 ): Promise<Rendered[]> {
-  const { width = 'column', datasetNote } = options;
+  const { width = 'column', withoutNotes } = options;
   const parts: Rendered[] = [];
   let count = 1;
   // a larger font lays the figure out for fewer px, so only the last layout tells the number of pages
   const nextPartAt = (px: number) => {
-    const spec = withNote(figure.spec(answer, px), 'Dataset', datasetNote);
+    const spec = figure.spec(answer, px);
     refuseUnknownFields(spec, figure.name);
     const pages = pagesOfSpec(spec, width === 'slide' ? Infinity : (PAGE_HEIGHT_PX * px) / widthInPx(width));
     count = pages.length;
-    return withNote(
-      pages[parts.length] ?? spec,
-      'Part',
-      count > 1 ? `${parts.length + 1} of ${count}` : undefined,
-    );
+    const note = count > 1 && !withoutNotes ? `Part: ${parts.length + 1} of ${count}` : undefined;
+    return withNote(pages[parts.length] ?? spec, note, px);
   };
   while (parts.length < count) parts.push(await renderAtWidth(nextPartAt, options));
   return parts;

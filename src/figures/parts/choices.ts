@@ -1,17 +1,22 @@
-// What a user may choose for the five plots, `overview` and the levels. The command line, notebooks and a paper's file share these names.
+// What a user may choose about the content of a figure. The command line, notebooks and a paper's file share these names.
 
 import { UserError } from '../../common/errors.js';
-import { CHOICE_OPTIONS, type ValuesOf } from './options.js';
+import { CHOICE_OPTIONS, TEXT_OPTIONS, type ValuesOf } from './options.js';
 
-export type Choices = ValuesOf<typeof CHOICE_OPTIONS>;
+export type Choices = ValuesOf<typeof CHOICE_OPTIONS & typeof TEXT_OPTIONS>;
 
-export const CHOICE_NAMES = Object.keys(CHOICE_OPTIONS) as (keyof Choices)[];
+export const CHOICE_NAMES = Object.keys({ ...CHOICE_OPTIONS, ...TEXT_OPTIONS }) as (keyof Choices)[];
 
 export const givenChoices = (options: Choices): (keyof Choices)[] =>
   CHOICE_NAMES.filter((name) => options[name]);
 
 export function choicesIn(options: Choices): Choices {
   return Object.fromEntries(givenChoices(options).map((name) => [name, options[name]]));
+}
+
+/** For a figure that follows no other choice. */
+export function textChoicesIn({ withoutTitle, withoutNotes }: Choices): Choices {
+  return choicesIn({ withoutTitle, withoutNotes });
 }
 
 /** The names of one thing. Errors list the first, unless it is empty. */

@@ -7,8 +7,8 @@ import { MissingData, orEmpty, type Queryable } from '../../results/core/query.j
 import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databases.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import type { Spec } from '../render/spec.js';
-import { noteBelow } from './axis.js';
 import type { Choices, Offer } from './choices.js';
+import { withNote } from './notes.js';
 import type { RUN_OPTIONS, ValuesOf } from './options.js';
 
 export { MissingData, orEmpty, type Queryable, type Spec };
@@ -41,7 +41,7 @@ export interface Figure<A = unknown> {
   namesDatabase?: boolean;
   /** Queries the dataset. The other methods receive the result as `answer`. @throws MissingData if the dataset lacks the needed runs */
   query(data: Queryable, options: FigureOptions): Promise<A>;
-  /** Tells which `Choices` it follows. Default: none. */
+  /** Tells which `Choices` it follows, besides `withoutTitle` and `withoutNotes`, which apply to every figure. Default: none. */
   offer?(answer: A): Offer;
   /** Whether it gets the width of a page instead of a column, if no width is chosen. Default: false. */
   isWide?(answer: A): boolean;
@@ -82,12 +82,14 @@ export function figure<A>(definition: Figure<A>): Figure {
       if (answer instanceof Object) databasesOfDataset.set(answer, await databasesOf(data));
       return answer;
     },
-    spec: (answer: A, widthPx) =>
-      withNote(
+    spec: (answer: A, widthPx) => {
+      const database = definition.namesDatabase ? undefined : databaseToName(answer);
+      return withNote(
         definition.spec(answer, widthPx),
-        'Database',
-        definition.namesDatabase ? undefined : databaseToName(answer),
-      ),
+        database && `Database: ${database}`,
+        widthPx ?? COLUMN_PX,
+      );
+    },
   };
 }
 
@@ -121,14 +123,6 @@ function databasesIn(answer: unknown, known: readonly OfDatabase[]): OfDatabase[
     for (const value of Object.values(one)) if (typeof value === 'object') objects.add(value);
   }
   return [...databases.values()];
-}
-
-/** Adds the line `subject: value` below a picture. */
-export function withNote(spec: Spec, subject: string, value: string | undefined): Spec {
-  if (!value) return spec;
-  const { title = noteBelow([]) } = spec;
-  const { text, ...style } = typeof title === 'string' || Array.isArray(title) ? { text: title } : title;
-  return { ...spec, title: { ...style, text: [text, `${subject}: ${value}`].flat() } } as Spec;
 }
 
 /** Returns each reason (`missing`) for which figures were left out, with those figures. Ignores a final hint in parentheses. */

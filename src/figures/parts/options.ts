@@ -68,7 +68,7 @@ const range = (help: string) =>
     parse: (given) => given.split(',').map((end) => Number(end || Number.NaN)) as [number, number],
   });
 
-/** For the five plots, `overview` and the levels. */
+/** For the five plots, `overview` and the levels. `latency-distribution` follows `kind`, `faults` and `labels`. */
 export const CHOICE_OPTIONS = {
   statistic: oneOf(
     ['mean', 'p50', 'p99'],
@@ -112,6 +112,10 @@ export const CHOICE_OPTIONS = {
       return labels;
     },
   }),
+};
+
+/** For every figure. */
+export const TEXT_OPTIONS = {
   withoutTitle: flag('leave the heading to the caption'),
   withoutNotes: flag('move the notes below the plot into the caption'),
 };
@@ -182,6 +186,7 @@ export const RUN_OPTIONS = {
 
 export const FIGURE_OPTIONS: Readonly<Record<string, FigureOption<unknown>>> = {
   ...CHOICE_OPTIONS,
+  ...TEXT_OPTIONS,
   ...STYLE_OPTIONS,
   ...RUN_OPTIONS,
 };

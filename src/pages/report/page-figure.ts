@@ -1,4 +1,5 @@
 import { captionsOf, type Figure, type Queryable, type Spec } from '../../figures/parts/figure.js';
+import { withTextOptions } from '../../figures/parts/text-options.js';
 import { type Rendered, renderSpec, TooNarrow } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -15,7 +16,9 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title'> {
 }
 
 /** Returns a list with the prepared figure, or an empty list if the dataset has no data for it. `run` is for figures of a single run. */
-export async function prepareFigure(data: Queryable, figure: Figure, run?: string): Promise<PageFigure[]> {
+export async function prepareFigure(data: Queryable, original: Figure, run?: string): Promise<PageFigure[]> {
+  const options = { withoutTitle: true, ...(run && { run }) };
+  const figure = withTextOptions(original, options);
   const { name, title } = figure;
   const prepare = async (queryResult: unknown) => {
     const { spec, isWide } = await drawForPage(figure, queryResult);
@@ -23,7 +26,7 @@ export async function prepareFigure(data: Queryable, figure: Figure, run?: strin
     const runs = findRunRows(queryResult);
     return [{ ...texts, spec, isWide, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
   };
-  return orEmpty(figure.query(data, { withoutTitle: true, ...(run && { run }) }).then(prepare));
+  return orEmpty(figure.query(data, options).then(prepare));
 }
 
 /** Draws a figure at the width of a column, or of a page if it needs that. */

@@ -11,6 +11,7 @@ import {
   flagOf,
   RUN_OPTIONS,
   STYLE_OPTIONS,
+  TEXT_OPTIONS,
 } from '../../figures/parts/options.js';
 import { TOOLS } from '../../ingest/logs/tools/index.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
@@ -32,7 +33,7 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
     await fillTables('docs/reference/scenarios.md', { kinds: faultKindsTable() }),
     await fillTables('docs/reference/figures.md', {
       choices: optionsTable(CHOICE_OPTIONS),
-      styles: optionsTable({ ...STYLE_OPTIONS, ...RUN_OPTIONS }),
+      styles: optionsTable({ ...TEXT_OPTIONS, ...STYLE_OPTIONS, ...RUN_OPTIONS }),
     }),
     await fillTables('docs/stacks.md', { sample: await sampleOfFailover() }),
     await fillTables('docs/reference/import.md', { tools: toolsTable() }),
