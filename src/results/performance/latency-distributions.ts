@@ -1,21 +1,16 @@
 import { groupBy } from '../../common/group.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
-import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { type Estimate, geometricEstimate } from '../core/interval.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
+import { type Estimate, geometricEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/setting.js';
-import { baselineOf } from '../derived/baseline.js';
-import {
-  type Configuration,
-  configurations,
-  confirmedConfigurations,
-  inOneSession,
-} from '../derived/configurations.js';
+import { baselineOf, isControl } from '../derived/baseline.js';
+import { type Configuration, configurations, inOneSession } from '../derived/configurations.js';
 import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import { comparableDurationS, trials } from '../derived/trials.js';
-import { CURVE_SHARES, NAMED_SHARES } from '../latencies.js';
-import { performanceMeans } from './means.js';
+import { NAMED_SHARES, STORED_SHARES } from '../latencies.js';
+import { configurationSummaries, isMeasured, type Mean } from './means.js';
+import { baselineAmong } from './settings.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
 export interface Latencies extends Configuration {
@@ -24,11 +19,15 @@ export interface Latencies extends Configuration {
   points: { share: number; ms: Estimate }[];
 }
 
-export interface Distribution extends Latencies {
-  /** The role of the node with the fault. The distribution of a baseline has the role of the fault that is compared with it. */
-  role: 'leader' | 'follower';
-  /** The same kind of request in the runs without a fault. Left out if those runs have no latencies. */
-  baseline?: Distribution;
+export interface Distribution extends Mean {
+  /** Empty if a trial has no latencies. */
+  cdf: Latencies['points'];
+  /** The points of `cdf` beyond which every trial has a request. */
+  tail: Latencies['points'];
+  /** The fraction of requests that did not succeed, and so are on no curve. */
+  errorRate: number;
+  /** The same operation type and load without a fault. */
+  baseline: Distribution | null;
 }
 
 /** The percentiles of each run during its fault. Without a fault, or if the time of the fault is unknown, the whole run counts. */
@@ -68,50 +67,67 @@ export async function percentileFinder(data: Queryable, shares: readonly number[
 }
 
 /**
- * The latency during each fault, and in the comparable runs without a fault. Closed loops are left out if the fault takes the leader away.
- * Their workers send nothing while they wait, so hardly any request would show the outage.
- * @throws MissingData if no fault has a baseline
+ * The latency during each fault, and in the comparable runs without a fault. A closed loop has no curve if the fault takes the leader away.
+ * Its workers send nothing while they wait, so hardly any request would show the outage.
+ * @throws MissingData if no fault has a curve and a baseline
  */
 export const latencyDistributions = cached(async (data): Promise<Distribution[]> => {
-  const pointsOf = await percentileFinder(data, CURVE_SHARES, 1);
-  const all = await confirmedConfigurations(data);
-  const withoutFault = all.filter(({ fault }) => fault === NO_FAULT);
-  const candidates = all.flatMap((one): Distribution[] => {
-    const { target_role: role } = one;
-    const base = baselineOf(one, withoutFault);
-    if (!base || (role !== 'leader' && role !== 'follower')) return [];
-    if (one.arrivals !== 'open' && causesLeaderLoss(one)) return [];
-    return KINDS.map((kind) => {
-      const baseline: Distribution = { ...base, kind, role, points: pointsOf(base, kind) };
-      return {
-        ...one,
-        kind,
-        role,
-        points: pointsOf(one, kind),
-        ...(baseline.points.length > 0 && { baseline }),
-      };
-    });
+  const shares = STORED_SHARES.filter((share) => share < 1);
+  const cdfOf = await percentileFinder(data, shares, 0);
+  const tailOf = await percentileFinder(data, shares, 1);
+  const percentilesOf = await percentilesByRun(data);
+  const all = (await configurationSummaries(data)).map((mean): Distribution => {
+    const errorRate = errorRateOf(mean, (run) => percentilesOf(run, mean.kind).get(0.5)?.n);
+    const withoutCurve = { ...mean, errorRate, baseline: null, cdf: [], tail: [] };
+    const hidesOutage = mean.arrivals !== 'open' && causesLeaderLoss(mean);
+    if (hidesOutage || !isMeasured(mean)) return withoutCurve;
+    return { ...withoutCurve, cdf: cdfOf(mean, mean.kind), tail: tailOf(mean, mean.kind) };
   });
-  const ofStudy = (await hasTotals(data)) ? await performanceMeans(data) : [];
-  for (const { baseline, ...mean } of ofStudy.filter(({ workload }) => workload === SLICED_WORKLOAD)) {
-    const { target_role: role, kind } = mean;
-    if (!baseline || (role !== 'leader' && role !== 'follower')) continue;
-    candidates.push({
-      ...mean,
-      role,
-      points: pointsOf(mean, kind),
-      baseline: { ...baseline, baseline: undefined, role, points: pointsOf(baseline, kind) },
+  const faults = all
+    .filter((mean) => mean.fault !== NO_FAULT && mean.fault !== CONTROL_FAULT && !isControl(mean))
+    .map((fault) => {
+      const healthy = all.filter(
+        (mean) => mean.fault === NO_FAULT && mean.kind === fault.kind && isMeasured(mean),
+      );
+      return { ...fault, baseline: baselineAmong(fault, healthy) ?? baselineOf(fault, healthy) ?? null };
     });
-  }
-  const measured = candidates.filter(({ points }) => points.length > 0);
-  if (measured.length === 0 && (await hasTotals(data)))
-    throw new MissingData('no latencies of single requests under a fault, only totals');
-  if (measured.length === 0)
-    throw new MissingData(
-      'no usable run with a fault on the leader or a follower, or no run without a fault to compare with',
-    );
-  return measured;
+  if (faults.some((fault) => fault.baseline && hasCurve(fault))) return faults;
+  throw new MissingData(
+    (await hasTotals(data))
+      ? 'no latencies of single requests under a fault, only totals'
+      : 'no usable run with a fault on the leader or a follower, or no run without a fault to compare with',
+  );
 });
+
+export const hasCurve = ({ cdf }: Distribution): boolean => cdf.length > 0;
+
+/** The p99 with the fault and without. With fewer than 100 requests, it is the highest usual percentile that both have. */
+export function tailComparison({
+  tail,
+  baseline,
+}: Distribution): Record<'share' | 'ms' | 'baselineMs', number> | undefined {
+  const usual = tail.filter(({ share }) => share <= 0.99 && NAMED_SHARES.includes(share));
+  const pairs = usual.flatMap(({ share, ms }) => {
+    const healthy = baseline?.tail.find((point) => point.share === share);
+    return healthy ? { share, ms: ms.value, baselineMs: healthy.ms.value } : [];
+  });
+  return pairs.at(-1);
+}
+
+/** The ratio of `tailComparison`, to rank faults. 0 if it is not known. */
+export function tailRatio(fault: Distribution): number {
+  const tail = tailComparison(fault);
+  return tail ? tail.ms / tail.baselineMs : 0;
+}
+
+/** A curve also has the requests that only succeeded after the fault, which the throughput lacks. So its own count goes first. */
+function errorRateOf({ rows }: Mean, successesIn: (run: string) => number | null | undefined): number {
+  const failed = sumOf(rows.map((row) => (row.failed_per_s ?? 0) * (row.seconds ?? 0)));
+  const succeeded = sumOf(
+    rows.map((row) => successesIn(row.run_id) ?? (row.throughput_per_s ?? 0) * (row.seconds ?? 0)),
+  );
+  return failed > 0 ? failed / (failed + succeeded) : 0;
+}
 
 /** The latency during the same fault, with an open loop and with a closed one. */
 export type LoopPair = Record<'open' | 'closed', Latencies[]>;
