@@ -1,12 +1,13 @@
 import { settingLabels } from '../answers/labels.js';
 import { commaList, faultOnRole, p99Words, round } from '../answers/words.js';
 import { type LoopPair, loopPairs } from '../results/performance/latency-distributions.js';
-import { PERCENT_LABEL, plotTitle, powersOfTen, styleEncoding } from './parts/axis.js';
+import { plotHeading, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Spec } from './parts/figure.js';
+import { trialCount } from './parts/system-note.js';
 
 const LOOPS = [
   { loop: 'open', name: 'open loop', colour: '$published' },
-  { loop: 'closed', name: 'closed loop', colour: '$strong' },
+  { loop: 'closed', name: 'closed loop', colour: '$ink' },
 ] as const;
 const KIND_STYLES = [
   { name: 'reads', dash: [] },
@@ -25,7 +26,7 @@ export default figure<LoopPair[]>({
     const { open, closed } = pair!;
     const firstWithRequests = open.findIndex(({ points }) => points.length > 0);
     const i = Math.max(0, firstWithRequests);
-    return `${faultOnRole(open[i]!)}: one ${open[i]!.kind} in a hundred takes over ${p99Words(open[i]!.points)}. If clients wait for each response before they send again, one in a hundred takes over ${p99Words(closed[i]!.points)}.`;
+    return `Latency CDF under the same fault in an open loop and in a closed loop, counted from when each request was due (${trialCount([...open, ...closed])}). ${faultOnRole(open[i]!)}: p99 ${open[i]!.kind} latency is ${p99Words(open[i]!.points)} in the open loop, and ${p99Words(closed[i]!.points)} in the closed loop, whose clients wait for each response.`;
   },
 });
 
@@ -47,23 +48,23 @@ function spec(pairs: LoopPair[]): Spec {
       ),
     );
     return {
-      height: 44,
-      title: plotTitle(commaList(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
+      height: pairs.length > 2 ? 44 : 80,
+      title: plotHeading(commaList(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
       data: { values: lines },
       mark: { type: 'line', strokeWidth: 1.4, interpolate: 'monotone' },
       encoding: {
         x: {
           field: 'ms',
           type: 'quantitative',
-          title: isLast ? 'Latency, from when requests were due (ms, logarithmic)' : null,
+          title: isLast ? 'Latency (ms)' : null,
           scale: { type: 'log', domainMin: ticks[0]!, domainMax: ticks.at(-1)! },
           axis: { values: ticks, format: ',~g', labels: isLast, labelOverlap: true },
         },
         y: {
           field: 'share',
           type: 'quantitative',
-          title: i === 0 ? 'Fraction of requests that took at most this long' : null,
-          axis: { tickCount: 2, labelExpr: PERCENT_LABEL },
+          title: 'CDF',
+          axis: { tickCount: 2, format: '~g' },
         },
         order: { field: 'share' },
         color: styleEncoding('loop', LOOPS, 'colour'),

@@ -1,12 +1,13 @@
 import { evidenceWords, roleAndFaultWords, round } from '../answers/words.js';
 import { keepOneDatabase } from '../results/core/setting.js';
-import { evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidence.js';
+import { type Evidence, evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidence.js';
 import { trials } from '../results/derived/trials.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
 import { isStack } from '../vocabulary/databases.js';
 import { confirmsFault, EVIDENCE_METRICS } from '../vocabulary/evidence.js';
 import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
+import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis } from './parts/run.js';
@@ -15,16 +16,18 @@ import { fewestTicks } from './parts/ticks.js';
 /** Bytes per MB of memory: 2^20, as in the memory limits of the 2022 evaluation. */
 const MB = 2 ** 20;
 
-const NODE_STYLES = {
-  others: { name: 'nodes without a fault', colour: '$line', dash: [] },
-  client: { name: 'client', colour: '$muted', dash: [2, 2] },
-  target: { name: 'node with the fault', colour: '$published', dash: [] },
-};
+const ROLE_COLOURS: Readonly<Record<string, string>> = { leader: '$second', follower: '$strong' };
 
 /** The container that asks the nodes of a stack who leads. It is no part of the system. */
 const WATCHER = 'watcher';
 
-export default figure({
+interface RunUse {
+  run: RunDetails;
+  use: NodeUse[];
+  evidence: readonly Evidence[];
+}
+
+export default figure<RunUse>({
   name: 'evidence',
   order: 170,
   title: 'What each node used during a run',
@@ -39,13 +42,24 @@ export default figure({
     return { run, use, evidence };
   },
   spec: ({ run, use }) => spec(run, use),
-  caption: ({ run, evidence }) => {
-    const confirmation = run.fault_confirmed && evidence.find(confirmsFault);
-    if (!confirmation) return `What each node used in run ${run.run_id}.`;
-    const beside = evidence.filter(({ metric }) => EVIDENCE_METRICS[metric].isOnlyTold);
-    return `The fault took effect: ${[confirmation, ...beside].map(evidenceWords).join('; ')}.`;
-  },
+  ...captionsFrom(caption),
 });
+
+const headingOf = (run: RunDetails) => `${roleAndFaultWords(run)}${run.window ? ' (shaded)' : ''}`;
+
+function caption({ run, evidence }: RunUse): CaptionParts {
+  const confirmation = run.fault_confirmed && evidence.find(confirmsFault);
+  const beside = evidence.filter(({ metric }) => EVIDENCE_METRICS[metric].isOnlyTold);
+  return {
+    subject: `CPU and memory use of each node during run ${run.run_id}.`,
+    method: { full: `${headingOf(run)}.`, brief: '' },
+    findings: confirmation
+      ? [`The fault took effect: ${[confirmation, ...beside].map(evidenceWords).join('; ')}.`]
+      : [],
+    notes: [],
+    choices: {},
+  };
+}
 
 /** A run needs this long before its fault, to show what the fault changed. */
 const MIN_LEAD_S = 2;
@@ -75,11 +89,22 @@ async function typicalRunWithFault(data: Queryable): Promise<RunDetails> {
   throw new MissingData('no usable run with a fault that was measured');
 }
 
-function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
+function nodeStyles(run: RunDetails) {
   // the samples of a stack also have services that are no nodes, such as sentinels
-  const groups = isStack(run)
-    ? { ...NODE_STYLES, others: { ...NODE_STYLES.others, name: 'other services' } }
-    : NODE_STYLES;
+  const others = isStack(run) ? 'other services' : 'nodes without a fault';
+  return {
+    target: {
+      name: 'node with the fault',
+      colour: ROLE_COLOURS[run.target_role] ?? '$third',
+      dash: [],
+    },
+    others: { name: others, colour: '$muted', dash: [] },
+    client: { name: 'client', colour: '$ink', dash: [2, 2] },
+  };
+}
+
+function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
+  const groups = nodeStyles(run);
   const targets = run.target_node?.split(';') ?? [];
   const groupOf = (node: string) => (targets.includes(node) ? 'target' : node === 'client' ? node : 'others');
   // the first sample after a restart has no rate of CPU. The line of memory breaks there too, or it would bridge the time without a process
@@ -101,17 +126,20 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
     axis: object,
     atBottom: boolean,
   ): Plot => {
-    const x = { ...secondsAxis(run, atBottom), field: 'time' };
+    const x = {
+      ...secondsAxis(run, atBottom),
+      field: 'time',
+      title: atBottom ? 'Time since the start of the workload' : null,
+    };
     const top = values.reduce((most, row) => Math.max(most, row[field] ?? 0), 0) || 1;
     return {
-      height: 40,
+      height: 52,
       layer: layersWithRows([
         faultWindowLayer(run, x),
         {
           data: { values },
           mark: {
             type: 'line',
-            strokeWidth: 1.3,
             invalid: 'break-paths-show-path-domains',
             ...(hasNoLine && { point: true }),
           },
@@ -127,26 +155,23 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
             detail: { field: 'node' },
             color: styleEncoding('who', styles, 'colour'),
             strokeDash: styleEncoding('who', styles, 'dash'),
+            strokeWidth: {
+              condition: { test: { field: 'who', equal: groups.target.name }, value: 2.2 },
+              value: 1,
+            },
           },
         },
       ]),
     };
   };
   return {
-    title: plotHeading(`${roleAndFaultWords(run)}${run.window ? ' (shaded)' : ''}`),
+    title: plotHeading(headingOf(run)),
     spacing: 8,
     vconcat: [
       plot('cpu', 'CPU used (cores)', { format: '.6~r' }, false),
       // the plot of throttling would be empty without a CPU limit
       ...(use.some(({ throttled }) => throttled)
-        ? [
-            plot(
-              'throttled',
-              'Held back by a CPU limit (fraction of time)',
-              { labelExpr: PERCENT_LABEL },
-              false,
-            ),
-          ]
+        ? [plot('throttled', 'Time throttled by the CPU limit', { labelExpr: PERCENT_LABEL }, false)]
         : []),
       plot('memory', 'Memory (MB)', { format: ',.6~r' }, true),
     ],

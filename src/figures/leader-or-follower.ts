@@ -6,6 +6,7 @@ import { countExcluded } from '../results/performance/excluded-runs.js';
 import type { Mean } from '../results/performance/means.js';
 import { faultVariantWords } from '../vocabulary/fault-labels.js';
 import { type CaptionParts, captionsFrom } from './parts/captions.js';
+import { textChoicesIn } from './parts/choices.js';
 import { faultCaption } from './parts/fault-caption.js';
 import {
   type ChosenFaults,
@@ -13,7 +14,7 @@ import {
   everyFault,
   faultsOf,
   filterFaults,
-  mostSevere,
+  mostHarmful,
   type Remark,
   type Role,
   requireFewRows,
@@ -30,7 +31,8 @@ export default figure<ChosenFaults & WithOpenLoops>({
   title: 'The same fault on the leader and on a follower',
   question: 'Does it matter whether a fault is on the leader or on a follower?',
   namesDatabase: true,
-  query: async (data) => withOpenLoops(data, await query(data)),
+  query: async (data, options) =>
+    withOpenLoops(data, { ...(await query(data)), choices: textChoicesIn(options) }),
   spec: (faults, widthPx = COLUMN_PX) =>
     stackSpec(roleTable(faults, [THROUGHPUT], contentWidth(widthPx)).strips, '', caption(faults), widthPx),
   tables: ({ means, outages, openLoops }) => meansCsv(means, ['served'], outages, openLoops),
@@ -41,7 +43,7 @@ function caption(faults: ChosenFaults): CaptionParts {
   return faultCaption(
     faults,
     THROUGHPUT,
-    'Relative throughput under the faults that both roles got, at their most severe common level.',
+    'Relative throughput with the same fault on the leader and on a follower, at the level most harmful to the leader.',
   );
 }
 
@@ -70,11 +72,11 @@ async function query(data: Queryable): Promise<ChosenFaults> {
     );
   // the leader decides the level, which the data may rank otherwise on a follower
   const severe = new Set(
-    everyFault(mostSevere(chooseFaults(paired, {})))
+    everyFault(mostHarmful(chooseFaults(paired, {}), [THROUGHPUT]))
       .filter((fault) => roleOf(fault) === 'leader')
       .map(keyOf),
   );
-  const chosen = mostSevere(
+  const chosen = mostHarmful(
     chooseFaults(
       filterFaults(paired, (fault) => severe.has(keyOf(fault))),
       {},

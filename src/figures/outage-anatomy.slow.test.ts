@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import type { LeaderLoss } from '../results/derived/leader-losses.js';
+import { withDataset } from '../compat/open.js';
+import { ingestLogs } from '../tools/testing/logs.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
-import outageAnatomy from './outage-anatomy.js';
+import outageAnatomy, { type Anatomy } from './outage-anatomy.js';
 
 test('other releases are left out, even if the main release alone has too many rows', async (context) => {
   const crash = (scenario: string, debian_release: string, toS: number) => ({
@@ -17,9 +18,10 @@ test('other releases are left out, even if the main release alone has too many r
     ...Object.fromEntries(names.map((name) => [name, crash(name, 'trixie', 4)])),
     longest: crash('crash', 'bookworm', 6),
   });
-  const rows = (await outageAnatomy.query(data, {})) as LeaderLoss[];
+  const answer = (await outageAnatomy.query(data, {})) as Anatomy;
+  assert.match(outageAnatomy.caption(answer), /Not drawn: 1 milder row; 1 row of other databases, releases/);
   assert.deepEqual(
-    rows.map(({ debian_release }) => debian_release),
+    answer.outages.map(({ debian_release }) => debian_release),
     Array(10).fill('trixie'),
   );
 });
@@ -29,9 +31,27 @@ async function barOf(context: TestContext, load: MadeUpLoad) {
   const run = { scenario: 'lost', fault: 'network-cut-peers', target_role: 'leader' as const };
   const data = await openDatasetOfLoads(context, { load: { durationS: 30, perS: 20, run, ...load } });
   const spec = outageAnatomy.spec(await outageAnatomy.query(data, {}));
-  const bars: { what: string; to: number }[] = Object(spec).layer[0].data.values;
-  return bars.map(({ what, to }) => `${what} ${Math.round(to)}`);
+  const layers: { mark: { description?: string }; data: { values: { x2: number }[] } }[] =
+    Object(spec).vconcat[0].hconcat[0].layer;
+  return layers
+    .filter(({ mark }) => mark.description)
+    .flatMap((layer) => layer.data.values.map(({ x2 }) => `${layer.mark.description} ${Math.round(x2)}`));
 }
+
+test('a wait below the latency threshold is labelled with its length', async (context) => {
+  // a request is sent every 20 ms, and takes 10 ms. The one at 5 s takes 700 ms
+  const sent = Array.from({ length: 500 }, (_, i) => i / 50).filter((s) => s <= 5 || s > 5.7);
+  const log = ['sent_s,latency_ms,outcome', ...sent.map((s) => `${s},${s === 5 ? 700 : 10},ok`), ''].join(
+    '\n',
+  );
+  const folder = await ingestLogs(
+    context,
+    { 'short.csv': log },
+    { fault: 'crash', role: 'leader', injectAt: 5 },
+  );
+  const spec = outageAnatomy.spec(await withDataset(folder, (data) => outageAnatomy.query(data, {})));
+  assert.match(JSON.stringify(spec), /"no response for 0\.7\ss"/);
+});
 
 test('a bar lasts until service was back for good, or else until the run ended', async (context) => {
   const outage = { fromS: 1, toS: 4 };

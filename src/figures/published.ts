@@ -11,9 +11,11 @@ import { comparePublished, repetitionOf2022 } from '../results/performance/besid
 import type { Mean } from '../results/performance/means.js';
 import { faultDescription, severityWords } from '../vocabulary/faults.js';
 import { type CaptionParts, captionsFrom, caveats, methodSentences } from './parts/captions.js';
-import { type Curve, type CurvePanel, curvePanel } from './parts/curve-panel.js';
+import { type Choices, textChoicesIn } from './parts/choices.js';
+import { type Curve, type CurvePanel, curvePanel, seriesStyle } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { beside, contentWidth, GAP_PX, LINE_PX, stackSpec, textLines, textPanel } from './parts/layout.js';
+import { legend } from './parts/legend.js';
 import { loadPanels } from './parts/load-panels.js';
 import { publishedRows, publishedTex } from './parts/published-tables.js';
 import { exactly, scaleEstimate } from './parts/scale-estimate.js';
@@ -26,9 +28,11 @@ interface Beside2022 {
   curve: Mean[];
   /** One configuration for each level of a fault. */
   faults: Mean[];
+  choices: Choices;
 }
 
-const STYLES = { ours: 0, published: 1, recomputed: 4 };
+/** None has the colour of a role. */
+const STYLES = { ours: 4, published: 1, recomputed: 2 };
 const FOLLOWER_FAULTS = { 'cpu-limit': 'CPU', 'memory-limit': 'Mem.', crash: 'Crash' };
 
 export default figure<Beside2022>({
@@ -37,7 +41,7 @@ export default figure<Beside2022>({
   title: 'Effects of faults, in 2022 and here',
   question: 'Which effects that were published in 2022 are found again?',
   namesDatabase: true,
-  query: async (data) => {
+  query: async (data, options) => {
     const { curve, faults: all } = await repetitionOf2022(data);
     const [first] = all;
     const isOfSystem = (mean: Mean) => first && systemKey(mean) === systemKey(first);
@@ -48,7 +52,12 @@ export default figure<Beside2022>({
     if (levels.size === 0)
       throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
     const faults = [...levels.values()].flatMap((same) => same.slice(0, 1));
-    return { comparisons: await comparePublished(data), curve: curve.filter(isOfSystem), faults };
+    return {
+      comparisons: await comparePublished(data),
+      curve: curve.filter(isOfSystem),
+      faults,
+      choices: textChoicesIn(options),
+    };
   },
   spec,
   tables: ({ comparisons }) => {
@@ -73,14 +82,17 @@ function caption(answer: Beside2022): CaptionParts {
   const [ours, theirs] = [limitsOf(faults.filter(onFollower)), limitsOf(publishedRates().filter(onFollower))];
   return {
     subject:
-      'Read performance here and in the evaluation of 2022, without a fault (top) and with one (bottom).',
+      'Read latency against throughput (top), and relative throughput under faults (bottom), here and in 2022.',
     method: methodSentences(faults, {}),
-    findings: [`2022 had one trial${isImported(answer) ? '' : ', on another machine'}.`],
-    notes: [ours && `Follower limits: ${ours}; in 2022: ${theirs}.`, ...caveats(faults, faultOnRole)],
+    findings: [
+      `2022 had one trial${isImported(answer) ? '' : ', on another machine'}.`,
+      ours && `Follower limits: ${ours}; in 2022: ${theirs}.`,
+    ],
+    notes: caveats(faults, faultOnRole, false, [THROUGHPUT]),
     details: [
       'The published curve counts the time in which the store was filled; the one recomputed from its raw files does not.',
     ],
-    choices: {},
+    choices: answer.choices,
   };
 }
 
@@ -187,5 +199,15 @@ function spec(answer: Beside2022, widthPx = COLUMN_PX): Spec {
     panels: [textPanel(textLines(['Relative read throughput'], 0, { dx: MARGIN_PX }), width)],
     height: LINE_PX,
   };
-  return stackSpec([alone(loadPanel(answer)), heading, ...lower], '', caption(answer), widthPx);
+  const upper = loadPanel(answer);
+  const entries = upper.curves.map(({ label, style }) => {
+    const { colour, shape } = seriesStyle(style);
+    return { label, style: { color: colour, shape, size: 30 } };
+  });
+  return stackSpec(
+    [alone({ ...upper, isUnlabelled: true }), heading, ...lower, legend(entries, width)],
+    '',
+    caption(answer),
+    widthPx,
+  );
 }

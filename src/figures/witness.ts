@@ -15,7 +15,7 @@ export default figure<Witness>({
   query: (data, { run }) => witnessOf(data, run),
   spec,
   caption: ({ run, reason }) =>
-    `${capitalize(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that contradict each other. The bar begins when the operation was sent, and ends with its response.`,
+    `Operations that contradict each other in run ${run.run_id}, each drawn from its request to its response. ${roleAndFaultWords(run)}. ${capitalize(reason.replace(/[:;].*/s, ''))}.`,
 });
 
 function spec({ run, operations }: Witness): Spec {
@@ -40,10 +40,10 @@ function spec({ run, operations }: Witness): Spec {
       : [];
   const leaderChanges = leadersIn(run).filter(({ time_s: s }) => s > Math.max(0, domain[0]) && s < domain[1]);
   return {
+    title: plotHeading(roleAndFaultWords(run)),
     spacing: 22,
     vconcat: [
       {
-        title: plotHeading(roleAndFaultWords(run)),
         spacing: 3,
         vconcat: [
           ...eventBars(run),

@@ -148,8 +148,6 @@ export function mostHarmful(faults: ChosenFaults, statistics: readonly Statistic
   return { ...faults, means };
 }
 
-export const mostSevere = mostHarmful;
-
 /** The baselines, and then the faults. */
 export function withBaselines(means: readonly Mean[]): Mean[] {
   return [...new Set([...means.flatMap(({ baseline }) => baseline ?? []), ...means])];
