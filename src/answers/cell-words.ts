@@ -25,7 +25,7 @@ export interface ShortOutage {
   remarks: string[];
 }
 
-const NOT_HEALTHY = 'down before';
+export const NOT_HEALTHY = 'down before';
 
 /** Returns `5.3 s` or `not recovered`. Empty if it is not measured. */
 export function shortRunOutage(run: RunValues): string {

@@ -4,7 +4,8 @@ import type { Mean } from '../results/performance/means.js';
 import { NOTES } from '../vocabulary/notes.js';
 import { commaList } from './words.js';
 
-type Runs = Pick<Mean, 'rows' | 'excluded'>;
+/** `rows` has an entry for each run that counts. */
+type Runs = Pick<Mean, 'excluded'> & { rows: readonly unknown[] };
 
 /** Returns `7 runs failed` or `2 of 7 runs failed`. Empty if the system under test never failed. */
 export function formatSystemFailures(runs: Runs): string {
@@ -21,7 +22,7 @@ export function formatNoTrials(runs: Runs): string {
 }
 
 /** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `new leader in 3 of 5` or `limit not reached`. */
-export function formatRowWarnings(runs: Runs): string {
+export function formatRowWarnings(runs: Pick<Mean, 'rows' | 'excluded'>): string {
   const trials = runs.rows.length;
   const countWith = (text: string) => runs.rows.filter(({ note }) => note?.includes(text)).length;
   const replaced = countWith(NOTES.leaderReplaced);

@@ -1,7 +1,64 @@
 import assert from 'node:assert/strict';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import errors from './errors.js';
+
+/** The fault hits the leader at 2 s, and then all requests are refused for `failingS`. Ten reads and ten writes are due each second. */
+function refusing(
+  fault: string,
+  failingS: number,
+  durationS: number,
+  run: MadeUpLoad['run'] = {},
+): MadeUpLoad {
+  return {
+    durationS,
+    perS: 20,
+    outage: { fromS: 2, toS: 2.01 },
+    failing: { fromS: 2, toS: 2 + failingS },
+    run: { scenario: fault, fault, target_role: 'leader', ...run },
+  };
+}
+
+async function draw(context: TestContext, loads: Record<string, MadeUpLoad>) {
+  const answer = await errors.query(await openDatasetOfLoads(context, loads), {});
+  const layout = await layoutAt(errors.spec(answer));
+  assert.deepEqual(textProblems(layout), []);
+  return { picture: layout.texts.map(({ text }) => text).join(' '), caption: errors.caption(answer) };
+}
+
+test('the longer outage comes first, even if it is under 1% of a long run', async (context) => {
+  const { picture, caption } = await draw(context, {
+    short: refusing('crash', 2, 15),
+    long: refusing('pause', 3, 400),
+  });
+  assert.match(picture, /Freeze 3\.0 3\.0 Crash 2\.0 2\.0 .*seconds of load/);
+  assert.match(caption, /^Requests that fail.* Freeze of the leader: 3\.0 s worth of/);
+});
+
+test('an effect that lasts is a percentage, with its window', async (context) => {
+  const { picture } = await draw(context, {
+    short: refusing('crash', 99, 12),
+    long: refusing('pause', 99, 22),
+  });
+  assert.match(picture, /Crash 10 s window 100 100/);
+  assert.match(picture, /Freeze 20 s window 100 100/);
+});
+
+test('the outage of a closed loop is a number of requests', async (context) => {
+  const { picture } = await draw(context, { closed: { ...refusing('crash', 3, 20), arrivals: 'closed' } });
+  assert.match(picture, /Crash 30 30 .*per trial/);
+});
+
+test('a trial that did not recover makes the mean a lower bound, and a failed run stands at its row', async (context) => {
+  const { picture } = await draw(context, {
+    recovered: refusing('crash', 3, 20),
+    down: refusing('crash', 99, 20, { trial: 2 }),
+    failed: refusing('crash', 3, 20, { trial: 3, status: 'failed', failure: 'no_leader' }),
+  });
+  assert.match(picture, /Crash 1 of 3 runs failed ≥ 10 ≥ 10/);
+});
 
 test('runs without a fault are only shown if they have the same kind of loop', async (context) => {
   const crash = {
@@ -29,9 +86,14 @@ test('runs without a fault are left out if no fault that is drawn has their kind
     mildest: {
       durationS: 5,
       arrivals: 'closed',
-      outage: { fromS: 1, toS: 1.1 },
-      unknown: 4,
-      run: run('packet-loss'),
+      failing: { fromS: 1, toS: 1.2 },
+      run: {
+        ...run('network-loss'),
+        severity: 1,
+        severity_unit: 'percent',
+        inject_at_s: 1,
+        fault_confirmed: true,
+      },
     },
     usual: { durationS: 5, arrivals: 'closed', run: { scenario: 'baseline' } },
   });

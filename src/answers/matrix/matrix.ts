@@ -1,11 +1,14 @@
 import { databasesOf } from '../../results/core/one-database.js';
 import type { Queryable } from '../../results/core/query.js';
+import { excludedTrials, type Unmeasured } from '../../results/performance/excluded-trials.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseKey, setupLabel } from '../../vocabulary/databases.js';
 import { NO_LEADER } from '../../vocabulary/events.js';
 import { isHandover } from '../../vocabulary/node-losses.js';
+import { formatNoTrials } from '../failed-runs.js';
 import { shortDatabaseLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
+import { formatUnmeasured } from '../unmeasured-faults.js';
 import { type Cell, comparedColumns, comparedSystems, familyOf, hostOf, isUsual } from './columns.js';
 
 /** A place without runs. `missing` says why, such as `no leader`. It is empty in the row of a special fault. */
@@ -38,6 +41,8 @@ export interface Matrix {
   columns: MatrixColumn[];
   /** The databases of the dataset that have no row. */
   absent: string[];
+  /** A sentence on the faults without a usable run, which may have no column. Empty if there are none. */
+  unmeasured: string;
 }
 
 export const isCell = (place: Cell | Gap): place is Cell => 'curve' in place;
@@ -51,6 +56,7 @@ export async function downtimeMatrix(data: Queryable): Promise<Matrix> {
   const special = faults.filter((column) => hostOf(column, faults));
   const columns = faults.filter((column) => !special.includes(column));
   const runs = new Map((await allRuns(data)).map((run) => [run.run_id, run]));
+  const { unmeasured } = await excludedTrials(data);
   const rows = comparedSystems(columns.flat()).flatMap((system): MatrixRow[] => {
     const cells = faults.flat().filter((one) => one.system === system);
     const clients = cells.flatMap(({ trials }) => trials.map(({ run_id }) => setupLabel(runs.get(run_id)!)));
@@ -61,9 +67,7 @@ export async function downtimeMatrix(data: Queryable): Promise<Matrix> {
       leaderless: cells.some(({ leaderless }) => leaderless),
     };
     const cellIn = (column: Cell[]) => cells.find((one) => column.includes(one));
-    const gapIn = ([one]: Cell[]) => ({
-      missing: row.leaderless && isHandover(one!.fault) ? NO_LEADER : NOT_MEASURED,
-    });
+    const gapIn = (column: Cell[]) => ({ missing: whyMissing(cells, column, unmeasured) });
     const furtherRows = special.filter(cellIn).map((fault) => ({
       ...row,
       specialFault: fault[0]!.heading,
@@ -78,5 +82,27 @@ export async function downtimeMatrix(data: Queryable): Promise<Matrix> {
     rows,
     columns: columns.map((column) => ({ heading: column[0]!.heading, isUsual: isUsual(column) })),
     absent: [...new Set(absent)],
+    unmeasured: formatUnmeasured(unmeasured),
   };
+}
+
+function whyMissing(
+  row: readonly Cell[],
+  column: readonly Cell[],
+  unmeasured: readonly Unmeasured[],
+): string {
+  const attempted = unmeasured.find(({ run }) => {
+    const hasSoftware = (cell: Cell) =>
+      databaseKey(cell) === databaseKey(run) && cell.debian_release === run.debian_release;
+    const hasFault = (cell: Cell) => cell.scenario === run.scenario && cell.severity === run.severity;
+    const hasSettings = (cell: Cell) =>
+      cell.client_settings === run.client_settings && cell.node_settings === run.node_settings;
+    const withSettings = column.some(({ setting }) => setting)
+      ? column
+      : row.filter(({ setting }) => !setting);
+    return row.some(hasSoftware) && column.some(hasFault) && withSettings.some(hasSettings);
+  });
+  if (attempted) return formatNoTrials({ rows: [], excluded: attempted.excluded });
+  const needsLeader = column.some(({ fault }) => isHandover(fault));
+  return needsLeader && row.some(({ leaderless }) => leaderless) ? NO_LEADER : NOT_MEASURED;
 }

@@ -40,7 +40,7 @@ export function matrixHeading(matrix: Pick<Matrix, 'rows'>): string {
   return `${measure} after a fault${hasOneRole ? ` ${onRole(role)}` : ''}`;
 }
 
-/** Returns a line for each kind of mark that the matrix has. */
+/** Returns a line for each kind of mark that the report's matrix has. */
 export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
   const cells = cellsOf(matrix);
   const lossy = cells.filter((one) => lostWrites(one) > 0);
@@ -69,9 +69,9 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
 }
 
 /** Says what the matrix shows: its worst fault, and with several systems also their commonest one, and who lost writes. */
-export function matrixCaption(matrix: Matrix): string {
+export function matrixFindings(matrix: Matrix): string[] {
   const systems = matrix.rows.filter(({ specialFault }) => !specialFault);
-  if (systems.length < MIN_SYSTEMS_FOR_SUMMARY) return worstFaultSentence(matrix);
+  if (systems.length < MIN_SYSTEMS_FOR_SUMMARY) return [worstFaultSentence(matrix)];
   const cells = cellsOf(matrix);
   const losing = new Set(cells.filter((one) => lostWrites(one) > 0).map(({ system }) => system));
   const unfinished = withoutEnd(cells);
@@ -86,10 +86,10 @@ export function matrixCaption(matrix: Matrix): string {
     unfinished.length > 0 &&
       `In ${unfinished.length} of ${cells.length} cells, a run ${MEASURES.disruption_s.bound?.why}.`,
   ];
-  return [...new Set(sentences.filter(Boolean))].join(' ');
+  return sentences.flatMap((sentence) => sentence || []);
 }
 
-export function worstFaultSentence(matrix: Matrix): string {
+function worstFaultSentence(matrix: Matrix): string {
   return faultSentence(matrix, cellsOf(matrix).toSorted(worstFirst)[0]!);
 }
 

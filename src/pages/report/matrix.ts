@@ -7,15 +7,17 @@ import { withUnit } from '../../answers/units.js';
 import { commaList, round } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { type Html, html } from '../../common/html.js';
-import { axisEndS } from '../../figures/parts/matrix-axis.js';
 import { addressOf } from './address.js';
 import { inTrialOrder } from './run-groups.js';
 
-/** The figure `databases` as a table. Each cell is a link to its first trial. */
+/** The time axis ends where the last curve falls below this fraction, which is too low to be seen. */
+const MIN_VISIBLE_SHARE = 0.02;
+
+/** The cells of the figure `databases` as a table. Each cell is a link to its first trial. */
 export function matrixTable(matrix: Matrix): Html {
   const { rows, columns, absent } = matrix;
   const cells = cellsOf(matrix);
-  const endS = Math.ceil(axisEndS(cells));
+  const endS = Math.ceil(Math.max(1, ...cells.map(curveEndS)));
   const notes = [
     'A row is a system with its client and its settings: another client or other timeouts give other numbers',
     `Each picture lasts from the fault until ${endS}\u00a0s after it`,
@@ -28,6 +30,11 @@ export function matrixTable(matrix: Matrix): Html {
 <tbody>
 ${rows.map((row) => rowHtml(row, endS))}</tbody></table></div>
 <p class="note">${notes.join('. ')}.</p>`;
+}
+
+function curveEndS({ curve }: Cell): number {
+  const lastVisible = curve.findLastIndex(({ share }) => share >= MIN_VISIBLE_SHARE);
+  return curve[lastVisible + 1]?.s ?? 0;
 }
 
 function rowHtml(row: MatrixRow, endS: number): Html {

@@ -31,12 +31,3 @@ export const runWrites = cached((data) =>
      WHERE status = 'complete' AND ${NOT_REPLACED} GROUP BY runs.run_id, scenario, rows_found ORDER BY runs.run_id`,
   ),
 );
-
-/** How many writes a second the load of each run offered. */
-export const writeRates = cached(async (data): Promise<ReadonlyMap<string, number>> => {
-  const rows = await data.query<{ run_id: string; per_s: number }>(
-    `SELECT run_id, (sum(offered) / any_value(duration_s))::DOUBLE AS per_s FROM seconds JOIN runs USING (run_id)
-     WHERE kind = 'write' GROUP BY run_id`,
-  );
-  return new Map(rows.map(({ run_id, per_s }) => [run_id, per_s]));
-});

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { lostOf } from '../../answers/failover/glance.js';
+import { losingSystems } from '../../answers/failover/glance.js';
 import { cellsOf } from '../../answers/matrix/matrix.js';
 import { packagePath } from '../../common/paths.js';
 import { closeCommitted, openCommitted } from '../testing/committed-datasets.js';
@@ -66,8 +66,5 @@ test('the comparison takes a cell from here wherever there is one, and its first
     measured.map(({ cell }) => cell),
   );
   assert.equal(glance.cells.length, glance.systems.length * glance.faults.length);
-  assert.deepEqual(
-    glance.systems.filter((system) => lostOf(glance, system).lostS > 0),
-    ['NATS JetStream', 'Valkey with Sentinel', 'PostgreSQL'],
-  );
+  assert.deepEqual(losingSystems(glance), ['NATS JetStream', 'Valkey with Sentinel', 'PostgreSQL']);
 });

@@ -8,7 +8,6 @@ import { datasetPage } from '../../pages/readme/dataset-page.js';
 import { reportSections } from '../../pages/report/content.js';
 import { runViews } from '../../pages/report/run-view.js';
 import { meanOf, sumOf } from '../../results/core/interval.js';
-import type { Step } from '../../results/derived/downtime-curves.js';
 import type { MadeUpLoad } from '../testing/made-up-client.js';
 import { openDatasetOfLoads } from '../testing/open-client.js';
 import { assertUserError } from '../testing/rejects.js';
@@ -71,6 +70,7 @@ type Outcome = Record<'downtime' | 'lost', number>;
 const worstOf = <T extends Outcome>(all: readonly T[]) =>
   all.toSorted((a, b) => b.lost - a.lost || b.downtime - a.downtime)[0]!;
 const disruptionWords = ({ downtime }: Outcome) => `down for ${downtime.toFixed(1)} s`;
+const middleOf = ({ left, right }: { left: number; right: number }) => (left + right) / 2;
 const plain = (text: string) => text.replace(/\s/g, ' ');
 const toldIn = (text: string) => plain(text).match(/down for \d\S* s|\d+ writes lost/g) ?? [];
 const truthOf = (one: Outcome) => [...(one.lost ? [`${one.lost} writes lost`] : []), disruptionWords(one)];
@@ -111,20 +111,23 @@ for (const seed of [1, 2])
     assert.deepEqual(textProblems(matrix), []);
     const boxOf = (text: string) => matrix.texts.find((one) => one.text === text)!;
     for (const { system, label, downtime, lost } of cells) {
-      const inCell = matrix.texts.filter(
-        ({ left, top }) =>
-          Math.abs(left - 20 - boxOf(label).left) < 22 && Math.abs(top - 15 - boxOf(system).top) < 19,
-      );
-      const range = `${(downtime - 0.5).toFixed(1)}–${(downtime + 0.5).toFixed(1)}`;
+      const [left, right] =
+        label === 'Crash' ? [boxOf('Crash').left, boxOf('Freeze').left] : [boxOf('Freeze').left, Infinity];
+      const isInColumn = (box: { left: number }) => box.left >= left - 1 && box.left < right - 1;
+      const isInCell = (box: { left: number; top: number }) =>
+        isInColumn(box) && Math.abs(box.top - 5 - boxOf(system).top) < 9;
       assert.deepEqual(
-        inCell.map(({ text }) => text).filter((text) => !/^\d+ s$/.test(text)), // without the time axis
-        [`${downtime.toFixed(1)} s`, range, ...(lost ? [`${lost} lost in 2 of 2`] : [])],
+        matrix.texts.filter(isInCell).map(({ text }) => text),
+        [downtime.toFixed(1), ...(lost ? [`${lost} lost`] : [])],
       );
-      const values: (Step & Record<string, unknown>)[] = Object(figureOf('databases').spec).vconcat[0].data
-        .values;
-      const steps = values.filter((one) => one.system === system && one.fault === label && 's' in one);
-      const area = sumOf(steps.slice(1).map(({ s }, i) => (s - steps[i]!.s) * steps[i]!.share));
-      assert.ok(Math.abs(area - downtime) < 0.01, `${system}, ${label}: ${area}`);
+      const [zero, tick] = matrix.texts.filter((box) => isInColumn(box) && /^\d+$/.test(box.text));
+      const pxPerS = (middleOf(tick!) - middleOf(zero!)) / Number(tick!.text);
+      assert.deepEqual(
+        matrix
+          .points!.filter(isInCell)
+          .map((point) => ((middleOf(point) - middleOf(zero!)) / pxPerS).toFixed(1)),
+        [downtime - 0.5, downtime + 0.5].map((seconds) => seconds.toFixed(1)),
+      );
     }
     for (const name of ['databases', 'outage-anatomy']) {
       const truth = truthOf(worstOf(cells));

@@ -92,7 +92,7 @@ test('all systems stand under the same five losses, also two with one label, and
     matrix.rows.map(({ cells }) => cells.filter(isCell).length),
     [5, 5, 5, 5],
   );
-  assert.match(JSON.stringify(databases.spec(matrix)), /\*: has no leader.*on the leader.*"Galera\*"/);
+  assert.match(JSON.stringify(databases.spec(matrix)), /on the leader.*"Galera".*no leader.*"dqlite"/);
   assert.match(databases.caption(matrix), /MongoDB \(w1\): 10 writes lost.*; Galera \(on a node\): down/);
   const panels = JSON.stringify(everyRequest.spec(await everyRequest.query(data, {})));
   for (const system of systems) assert.ok(panels.includes(system), system);

@@ -1,0 +1,33 @@
+import { groupBy } from '../../common/group.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import { cached } from '../core/query.js';
+import { type Configuration, configurationKey, confirmedConfigurations } from '../derived/configurations.js';
+import type { Trial } from '../derived/trials.js';
+import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
+
+/** A configuration with a fault, all of whose runs are excluded. `run` is the first. */
+export interface Unmeasured {
+  run: Trial;
+  excluded: ExcludedRun[];
+}
+
+export interface ExcludedTrials {
+  excludedFrom(configuration: Configuration): ExcludedRun[];
+  unmeasured: Unmeasured[];
+}
+
+/** The runs that were attempted, but are in no row of `estimates`. Unlike in `excludedRuns`, each run occurs once. */
+export const excludedTrials = cached(async (data): Promise<ExcludedTrials> => {
+  const measured = await confirmedConfigurations(data);
+  const byRun = new Map((await excludedRuns(data)).map((excluded) => [excluded.run.run_id, excluded]));
+  for (const { run_id } of measured.flatMap(({ trials }) => trials)) byRun.delete(run_id);
+  const byConfiguration = groupBy([...byRun.values()], ({ run }) => configurationKey(run));
+  const measuredKeys = new Set(measured.map(configurationKey));
+  return {
+    excludedFrom: (configuration) => byConfiguration.get(configurationKey(configuration)) ?? [],
+    unmeasured: [...byConfiguration].flatMap(([key, excluded]) => {
+      const run = excluded[0]?.run;
+      return run && run.fault !== NO_FAULT && !measuredKeys.has(key) ? { run, excluded } : [];
+    }),
+  };
+});
