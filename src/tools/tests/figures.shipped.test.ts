@@ -58,7 +58,7 @@ const LEGENDS: Record<string, Record<string, string[]>> = {
 test.for([
   ['leader-lost', 8],
   ['library', 5],
-  ['faults', 18],
+  ['faults', 19],
   ['settings', 7],
   ['silent-loss', 5],
   ['slow-follower', 8],

@@ -151,7 +151,7 @@ test('--only takes the levels of any fault, and suggests their names', async (t)
   const out = temporaryFolder(t);
   const draw = (name: string) => runCli(['figures', '--data', 'data/faults', '--only', name, '--out', out]);
   await draw('slow-disk-follower-levels');
-  assert.match(readFileSync(join(out, 'slow-disk-follower-levels.svg'), 'utf8'), /20 ms/);
+  assert.match(readFileSync(join(out, 'slow-disk-follower-levels.svg'), 'utf8'), />20<.*\(ms\)/s);
   assert.match((await draw('slow-disk-folower-levels')).all, /slow-disk-follower-levels/);
 });
 
