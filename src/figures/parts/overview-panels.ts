@@ -21,7 +21,10 @@ const MIN_ROW_PX = 560;
 const LOAD_FRACTION = 0.28;
 /** The styles of curves whose colours do not stand for a role. */
 const NEUTRAL_STYLES = [4, 2, 3, 1];
-const HEIGHT_PX = 84;
+const ROW_HEIGHT_PX = 84;
+const STACKED_HEIGHT_PX = 52;
+/** In less, the outage shows only its throughput. */
+const MIN_PAIR_PX = 360;
 
 export function overviewPanels(
   load: LoadPlot | undefined,
@@ -30,26 +33,25 @@ export function overviewPanels(
   width: number,
 ): Strip[] {
   const isRow = width >= MIN_ROW_PX;
+  const height = isRow ? ROW_HEIGHT_PX : STACKED_HEIGHT_PX;
   const loadPx = isRow ? Math.round((outage ? LOAD_FRACTION : 0.6) * width) : width;
-  const curves = load ? loadStrips(load, choices, loadPx) : [];
+  const curves = load ? loadStrips(load, choices, loadPx, height) : [];
   if (!outage) return curves.length > 0 ? [margin(0), ...curves] : [];
   const neighbour = isRow ? curves.pop() : undefined;
   const leftPx = neighbour ? loadPx + GAP_PX : 0;
-  const { panels, entries, marginPx } = outagePanels(outage, choices, width - leftPx);
+  const { panels, entries, marginPx } = outagePanels(outage, choices, width - leftPx, height);
   const row = neighbour ? beside(neighbour, ...panels) : beside(...panels);
   const key = beside(margin(leftPx + marginPx), legend(entries, width - leftPx - marginPx));
   return [margin(0), ...curves, row, ...(entries.length > 0 ? [key] : [])];
 }
 
 /** Only the first operation type has room. */
-function loadStrips(load: LoadPlot, choices: Choices, width: number): Strip[] {
+function loadStrips(load: LoadPlot, choices: Choices, width: number, height: number): Strip[] {
   const panels = baselinePanels(load);
   const heading = `${relabel(choices, ...NO_FAULT_NAMES)}, by load`;
   return panels
     .filter((panel) => panel.heading === panels[0]?.heading)
-    .map((panel) =>
-      curvePanel({ ...panel, curves: simplify(panel.curves), heading, height: HEIGHT_PX }, width),
-    );
+    .map((panel) => curvePanel({ ...panel, curves: simplify(panel.curves), heading, height }, width));
 }
 
 /** A long curve keeps its first, second, fourth … and last point. Only a single curve has room for labels. */
@@ -65,9 +67,9 @@ function simplify(curves: readonly Curve[]): Curve[] {
   });
 }
 
-function outagePanels({ timeline, heading }: Outage, choices: Choices, width: number) {
-  const metrics = metricsOf(timeline);
-  const frame = frameOf(timeline, choices, (width + GAP_PX) / metrics.length - GAP_PX, HEIGHT_PX);
+function outagePanels({ timeline, heading }: Outage, choices: Choices, width: number, height: number) {
+  const metrics = metricsOf(timeline).slice(0, width < MIN_PAIR_PX ? 1 : 2);
+  const frame = frameOf(timeline, choices, (width + GAP_PX) / metrics.length - GAP_PX, height);
   const headingLines = boldLinesOf(heading, width - frame.marginPx);
   const panels = timeline.rows.flatMap((row) =>
     metrics.map((metric, i) =>

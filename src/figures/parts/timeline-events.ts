@@ -13,7 +13,7 @@ const EVENTS = {
   fault: { label: 'Fault', style: { color: '$ink', strokeWidth: 0.9 } },
   removal: { label: 'Fault removed', style: { color: '$muted', strokeWidth: 0.9, strokeDash: [6, 2, 1, 2] } },
   leader: { label: 'New leader', style: { color: '$published', strokeWidth: 1, strokeDash: [3, 2] } },
-  recovery: { label: 'Recovered', style: { color: '$third', strokeWidth: 1.5, strokeDash: [1.5, 1.5] } },
+  recovery: { label: 'Recovered', style: { color: '$heathigh', strokeWidth: 1.5, strokeDash: [1.5, 1.5] } },
 } satisfies Record<Milestone['type'], LegendEntry>;
 
 const LABEL_GAP_PX = 3;

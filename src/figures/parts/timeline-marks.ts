@@ -28,7 +28,8 @@ const STEPS = {
 const MEDIAN = { color: '$ink', strokeWidth: 1 };
 const OTHERS = { color: '$line', strokeWidth: 0.6 };
 const FAILED = { color: '$fail', opacity: 0.8 };
-const OTHERS_FAILED = { color: '$fail', opacity: 0.35 };
+const OTHERS_FAILED = { color: '$fail', strokeWidth: 0.6 };
+const SWATCH = { shape: 'square', size: 60 };
 /** A backlog drains at many times the usual throughput, which would flatten the rest. */
 const MAX_PEAK_RATIO = 1.7;
 /** Rows share their throughput axis unless it would be this many times too long for one. */
@@ -46,9 +47,9 @@ export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: n
   return {
     y: throughputAxis(top, height),
     layers: [
-      area(successes, { color: fillOf(row, rows), opacity: 0.4 }),
+      area(successes, fillOf(row, rows)),
       line(steps(row.others, throughputOf), OTHERS),
-      area(steps(row.others, failedOf), OTHERS_FAILED),
+      line(steps(row.others, failedOf), OTHERS_FAILED),
       area(steps([row.median], failedOf), { ...FAILED, stroke: FAILED.color, strokeWidth: 0.5 }),
       line(successes, MEDIAN),
     ],
@@ -75,12 +76,14 @@ export function latencyCurves(row: TimelineRow, { rows, range }: Timeline, heigh
 
 export function curveLegend({ rows }: Timeline): LegendEntry[] {
   const hasTrials = rows.some(({ others }) => others.length > 0);
-  const hasFailures = rows.flatMap(binsOf).some(({ failed }) => failed > 0);
+  const failing = rows.find(({ median }) => median.some(({ failed }) => failed > 0));
+  const othersFailed = rows.some(({ others }) => others.flat().some(({ failed }) => failed > 0));
   return [
     hasTrials && { label: 'Median trial', style: MEDIAN },
     hasTrials && { label: 'Other trials', style: OTHERS },
-    !hasTrials && hasFailures && { label: 'Successful', style: MEDIAN },
-    hasFailures && { label: 'Failed', style: { ...FAILED, shape: 'square', size: 60 } },
+    failing && { label: 'Successful', style: { ...fillOf(failing, rows), ...SWATCH } },
+    failing && { label: 'Failed', style: { ...FAILED, ...SWATCH } },
+    othersFailed && { label: 'Failed in other trials', style: OTHERS_FAILED },
   ].flatMap((entry) => entry || []);
 }
 
@@ -111,10 +114,10 @@ function area(positions: readonly Position[], style: object): Marks {
   return { ...marks('area', toZero, { ...STEPS, ...style }), isCompact: true };
 }
 
-function fillOf({ configuration }: TimelineRow, rows: readonly TimelineRow[]): string {
+function fillOf({ configuration }: TimelineRow, rows: readonly TimelineRow[]): object {
   const fills: Record<string, string> = { leader: '$leader', follower: '$measured' };
   const showsRoles = rows.some((row) => row.configuration.target_role in fills);
-  return fills[configuration.target_role] ?? (showsRoles ? '$ended' : '$measured');
+  return { color: fills[configuration.target_role] ?? (showsRoles ? '$ended' : '$measured'), opacity: 0.4 };
 }
 
 function axisEndOf(row: TimelineRow): number {

@@ -62,7 +62,9 @@ export function timelineDetails({ rows }: Timeline): string[] {
     rows.some(({ configuration }) => configuration.runs.some(isNotBack)) &&
       `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
     rows.some(({ others }) => others.length > 0) &&
-      'The highlighted trial has the median outage, and marked events are its own; other trials are paler.',
+      'The highlighted trial has the median outage, and marked events are its own.',
+    rows.some(({ configuration }) => configuration.workload === 'kvreadwrite') &&
+      'The workload first fills the store, and writes that find it locked fail.',
     types.includes('removal') && 'The time of a fault that was removed is shaded.',
     types.includes('recovery') && `Recovery is when requests succeed within ${LATE_AFTER_S} s again.`,
   ].flatMap((sentence) => sentence || []);
