@@ -78,7 +78,7 @@ test('a worse run is drawn even if it has a closed loop, or else the caption tel
 test('a note says that each panel is one run, and which is the worst', async (context) => {
   const loads = { short: crash('follower', 2, 'closed'), long: crash('leader', 8, 'closed') };
   const { title } = everyRequest.spec(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
-  assert.match(Object(title).text.join(), /One run per panel; the last is the worst\.$/);
+  assert.match(Object(title).text.join(), /Single runs; the last is the worst\.$/);
 });
 
 test('a run in which every request failed shows that, and a long answer stays clear of the heading', async (context) => {

@@ -107,13 +107,14 @@ function caption(plot: RequestPlot): CaptionParts {
   const runs = plot.runs.map(({ run }) => run);
   const [system, otherSystem] = new Set(runs.map(systemLabels(runs)));
   const which = selectionSentence(plot);
+  const systemSentence = system && !otherSystem && `${system}.`;
   const isTimed = runs.some((run) => !hasFlag(run, 'no_latency'));
   return {
     subject: `${isTimed ? 'Latency' : 'Outcome'} of requests, by their start time.`,
     method: {
       full: which,
-      brief: sentences(system && !otherSystem && `${system}.`, which),
-      shorter: [which],
+      brief: sentences(systemSentence, which),
+      shorter: [sentences(systemSentence, 'Single runs.'), which],
     },
     findings: [findings(plot.runs)],
     notes: [],
@@ -127,7 +128,7 @@ function selectionSentence({ runs, selection }: RequestPlot): string {
   const worst = runs.some(({ standsFor }) => standsFor) ? 'one of the worst' : 'the worst';
   if (new Set(runs.map(({ run }) => databaseKey(run))).size > 1)
     return 'For each system, one of its worst runs.';
-  return runs.length > 1 ? `One run per panel; the last is ${worst}.` : `One run: ${worst}.`;
+  return runs.length > 1 ? `Single runs; the last is ${worst}.` : `One run: ${worst}.`;
 }
 
 function findings(all: readonly RunRequests[]): string {

@@ -9,7 +9,7 @@ import { loadCurves } from '../results/performance/load-curve.js';
 import { rangeAroundOutage, type Timeline, timelineOf } from '../results/runs/timeline.js';
 import { baselineOffer } from './baseline.js';
 import { headingNames, noBarError } from './faults.js';
-import { type CaptionParts, captionsFrom } from './parts/captions.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
 import { faultCaption } from './parts/fault-caption.js';
 import {
@@ -28,7 +28,7 @@ import { roleTable } from './parts/fault-plot.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
 import { kindsIn } from './parts/kinds.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
-import { hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load-plot.js';
+import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load-plot.js';
 import { systemLabel } from './parts/names.js';
 import { type Outage, overviewPanels } from './parts/overview-panels.js';
 import {
@@ -84,7 +84,8 @@ export default figure<Overview>({
       ],
     };
   },
-  ...captionsFrom(caption),
+  caption: captionsFrom(caption).caption,
+  short: captionsFrom(shortCaption).short,
 });
 
 async function query(data: Queryable, options: FigureOptions): Promise<Overview> {
@@ -132,12 +133,23 @@ function caption({ faults, statistics, load, timeline }: Overview): CaptionParts
     .join(', and ');
   const subject = `${capitalize(statistics.map(statisticWords).join(' and '))} relative to no fault${below && `; below, ${below}`}.`;
   const parts = faultCaption(faults, statistics, subject, '');
+  const hasTrialDots = load && baselinePanels(load)[0]?.curves.some(({ trials = [] }) => trials.length > 0);
   const isSelection = chooseFaults(faults.available, faults.choices).means.length > faults.means.length;
   return {
     ...parts,
-    notes: [isSelection ? 'Most harmful level of each fault, at one load.' : '', ...parts.notes],
+    subject: sentences(
+      parts.subject,
+      isSelection && 'Most harmful level of each fault, at one load.',
+      hasTrialDots && 'Faint dots are trials.',
+    ),
     details: [...(parts.details ?? []), ...(timeline ? timelineDetails(timeline) : [])],
   };
+}
+
+/** The caveats of four plots together would not fit. `withoutNotes` asks for them all the same. */
+function shortCaption(overview: Overview): CaptionParts {
+  const parts = caption(overview);
+  return parts.choices.withoutNotes ? parts : { ...parts, notes: [] };
 }
 
 function spec(overview: Overview, widthPx = COLUMN_PX): Spec {

@@ -127,12 +127,16 @@ function caption(plot: TimelinePlot): CaptionParts {
         ? 'Throughput and maximum latency (log scale) over time.'
         : 'Throughput over time.',
     method: {
-      full: sentences(bySystem(drawn).length <= 3 && settingSentence(drawn, choices), trials),
+      full: sentences(
+        bySystem(drawn).length <= 3 && settingSentence(drawn, choices),
+        trials,
+        leftOutSentence(plot),
+      ),
       brief: sentences(system && `${system}.`, trials),
       shorter: [trials],
     },
     findings,
-    notes: [leftOutSentence(plot)],
+    notes: [],
     details: timelineDetails(plot),
     choices,
   };

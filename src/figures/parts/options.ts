@@ -179,7 +179,7 @@ export const RUN_OPTIONS = {
   run: text(
     'ids',
     'ID',
-    'the run in evidence and witness, or the runs in every-request, separated by commas; only these figures are drawn',
+    'the run in evidence and witness, or the runs in timeline and every-request, separated by commas; only these figures are drawn',
   ),
   without2022: flag('has no effect: only the figure “published” shows 2022'),
 };

@@ -16,6 +16,7 @@ import { quantileOf } from '../../results/runs/bins.js';
 import type { Timeline } from '../../results/runs/timeline.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../../vocabulary/back.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, labelFor } from './choices.js';
 import { allNames } from './names.js';
 
@@ -63,7 +64,7 @@ export function timelineDetails({ rows }: Timeline): string[] {
       `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
     rows.some(({ others }) => others.length > 0) &&
       'The highlighted trial has the median outage, and marked events are its own.',
-    rows.some(({ configuration }) => configuration.workload === 'kvreadwrite') &&
+    rows.some(({ configuration }) => configuration.workload === FILLING_WORKLOAD) &&
       'The workload first fills the store, and writes that find it locked fail.',
     types.includes('removal') && 'The time of a fault that was removed is shaded.',
     types.includes('recovery') && `Recovery is when requests succeed within ${LATE_AFTER_S} s again.`,

@@ -189,11 +189,14 @@ async function assertOneTable(
     assert.ok(count > 0, `no number was found in ${output}`);
   assert.equal(checked.page, checked.readme);
 
-  const cellsOf = async (name: string) =>
-    cellTextsIn(await specOf(data, name))
+  const cellsOf = async (name: string, options = {}) =>
+    cellTextsIn(await specOf(data, name, options))
       .flat()
       .filter((text) => /[%×]$/.test(text));
-  const ofSinglePlots = (await Promise.all(FAULT_PLOTS.map(cellsOf))).flat();
+  const isP99 = JSON.stringify(await specOf(data, 'overview')).match(/p99 (read |write )?latency/);
+  const ofSinglePlots = (
+    await Promise.all(FAULT_PLOTS.map((name) => cellsOf(name, isP99 ? { statistic: 'p99' } : {})))
+  ).flat();
   for (const cell of await cellsOf('overview')) assert.ok(ofSinglePlots.includes(cell), cell);
 
   const sent = await data.query<Group>(

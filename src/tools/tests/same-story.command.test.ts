@@ -88,12 +88,13 @@ for (const seed of [1, 2])
     const headline = plain(figureOf('every-request').caption);
     assert.ok(
       headline.startsWith(
-        `${worstRun.label} of the leader, ${worstRun.system}: ${truthOf(worstRun).join(', ')} in one run`,
+        `Latency of requests, by their start time. For each system, one of its worst runs. ${worstRun.label} of the leader, ${worstRun.system}: ${truthOf(worstRun).join(', ')} in one run`,
       ),
       headline,
     );
     const { points } = await textLayoutOf(figureOf('every-request').spec);
-    assert.equal(points!.filter(({ text }) => text === 'cross').length, worstRun.lost);
+    const inLegend = Math.min(1, worstRun.lost);
+    assert.equal(points!.filter(({ text }) => text === 'cross').length, worstRun.lost + inLegend);
 
     const views = await runViews(
       data,
