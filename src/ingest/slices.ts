@@ -38,11 +38,12 @@ export async function readSlices(duck: Duck, all: readonly RunToIngest[], signal
     if (run.checksums.get(ATTEMPTS_FILE) !== sha256) throw changedFileError(path, run.folder);
     const { anchor, program } = readClientFile(join(run.folder, CAPTURE.results, 'client.json'));
     await duck.connection.run(requestsSql(run, path, anchor.unix_ns - BigInt(anchor.reading_ns)));
+    const hasLongRequests = await countWholeSlicesIfSparse(duck, run.row.workers ?? 1);
     const own = await runSql<Row<'slices'>>(duck, slicesSql(run.row.workers ?? 1));
     const latencies = await runSql<Latencies>(duck, LATENCIES_SQL);
     const hasOneThread = program.startsWith(STACK_PROGRAM);
     run.totals = [...groupBy(own, ({ kind }) => kind).values()].map((ofKind) =>
-      totalOf(run, ofKind, latencies, hasOneThread),
+      totalOf(run, ofKind, latencies, { hasOneThread, hasLongRequests }),
     );
     if (isDisturbed(run.row)) run.row.run_flags = 'other_cpu';
     slices.push(...own);
@@ -66,9 +67,25 @@ function requestsSql({ folder, row }: RunToIngest, path: string, offsetNs: bigin
       WITH attempts AS MATERIALIZED (
         SELECT '' AS run_id, client, operation, attempt, op, intended_ns, sent_ns, done_ns, outcome, reason, final FROM ${attemptsCsvSql([path])}
       )
-      SELECT request.kind, start_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts, sent_ns + ${offsetNs} AS sent,
+      SELECT request.kind, start_ns, end_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts, sent_ns + ${offsetNs} AS sent,
         coalesce(done_ns + ${offsetNs}, end_ns) AS done
       FROM (${CLIENT_REQUESTS_SQL}) request ASOF JOIN captured_slices s ON number >= first_operation`;
+}
+
+/**
+ * If most workers spend a whole slice in its first request, only the luckiest would be timed, which overstates the rate.
+ * The slices then count from their start to their last response. Returns whether that is so.
+ */
+async function countWholeSlicesIfSparse(duck: Duck, workers: number): Promise<boolean> {
+  const [row] = await runSql<{ is_sparse: boolean }>(
+    duck,
+    `SELECT count(*) FILTER (counts) < ${workers} * count(DISTINCT start_ns) AS is_sparse FROM sliced`,
+  );
+  if (!row?.is_sparse) return false;
+  await duck.connection.run(`
+    UPDATE captured_slices SET from_ns = start_ns, to_ns = end_ns;
+    UPDATE sliced SET from_ns = start_ns, to_ns = end_ns, counts = true`);
+  return true;
 }
 
 /**
@@ -146,7 +163,7 @@ function totalOf(
   { row: run, events }: RunToIngest,
   slices: readonly Row<'slices'>[],
   allLatencies: readonly Latencies[],
-  hasOneThread: boolean,
+  { hasOneThread, hasLongRequests }: Record<'hasOneThread' | 'hasLongRequests', boolean>,
 ): Total {
   const sum = (name: 'seconds' | 'ok' | 'failed' | 'load_cores' | 'server_cores') =>
     slices.reduce((total, one) => total + (one[name] ?? 0), 0);
@@ -163,7 +180,9 @@ function totalOf(
   const leaders = new Set(events.flatMap(({ event, node }) => (event === 'leader_changed' ? node : [])));
   const notes = [
     leaders.size > 1 && NOTES.leaderReplaced,
-    mean_ms !== null &&
+    hasLongRequests && NOTES.longRequests,
+    !hasLongRequests &&
+      mean_ms !== null &&
       sum('failed') === 0 &&
       busyWorkers < MIN_BUSY_WORKERS * (run.workers ?? 1) &&
       NOTES.generatorWaits,

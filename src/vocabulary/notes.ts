@@ -16,6 +16,7 @@ export const NOTES = {
   generatorWaits: 'workers spent over 10% of their time in the load generator, so the system can do more',
   queued: 'write latency is mostly queueing in the client, which sends one write at a time',
   fewRequests: 'the p99 is of fewer than 1,000 requests',
+  longRequests: 'requests took about as long as the run, so its values are rough',
   falling: 'throughput is still falling during the run',
   controlDiffers: 'the control differs from the baseline, so effects of that size are not reliable',
 } as const;

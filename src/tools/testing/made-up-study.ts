@@ -10,7 +10,7 @@ export interface MadeUpSetting {
   readonly setting: Setting;
   readonly severity?: number;
   /** How long a request takes that begins so many ms into a slice of that round. Null: it gets no answer within a second. */
-  latencyMs(kind: Kind, atMs: number, round: number): number | null;
+  latencyMs(kind: Kind, atMs: number, round: number, worker: number): number | null;
   readonly loadCores?: number;
   /** A worker waits so long between an answer and its next request. */
   readonly idleMs?: number;
@@ -61,7 +61,7 @@ export async function writeStudyTrial(
           for (let atMs = 0, request = 1; atMs < sliceMs; request++) {
             const ofMix = request % 4 === 0 ? 'write' : 'read';
             const op = isMixed ? ofMix : kind;
-            const ms = latencyMs(op, atMs, round);
+            const ms = latencyMs(op, atMs, round, worker);
             const sent = Math.round((nowMs + atMs) * 1e6);
             const ending = ms === null ? ',unknown,lost,timeout' : `${Math.round(sent + ms * 1e6)},ok,,`;
             lines.push(

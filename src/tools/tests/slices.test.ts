@@ -69,6 +69,26 @@ test('a request without an answer costs its time, and counts as the slowest', ()
   assert.deepEqual([p50_ms!.value, p99_ms], [10, null]);
 });
 
+test.for([
+  ['a single worker gets to a second request', 80],
+  ['no worker gets to a second request', 200],
+] as const)('a queue that outlasts its slice has its true rate if %s', async ([, serviceMs], context) => {
+  // a server that takes one request at a time, from nine workers
+  const queue: MadeUpSetting = {
+    setting: withoutFault(9),
+    only: 'write',
+    latencyMs: (_kind, atMs, _round, worker) => serviceMs * (atMs === 0 ? worker + 1 : 9),
+  };
+  const folder = temporaryFolder(context);
+  await writeStudyTrial(folder, [queue], { trial: 1 });
+  await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
+  const slow = await openDataset(join(folder, 'data'));
+  context.onTestFinished(() => slow.close());
+  const [writes] = await performanceMeans(slow);
+  assertNear(writes?.means.throughput_per_s?.value ?? 0, 1000 / serviceMs);
+  assert.ok(writes?.notes.includes(NOTES.longRequests));
+});
+
 test('notes tell of a busy load, and of a follower without work', () => {
   assert.match(meanOf('none', 'read', 1).notes.join(), /load’s own process/);
   assert.match(meanOf('crash').notes.join(), /nothing to replicate/);
