@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { diskThreadClock } from './disk-threads.js';
 
 export const TICK_NS = 10_000_000; // /proc counts CPU time in ticks, 100 per second on all machines
 
@@ -23,9 +24,12 @@ export function hostCpu(stat = readFileSync('/proc/stat', 'utf8')): HostCpu {
   return { usedNs: totalNs - idleNs - ioWaitNs, totalNs, stealNs, ioWaitNs };
 }
 
+const diskThreadTicks = diskThreadClock();
+
+/** The CPU time that a run causes outside its containers: that of this process, and of the kernel's disk threads. */
 export function ownCpuNs(): number {
   const { user, system } = process.cpuUsage();
-  return (user + system) * 1000;
+  return (user + system) * 1000 + diskThreadTicks() * TICK_NS;
 }
 
 /**
