@@ -30,6 +30,7 @@ for (const name of [
   'shipped/example',
   'shipped/failover',
   'shipped/restarts',
+  'shipped/severity',
   'shipped/study',
   'shipped/three-systems',
 ]) {

@@ -13,6 +13,7 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'releases',
   'shipped/databases',
   'shipped/failover',
+  'shipped/severity',
   'shipped/three-systems',
 ];
 

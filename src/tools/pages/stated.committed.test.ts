@@ -22,6 +22,15 @@ async function meanDisruptions(scenario: string): Promise<string[]> {
   });
 }
 
+async function slowFollowerWrites(dataset: string, database: string) {
+  const [row] = await (await openCommitted(dataset)).query<Record<'ratio' | 'ratio_ci_low', number>>(
+    `FROM performance_summary WHERE fault = 'cpu-limit' AND severity = 0.1 AND target_role = 'follower'
+     AND kind = 'write' AND metric = 'throughput_per_s' AND database = '${database}'`,
+  );
+  assert.ok(row, database);
+  return row;
+}
+
 const FINDINGS = passagesOf('README.md', 'Findings').filter((one) => one.startsWith('- '));
 
 testNumbersOnPage('README.md', FINDINGS, {
@@ -29,11 +38,12 @@ testNumbersOnPage('README.md', FINDINGS, {
     await studyShare('cpu-limit-leader', 'read', 1),
     await studyShare('cpu-limit-leader', 'write'),
   ],
-  '**A slow follower does': async () => {
-    const rows = await (await openCommitted('shipped/three-systems')).query<{ ratio: number }>(
-      `SELECT ratio FROM performance_summary WHERE fault = 'cpu-limit' AND target_role = 'follower'
-       AND kind = 'write' AND metric = 'throughput_per_s' AND database <> 'dqlite' ORDER BY database`,
-    );
+  '**A slow follower hurts': async () => {
+    assert.ok((await slowFollowerWrites('shipped/severity', 'etcd-leader')).ratio_ci_low > 0.9);
+    const rows = [
+      await slowFollowerWrites('shipped/severity', 'etcd'),
+      await slowFollowerWrites('shipped/three-systems', 'postgres-sync'),
+    ];
     return rows.map(({ ratio }) => `${Math.round(100 * ratio)} %`);
   },
   '**A leader crash': () => meanDisruptions('killed'),

@@ -2,17 +2,21 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { COMMITTED_DATASETS } from '../pages/committed-datasets.js';
+
+const DELAYED_LEADER = `fault = 'network-delay' AND target_role = 'leader' AND failover_s IS NULL
+  AND NOT contains(coalesce(note, ''), '${NOTES.leaderReplaced}')`;
 
 /** Each query selects the runs that violate a bound. Every worker may have one request under way when a window begins. */
 const VIOLATIONS = {
   'a delayed leader answers each worker at most once per delay': `
     SELECT run_id FROM performance LEFT JOIN impact USING (run_id)
-    WHERE fault = 'network-delay' AND target_role = 'leader' AND failover_s IS NULL
+    WHERE ${DELAYED_LEADER}
     GROUP BY run_id, workers, severity HAVING sum(throughput_per_s) > workers * (1000 / severity + 1 / min(seconds))`,
   'the median request to a delayed leader takes at least the delay': `
     SELECT run_id FROM performance LEFT JOIN impact USING (run_id)
-    WHERE fault = 'network-delay' AND target_role = 'leader' AND failover_s IS NULL AND p50_ms < severity`,
+    WHERE ${DELAYED_LEADER} AND p50_ms < severity`,
   'a cluster without power answers nothing': `
     SELECT run_id FROM performance WHERE fault = 'power-cut'
     GROUP BY run_id, workers HAVING sum(throughput_per_s * seconds) > workers`,
