@@ -99,8 +99,8 @@ test('13 systems keep all six faults: side by side on a page, which is no higher
   assert.ok(trials.length > 2 * 10 * 6);
   for (const layout of [page, column]) {
     assert.deepEqual(textProblems(layout), []);
-    const legendTop = layout.texts.find(({ text }) => text === 'Full outage')!.top;
-    assert.equal(layout.points!.filter(({ bottom }) => bottom < legendTop).length, trials.length);
+    const headingTop = layout.texts.find(({ text }) => text === 'Crash')!.top;
+    assert.equal(layout.points!.filter(({ top }) => top > headingTop).length, trials.length);
   }
   const blocks = [page, column].map(({ texts }) => texts.filter(({ text }) => text === 'Outage (s)').length);
   assert.deepEqual(blocks, [1, 2]);

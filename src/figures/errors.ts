@@ -49,7 +49,7 @@ function spec(answer: ErrorAnswer, widthPx = COLUMN_PX): Spec {
   const cells = tables.flatMap((table) => table.rows.flatMap((row) => row.cells));
   const entries = seriesIn(cells, [...SERIES.values()]);
   const heading = `${affectedLabel(rows)} under a fault ${commonTarget(rows)}`.trim();
-  return stackSpec([...strips, legend(entries, width)], heading, errorCaption(answer), widthPx);
+  return stackSpec([legend(entries, width), ...strips], heading, errorCaption(answer), widthPx);
 }
 
 function affectedLabel(rows: readonly ErrorRow[]): string {

@@ -51,7 +51,7 @@ export function outageSpec(plot: OutagePlot, caption: CaptionParts, widthPx: num
     strips = trialTable(tableOf({ ...plot, rows: plot.rows.map((row) => ({ ...row, client: '' })) }), width);
   const cells = table.rows.flatMap((row) => row.cells);
   const entries = [...seriesIn(cells, [FULL, PARTIAL]), ...flagEntries(plot)];
-  return stackSpec([...strips, legend(entries, width)], plot.heading, caption, widthPx);
+  return stackSpec([legend(entries, width), ...strips], plot.heading, caption, widthPx);
 }
 
 export function outagesIn({ rows }: Pick<OutagePlot, 'rows'>): OutageCell[] {

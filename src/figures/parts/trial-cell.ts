@@ -44,6 +44,8 @@ export const NOT_RECOVERED: LegendEntry = {
 
 export const NUMBER_GAP_PX = 4;
 const REMARK_GAP_PX = 6;
+/** How far a remark may reach into the gap before the next column. */
+const OVERHANG_PX = 4;
 const BAR_PX = 11;
 /** A smaller part of a bar needs no entry in the legend. */
 const MIN_VISIBLE_FRACTION = 0.01;
@@ -120,7 +122,8 @@ function drawRemarks(cell: TrialCell, column: PlacedColumn, top: number): TextLi
       texts.push(...textLines([text], top, { ...style, dx: besideX }));
       continue;
     }
-    const lines = isAlarming ? boldLinesOf(text, column.width) : linesOf(text, column.width);
+    const maxPx = column.width + OVERHANG_PX;
+    const lines = isAlarming ? boldLinesOf(text, maxPx) : linesOf(text, maxPx);
     texts.push(...textLines(lines, lineTop, { ...style, dx: column.left }));
     lineTop += lines.length * LINE_PX;
   }
