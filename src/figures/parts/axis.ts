@@ -1,42 +1,7 @@
 import { MIN_FONT_PX } from '../render/theme.js';
 
-/** Less than Vega's default, so that the lines of one label stay together. */
-const LINE_HEIGHT_PX = 10;
-
-/** An axis for labels of several lines. Vega centres only the first line on the row, so `labelOffset` moves the label up. */
-const MULTILINE_AXIS = {
-  labelExpr: "split(datum.label, '\\n')",
-  labelOffset: { expr: `${-LINE_HEIGHT_PX / 2} * (length(split(datum.label, '\\n')) - 1)` },
-  labelLineHeight: LINE_HEIGHT_PX,
-  ticks: false,
-  domain: false,
-  grid: false,
-} as const;
-
-/** Returns a y axis with a label for each row. Of plots that stand side by side, only the first needs `hasLabels`. */
-export function rowAxis(labels: readonly string[], hasLabels = true) {
-  return {
-    field: 'label' as const,
-    type: 'nominal' as const,
-    title: null,
-    scale: { domain: [...labels] },
-    axis: hasLabels ? MULTILINE_AXIS : null,
-  };
-}
-
-/** Returns the height in px that each row needs, so that labels of several lines do not touch their neighbours. */
-export function minRowHeight(labels: readonly string[]): number {
-  const heights = labels.map((label) => LINE_HEIGHT_PX * label.split('\n').length);
-  return 1 + Math.max(...heights.map((height, i) => (height + (heights[i + 1] ?? LINE_HEIGHT_PX)) / 2));
-}
-
 export function plotHeading(text: string) {
   return { text, fontSize: 9.5, offset: 6 };
-}
-
-/** Returns a title in normal weight, for one of several plots of the same kind. */
-export function plotTitle(text: string) {
-  return { text, anchor: 'start', fontSize: MIN_FONT_PX, fontWeight: 'normal', offset: 3 } as const;
 }
 
 export function noteBelow(text: string[]) {

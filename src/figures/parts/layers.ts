@@ -1,4 +1,3 @@
-import { MIN_FONT_PX } from '../render/theme.js';
 import { styleEncoding } from './axis.js';
 import type { Layer } from './figure.js';
 
@@ -29,32 +28,6 @@ export function layersWithRows(layers: readonly Layer[]): Layer[] {
     const values = data && 'values' in data ? data.values : undefined;
     return !Array.isArray(values) || values.length > 0;
   });
-}
-
-type RowText = Record<'label' | 'text', string>;
-
-/** Draws texts with an outline in the background colour, so that no line runs through them. */
-export function outlinedTexts(texts: readonly RowText[], encoding: object, mark: object): Layer[] {
-  return [{ stroke: '$paper', strokeWidth: 4 }, {}].map(
-    (outline) =>
-      ({
-        data: { values: [...texts] },
-        mark: { type: 'text', align: 'left', fontSize: MIN_FONT_PX, ...mark, ...outline },
-        encoding: { ...encoding, text: { field: 'text' } },
-      }) as Layer,
-  );
-}
-
-export function textsAtRight(
-  texts: readonly RowText[],
-  y: object,
-  mark: object = { fontSize: MIN_FONT_PX, color: '$muted' },
-): Layer {
-  return {
-    data: { values: [...texts] },
-    mark: { type: 'text', align: 'left', dx: 4, ...mark },
-    encoding: { x: { value: 'width' }, y, text: { field: 'text' } },
-  } as Layer;
 }
 
 export function pointLayer(rows: readonly object[], x: object, y: object, mark: Mark): Layer {

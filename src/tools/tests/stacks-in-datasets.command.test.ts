@@ -96,8 +96,8 @@ test('all systems stand under the same five losses, also two with one label, and
   assert.match(databases.caption(matrix), /MongoDB \(w1\): 10 writes lost.*; Galera \(on a node\): down/);
   const panels = JSON.stringify(everyRequest.spec(await everyRequest.query(data, {})));
   for (const system of systems) assert.ok(panels.includes(system), system);
-  const anatomy = JSON.stringify(outageAnatomy.spec(await outageAnatomy.query(data, {})));
-  assert.match(anatomy, /Not drawn: 5 milder rows.*Not drawn: Galera, which has no leader/);
+  const anatomy = outageAnatomy.caption(await outageAnatomy.query(data, {}));
+  assert.match(anatomy, /Not drawn: 5 milder rows; Galera, which has no leader/);
   const counts = countVerdicts(await allRuns(data)).filter(({ scenario }) => scenario === 'killed');
   assert.deepEqual(
     counts.map(({ release }) => release),
