@@ -38,7 +38,7 @@ export default figure<TimelinePlot>({
   ofRun: true,
   namesDatabase: true,
   query,
-  isWide: ({ rows }) => rows.length > 2,
+  isWide: (plot) => bySystem(configurationsOf(plot)).length > 2 || plot.rows.length > 6,
   spec,
   offer,
   ...captionsFrom(caption),

@@ -23,9 +23,9 @@ interface Layout {
 }
 
 const MIN_WIDE_PX = 500;
-const MAX_STACKED_ROWS = 3;
+const MAX_STACKED_ROWS = 2;
 const MAX_ROWS_BELOW_HEADINGS = 6;
-const HEIGHTS_PX = [72, 60, 48, 40, 34, 30];
+const HEIGHTS_PX = [64, 56, 48, 40, 34, 30];
 const SPACING_PX = 8;
 /** What the title and the notes leave of a page. */
 const ROOM_PX = PAGE_HEIGHT_PX - 70;

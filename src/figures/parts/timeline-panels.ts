@@ -46,18 +46,27 @@ interface PanelTexts {
 const THROUGHPUT: Metric = { title: 'Throughput (requests/s)', curvesOf: throughputCurves };
 const LATENCY: Metric = { title: 'Maximum latency', curvesOf: latencyCurves };
 const MIN_WIDTH_PX = 40;
+/** In a narrower panel, the label of a peak would cross its curve. */
+const MIN_INSET_WIDTH_PX = 150;
 
 export function timelinePanel(row: TimelineRow, metric: Metric, frame: Frame, shown: PanelTexts): Strip {
   const { timeline, choices, time, marginPx, width, height } = frame;
   const { y, layers, warning = '', highTimesS = [] } = metric.curvesOf(row, timeline, height);
   const labels = shown.namesEvents ? directLabels(frame) : [];
   const labelLines = Math.min(1, labels.length);
-  const title = shown.hasTitle ? linesOf(relabel(choices, metric.title), width) : [];
+  const warnsAbove = highTimesS.length > 0 && width < MIN_INSET_WIDTH_PX;
+  const title = [shown.hasTitle ? relabel(choices, metric.title) : '', warnsAbove ? warning : ''].flatMap(
+    (text) => linesOf(text, width),
+  );
   const above = [...shown.heading, ...title].reverse();
   const texts = [
     ...labels,
     ...above.map((text, i) => textAbove(text, labelLines + i, i >= title.length)),
-    ...warningLines(warning, [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)], frame),
+    ...warningLines(
+      warnsAbove ? '' : warning,
+      [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)],
+      frame,
+    ),
     ...endLabel(row, frame),
   ];
   const lineTop = valueAt(y, 1 + (labelLines * LINE_PX) / height);

@@ -56,19 +56,19 @@ const LEGENDS: Record<string, Record<string, string[]>> = {
 };
 
 test.for([
-  ['leader-lost', 8],
-  ['library', 5],
-  ['faults', 19],
-  ['settings', 7],
-  ['silent-loss', 5],
-  ['slow-follower', 8],
-  ['sweeps', 21],
-  ['lengths', 4],
-  ['partial-failures', 5],
-  ['releases', 13],
-  ['shipped/databases', 6],
-  ['shipped/failover', 6],
-  ['shipped/three-systems', 17],
+  ['leader-lost', 9],
+  ['library', 6],
+  ['faults', 20],
+  ['settings', 8],
+  ['silent-loss', 6],
+  ['slow-follower', 9],
+  ['sweeps', 22],
+  ['lengths', 5],
+  ['partial-failures', 6],
+  ['releases', 14],
+  ['shipped/databases', 7],
+  ['shipped/failover', 7],
+  ['shipped/three-systems', 18],
 ] as const)('data/%s draws %i figures with readable numbers and legends', async ([name, count], t) => {
   const dataset = await openDataset(packagePath('data', name));
   t.onTestFinished(() => dataset.close());
