@@ -2,11 +2,13 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, test } from 'vitest';
+import { withFault, withoutFault } from '../../collect/study/settings.js';
 import { openDuck, runSql } from '../dataset/duck.js';
 import { ingest } from '../ingest/ingest.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
+import { writeStudyTrial } from '../tools/testing/made-up-study.js';
 import { runCli } from '../tools/testing/run-cli.js';
 
 const folder = temporaryFolder(afterFile);
@@ -89,4 +91,37 @@ test.for([
   const { exitCode, stderr } = await compare('a.csv', 'b.csv', '--fail-if-worse');
   assert.notEqual(exitCode, 0);
   assert.match(stderr, reason);
+});
+
+/** In this study, a delay on the leader halves the throughput. */
+async function writeStudy(name: string, cpuModel: string, healthyMs: number): Promise<void> {
+  const settings = [
+    { setting: withoutFault(9), latencyMs: () => healthyMs },
+    {
+      setting: withFault({ kind: 'network-delay', role: 'leader' }),
+      severity: 10,
+      latencyMs: () => 2 * healthyMs,
+    },
+  ];
+  const raw = join(folder, `${name}-raw`);
+  for (const trial of [1, 2, 3]) await writeStudyTrial(raw, settings, { trial, host_cpu_model: cpuModel });
+  await ingest({ paths: [join(raw, 'captures')], out: join(folder, name) });
+}
+
+test('studies from two machines get a short report, unless all rows are wanted', async () => {
+  await writeStudy('ours', 'Fast CPU', 5);
+  await writeStudy('theirs', 'Slow CPU', 10);
+  const short = await compare('ours', 'theirs', '--out', 'replication');
+  assert.match(short.stdout, /^A: ours.*3 trials\n.*Fast CPU.*\nB: theirs.*3 trials\n.*Slow CPU/);
+  assert.match(short.stdout, /The findings replicate: both sides show 2 of 2/);
+  assert.match(short.stdout, /Absolute throughput.*: reads 50%/);
+  assert.match(short.stdout.trimEnd(), /Main figure: replication.overview\.png$/);
+  assert.doesNotMatch(short.stdout, /Is B slower/);
+  assert.ok(readdirSync(join(folder, 'replication')).includes('comparison.csv'));
+
+  const full = await compare('ours', 'theirs', '--all-rows');
+  assert.match(full.stdout, /Is B slower/);
+  assert.doesNotMatch(`${short.stdout}\n${full.stdout}`, /^.{101}/m);
+  const checked = await compare('ours', 'theirs', '--fail-if-worse');
+  assert.deepEqual([checked.exitCode, checked.stdout], [1, full.stdout]);
 });

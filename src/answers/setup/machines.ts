@@ -31,7 +31,7 @@ const hasRemoteNodes = ({ runtime }: Run) => runtime === 'hosts' || runtime === 
 
 const gibibytes = (bytes: number) => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 
-function hostOf(run: Run): string {
+export function hostOf(run: Run): string {
   const { host_cpus: cpus, host_cpu_model: model, host_memory_bytes: memory } = run;
   const host = commaList(cpus && counted(cpus, 'CPU'), model, memory && `${gibibytes(memory)} memory`);
   return host && hasRemoteNodes(run)

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { Option } from 'commander';
 import { UserError } from '../../common/errors.js';
 import { RELEASES } from '../../vocabulary/releases.js';
@@ -12,7 +13,7 @@ import { Exit, print } from '../terminal.js';
 export const compare: DefineCommand = (program) => {
   const command = program
     .command('compare')
-    .description('find out whether a release, build or dataset is worse than another')
+    .description('find out whether a study replicates, or a build is worse than another')
     .argument(
       '<A>',
       'a dataset, a file or folder of results, a Debian release (trixie), or your own build (mine=../dqlite)',
@@ -30,9 +31,11 @@ export const compare: DefineCommand = (program) => {
         .argParser(percentage)
         .default(0.1, '10%'),
     )
+    .option('--all-rows', 'print every row, even if A and B were measured on different machines')
+    .option('--out <dir>', 'the folder for the figures and comparison.csv; default: figures/compare/<A>-<B>')
     .option(
       '--fail-if-worse',
-      'exit with status 1 if any row says that B is worse, or if nothing could be tested',
+      'exit with status 1 if any row says that B is worse, or if nothing could be tested; implies --all-rows',
     );
   addLogOptions(command, 'If A or B is a file:')
     .configureHelp(
@@ -46,11 +49,12 @@ export const compare: DefineCommand = (program) => {
     .addHelpText(
       'after',
       `
-Answers whether B is slower than A, whether a fault hurts B more, and whether its outages are longer.
-The ratios and the values behind them are also written to figures/compare/<A>-<B>/comparison.csv.
+Reports whether B is slower than A, whether a fault hurts B more, and whether its outages are
+longer. For datasets from different machines, it reports which effects recur.
 
-Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to an hour.
-If you stop the command, run it again to continue. With two datasets, or with --data, nothing is measured.`,
+Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to
+an hour. If you stop the command, run it again to continue. With two datasets, or with --data,
+nothing is measured.`,
     )
     .action(async (a: string, b: string, options: CompareOptions & { failIfWorse?: true }) => {
       const { compare } = await import('../../workflows/compare/compare.js');
@@ -69,9 +73,11 @@ If you stop the command, run it again to continue. With two datasets, or with --
       const { text, isWorse, isTested, folder, csv, figures } = await compare([a, b], {
         ...options,
         ingested,
+        allRows: options.allRows ?? options.failIfWorse,
       });
       print(`${text}\nEvery ratio, with the values of A and B: ${csv}\n`);
-      if (figures.length > 0) print(`Figures with A and B: ${folder}\n`);
+      const picture = figures.flatMap(({ files }) => files).find((file) => file.endsWith('.png'));
+      if (picture) print(`Main figure: ${join(folder, picture)}\n`);
       reportBroken(figures);
       if (options.failIfWorse && !isTested)
         throw new UserError(

@@ -58,16 +58,36 @@ function uncertainMean(values: readonly number[]): Uncertain {
 /** Divides two independent estimates. The degrees of freedom are Welch's. */
 export function quotient(numerator: Uncertain, denominator: Uncertain): RatioEstimate {
   const value = numerator.value / denominator.value;
-  const above = numerator.standardError ** 2;
-  const below = (value * denominator.standardError) ** 2;
-  const weights = above ** 2 / numerator.degreesOfFreedom + below ** 2 / denominator.degreesOfFreedom;
+  const scaled = { ...denominator, standardError: value * denominator.standardError };
+  const { standardError, degreesOfFreedom } = combineErrors(numerator, scaled);
   return withInterval({
     value,
-    standardError: Math.sqrt(above + below) / denominator.value,
-    degreesOfFreedom: weights > 0 ? (above + below) ** 2 / weights : numerator.degreesOfFreedom,
+    standardError: standardError / denominator.value,
+    degreesOfFreedom,
     trials: numerator.trials,
     paired: false,
   });
+}
+
+/** Subtracts two independent estimates, with Welch's confidence interval. */
+export function difference(minuend: Uncertain, subtrahend: Uncertain): Estimate {
+  const value = minuend.value - subtrahend.value;
+  const { trials } = minuend;
+  const margin = halfWidth({ value, trials, ...combineErrors(minuend, subtrahend) });
+  if (margin === null) return { value, trials, low: null, high: null };
+  return { value, trials, low: value - margin, high: value + margin };
+}
+
+type StandardError = Pick<Uncertain, 'standardError' | 'degreesOfFreedom'>;
+
+function combineErrors(first: StandardError, second: StandardError): StandardError {
+  const variance = first.standardError ** 2 + second.standardError ** 2;
+  const weights =
+    first.standardError ** 4 / first.degreesOfFreedom + second.standardError ** 4 / second.degreesOfFreedom;
+  return {
+    standardError: Math.sqrt(variance),
+    degreesOfFreedom: weights > 0 ? variance ** 2 / weights : first.degreesOfFreedom,
+  };
 }
 
 /** Null if a side has a single trial. */

@@ -1,38 +1,36 @@
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, join } from 'node:path';
 import { formatSystemFailures } from '../../answers/failed-runs.js';
-import { configurationLabel, faultAndRoleLabel, faultLabels } from '../../answers/labels.js';
-import { commaList, faultVariantWords, levelWords } from '../../answers/words.js';
+import { configurationLabel } from '../../answers/labels.js';
+import { TABLE_FORMATS } from '../../answers/tables/formats.js';
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
-import { withDataset } from '../../compat/open.js';
-import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
 import { OutputFolder } from '../../figures/output/folder.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
-import { faultsOf, filterFaults } from '../../figures/parts/fault-choice.js';
-import { orEmpty } from '../../results/core/query.js';
+import { filterFaults, roleOf } from '../../figures/parts/fault-choice.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import { leaderOutages } from '../../results/derived/impacts.js';
-import { loadCurves } from '../../results/performance/load-curve.js';
 import type { Mean } from '../../results/performance/means.js';
-import { namedRole } from '../../results/performance/names.js';
-import { measures } from '../../results/performance/run-measures.js';
-import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import { compareEffects, type Effect } from './effects.js';
+import type { FailureJudgement } from './failures.js';
 import { judgeFailures } from './failures.js';
-import { comparisonFigures, type FigureData } from './figures.js';
+import { comparisonFigures } from './figures.js';
 import { comparisonCsv, comparisonText } from './format.js';
+import { formatReplication, formatSetups } from './format-replication.js';
+import type { Judgement } from './judge.js';
 import { judge } from './judge.js';
-import { type CommonCondition, commonConditions, ofDataset, ofRelease, type Side } from './sides.js';
+import { labeller, nameWithoutRole, nameWithRole, storedFaultName } from './labels.js';
+import { type LoadedSide, loadSides, type Pair, type Sources } from './load-sides.js';
+import { comparisonOverview, type DrawnEffect } from './overview.js';
+import { machinesDiffer } from './setups.js';
+import { type CommonCondition, commonConditions, type Side } from './sides.js';
 
-type Pair<T> = readonly [a: T, b: T];
-type LoadedSide = Side & FigureData;
-
-export interface CompareOptions {
-  data?: string;
+export interface CompareOptions extends Sources {
   /** The largest difference that counts as the same, as a fraction: 0.1 for 10 %. */
   margin: number;
-  /** The datasets that were made of arguments that are files. */
-  ingested?: ReadonlyMap<string, string>;
+  out?: string;
+  /** Whether to print every row, even if the machines differ. */
+  allRows?: boolean;
 }
 
 export interface Comparison {
@@ -47,54 +45,102 @@ export interface Comparison {
   readonly figures: readonly FigureOutcome[];
 }
 
-/** Tells for each fault whether B is worse than A, and writes the ratios and their figures. */
+interface Findings {
+  sides: Pair<LoadedSide>;
+  conditions: readonly CommonCondition[];
+  judgements: readonly Judgement[];
+  failures: readonly FailureJudgement[];
+  effects: readonly Effect[];
+}
+
+const paragraph = TABLE_FORMATS.table.remark;
+
+/** Reports for each fault whether B is worse than A, and writes the ratios and their figures. */
 export async function compare(args: Pair<string>, options: CompareOptions): Promise<Comparison> {
-  const [a, b] = await loadSides(args, options);
-  const conditions = commonConditions(a, b);
-  const points = conditions.flatMap((condition) => condition.points);
-  const judgements = judge(points, options.margin);
-  const failures = judgeFailures(points);
-  const judged = new Set([
-    ...judgements.map(({ condition, kind }) => `${condition} ${kind}`),
-    ...failures.flatMap(({ condition, kinds }) => kinds.map((kind) => `${condition} ${kind}`)),
-  ]);
-  const judgedPoints = points.filter(
-    ({ condition, kind, isBaseline }) => !isBaseline && judged.has(`${condition} ${kind}`),
-  );
-  const compared = new Set(judgedPoints.map(({ configuration }) => configuration));
-  const unmatched = unmatchedText(a, compared) + unmatchedText(b, compared);
-  if (judged.size === 0)
+  const findings = judgeSides(await loadSides(args, options), options.margin);
+  const { sides, conditions, judgements, failures } = findings;
+  const names = sides.map(({ name }) => name);
+  const unmatched = formatUnmatched(findings);
+  if (judgements.length + failures.length === 0)
     throw new UserError(
-      `${a.name} and ${b.name} cannot be compared: they need runs with the same fault, load, settings and metric${unmatched.trimEnd()}`,
+      `${names.join(' and ')} cannot be compared: they need runs with the same fault, load, settings and metric${unmatched.trimEnd()}`,
     );
-  const openLoopNote = points.some(({ onTime, served }) => onTime !== null && served === onTime)
-    ? 'In an open loop, throughput is the fraction of requests served within 1 s, counted as at least 1%.\n'
-    : '';
-  const [withLabel, withStoredName] = [
-    labeller(conditions, faultAndRoleLabel),
-    labeller(conditions, storedFaultName),
-  ];
-  const tables = comparisonText(
-    [a.name, b.name],
-    judgements.map(withLabel),
-    options.margin,
-    failures.map(withLabel),
-  );
-  const isWorse = [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
-  const folder = join('figures', 'compare', [a, b].map(({ name }) => name.replaceAll('/', '-')).join('-'));
+
+  const folder = options.out ?? join('figures', 'compare', names.join('-').replaceAll('/', '-'));
   const csv = join(folder, 'comparison.csv');
-  await new OutputFolder(folder).writePage(
-    basename(csv),
-    comparisonCsv(judgements.map(withStoredName), failures.map(withStoredName)),
-  );
+  const withStoredName = labeller(conditions, storedFaultName);
+  const csvText = comparisonCsv(judgements.map(withStoredName), failures.map(withStoredName));
+  await new OutputFolder(folder).writePage(basename(csv), csvText);
+
+  const isWorse = [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   return {
-    text: `${tables}${openLoopNote}${unmatched}`,
+    text: formatFindings(findings, options) + unmatched,
     isTested: isWorse || judgements.some(({ ratios }) => ratios.some(({ p }) => p !== null)),
     isWorse,
     folder,
     csv,
-    figures: await drawComparison([a, b], conditions, folder),
+    figures: await drawComparison(findings, folder),
   };
+}
+
+const pointsOf = (conditions: readonly CommonCondition[]) => conditions.flatMap(({ points }) => points);
+
+function rowsUnder<Row extends { condition: string }>(
+  conditions: readonly CommonCondition[],
+  rows: readonly Row[],
+): Row[] {
+  const ids = new Set(pointsOf(conditions).map(({ condition }) => condition));
+  return rows.filter(({ condition }) => ids.has(condition));
+}
+
+function judgeSides(sides: Pair<LoadedSide>, margin: number): Findings {
+  const conditions = commonConditions(...sides);
+  const points = pointsOf(conditions);
+  const judgements = judge(points, margin);
+  return {
+    sides,
+    conditions,
+    judgements,
+    failures: judgeFailures(points),
+    effects: compareEffects(judgements, margin),
+  };
+}
+
+/** Absolute speeds of two machines say little, so these get a short report on their ratios. */
+function formatFindings(findings: Findings, { margin, allRows }: CompareOptions): string {
+  const { sides, conditions, effects } = findings;
+  const [a, b] = sides;
+  const withLabel = labeller(conditions, nameWithRole);
+  const judgements = findings.judgements.map(withLabel);
+  const failures = findings.failures.map(withLabel);
+  const isReplication = machinesDiffer(a.setup, b.setup);
+  const heading = isReplication ? formatSetups([a.setup, b.setup]) : `A: ${a.name}\nB: ${b.name}\n`;
+  if (!isReplication || allRows || effects.length === 0)
+    return `${heading}\n${comparisonText([a.name, b.name], judgements, margin, failures)}${formatOpenLoopNote(conditions)}`;
+  const healthy = conditions.filter(({ configuration }) => configuration.fault === NO_FAULT);
+  const baselines = rowsUnder(healthy, findings.judgements).filter(({ question }) => question === 'speed');
+  const withEffect = conditions.filter((condition) => rowsUnder([condition], effects).length > 0);
+  const report = formatReplication({ judgements, baselines, failures, margin });
+  return `${heading}\n${report}${formatOpenLoopNote(withEffect)}`;
+}
+
+function formatOpenLoopNote(conditions: readonly CommonCondition[]): string {
+  const hasOpenLoop = pointsOf(conditions).some(({ onTime, served }) => onTime !== null && served === onTime);
+  return hasOpenLoop
+    ? 'In an open loop, throughput is the fraction of requests served within 1 s, counted as at least 1%.\n'
+    : '';
+}
+
+function formatUnmatched({ sides, conditions, judgements, failures }: Findings): string {
+  const judged = new Set([
+    ...judgements.map(({ condition, kind }) => `${condition} ${kind}`),
+    ...failures.flatMap(({ condition, kinds }) => kinds.map((kind) => `${condition} ${kind}`)),
+  ]);
+  const judgedPoints = pointsOf(conditions).filter(
+    ({ condition, kind, isBaseline }) => !isBaseline && judged.has(`${condition} ${kind}`),
+  );
+  const compared = new Set(judgedPoints.map(({ configuration }) => configuration));
+  return sides.map((side) => unmatchedText(side, compared)).join('');
 }
 
 /** Lists the configurations of a side that are in no row of the comparison. */
@@ -104,83 +150,14 @@ function unmatchedText({ name, runs }: Side, compared: ReadonlySet<Mean>): strin
   );
   const describeKind = (mean: Mean) =>
     [`${mean.kind}s`, formatSystemFailures(mean)].filter(Boolean).join(': ');
-  const lines = [...groupBy([...unmatched], configurationLabel)].map(
-    ([setting, means]) => `  ${setting} (${means.map(describeKind).join(', ')})\n`,
+  const lines = [...groupBy([...unmatched], configurationLabel)].map(([setting, means]) =>
+    paragraph(`  ${setting} (${means.map(describeKind).join(', ')})`),
   );
   return lines.length > 0 ? `\nOnly in ${name}, so not compared:\n${lines.join('')}` : '';
 }
 
-/** Programs look up the rows of comparison.csv by these names. */
-const storedFaultName = (configuration: Configuration): string =>
-  commaList(faultVariantWords(configuration), namedRole(configuration), levelWords(configuration));
-
-/** Returns a function that labels a row with its fault, and with the load, settings and sources in which it differs from the others. */
-function labeller(conditions: readonly CommonCondition[], nameOf: (configuration: Configuration) => string) {
-  const withoutSource = ({ configuration }: CommonCondition) => ({ ...configuration, campaign: '' });
-  // the outages beside slices have a load of their own, which is no news in every row
-  const loads = groupBy(conditions, ({ configuration }) => configuration.workload === SLICED_WORKLOAD);
-  const labels = new Map<string | undefined, string>();
-  for (const group of loads.values()) {
-    const labelOf = faultLabels(group.map(withoutSource), nameOf);
-    for (const [label, tied] of groupBy(group, (condition) =>
-      commaList(labelOf(withoutSource(condition)), condition.sources),
-    ))
-      for (const { points, configuration } of tied)
-        labels.set(points[0]?.condition, commaList(label, tied.length > 1 && configuration.variant));
-  }
-  return <Row extends { condition: string | null }>(row: Row): Row => ({
-    ...row,
-    condition: row.condition && (labels.get(row.condition) ?? ''),
-  });
-}
-
-/** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
-async function loadSides(
-  [a, b]: Pair<string>,
-  { data, ingested }: CompareOptions,
-): Promise<Pair<LoadedSide>> {
-  if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
-  if (data) return loadReleases(datasetToRead(data), [a, b]);
-  const [first, second] = [a, b].map((arg) => ingested?.get(arg) ?? findDataset(arg));
-  if (first && second) {
-    // if the folders have the same name, the paths tell them apart
-    const isAmbiguous = basename(resolve(first)) === basename(resolve(second));
-    const nameOf = (arg: string, folder: string) =>
-      isAmbiguous ? relative('.', arg) || '.' : basename(resolve(folder));
-    return [await loadDataset(nameOf(a, first), first), await loadDataset(nameOf(b, second), second)];
-  }
-  if (!first) refuseLeftOutOfPackage(a);
-  if (!second) refuseLeftOutOfPackage(b);
-  if (first || second)
-    throw new UserError(
-      `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets or files, or two releases or builds`,
-    );
-  const { measureBoth } = await import('./measure-both.js');
-  const { folder, releases } = await measureBoth([a, b]);
-  return loadReleases(folder, releases);
-}
-
-async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {
-  const results = await readResults(folder);
-  const sideOf = (release: string) => ({ ...results, ...ofRelease(results.runs, release) });
-  return [sideOf(a), sideOf(b)];
-}
-
-async function loadDataset(name: string, folder: string): Promise<LoadedSide> {
-  const results = await readResults(folder);
-  return { ...results, ...ofDataset(name, results.runs) };
-}
-
-function readResults(folder: string) {
-  return withDataset(folder, async (data) => ({
-    runs: await measures(data),
-    faults: await faultsOf(data),
-    curves: await loadCurves(data),
-    losses: await orEmpty(leaderOutages(data)),
-  }));
-}
-
-async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonCondition[], out: string) {
+async function drawComparison(findings: Findings, out: string): Promise<FigureOutcome[]> {
+  const { sides: loadedSides, conditions, effects } = findings;
   const sides = loadedSides.map(({ name, faults, curves, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
@@ -194,8 +171,18 @@ async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonC
     };
   });
   const chosen = comparisonFigures(sides);
+  const setups = loadedSides.map(({ setup }) => setup);
+  if (effects.length > 0) chosen.unshift(comparisonOverview(effectsByRole(findings), setups));
   if (chosen.length === 0) return [];
   // these figures already contain their data, so they need no real dataset
   const open = async () => ({ query: async () => [] });
   return renderFigures({ chosen, hasAllFigures: true, out, dataset: basename(out), open });
+}
+
+function effectsByRole({ conditions, effects }: Findings): DrawnEffect[] {
+  const byRole = groupBy(conditions, ({ configuration }) => roleOf(configuration));
+  return [...byRole].flatMap(([role, ofRole]) => {
+    const withLabel = labeller(ofRole, nameWithoutRole);
+    return rowsUnder(ofRole, effects).map((effect) => ({ ...withLabel(effect), role }));
+  });
 }

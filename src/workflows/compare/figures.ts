@@ -1,6 +1,7 @@
 import { commaList } from '../../answers/words.js';
 import { plotOf, ROLE_FIGURES } from '../../figures/faults.js';
 import { figures } from '../../figures/index.js';
+import type { Anatomy } from '../../figures/outage-anatomy.js';
 import type { Faults, Remark } from '../../figures/parts/fault-choice.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import type { LoadPlot } from '../../figures/parts/load-plot.js';
@@ -30,7 +31,7 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
   const answers: Record<string, unknown> = {
     baseline: curves.length > 0 && ({ curves, latency, choices: {}, leftOut: [] } satisfies LoadPlot),
     // users expect `outage-anatomy` under its former name
-    recovery: losses.length > 0 && losses,
+    recovery: losses.length > 0 && ({ outages: losses, omitted: [], choices: {} } satisfies Anatomy),
   };
   for (const definition of ROLE_FIGURES) answers[definition.name] = plotOf(faults, definition);
   return figures.flatMap((figure) => {

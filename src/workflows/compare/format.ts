@@ -3,7 +3,6 @@ import { NOT_MEASURED } from '../../answers/measures.js';
 import { TABLE_FORMATS } from '../../answers/tables/formats.js';
 import { isUnclear, round } from '../../answers/words.js';
 import { spreadsheetCsv } from '../../common/csv.js';
-import { textTable } from '../../common/table.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import {
   type JudgedRatio,
@@ -36,8 +35,12 @@ export function comparisonText(
     if (rows.length === 0) return [];
     const count = (verdict: Judgement['verdict']) => rows.filter((row) => row.verdict === verdict).length;
     const total = `${b} is worse than ${a} in ${count('worse')} of ${rows.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} inconclusive.`;
-    const table = tableOf(rows);
-    return `${heading}\n${textTable(Object.keys(table[0] ?? {}), table)}${total}\n`;
+    return TABLE_FORMATS.table.table({
+      name: question,
+      caption: heading,
+      rows: tableOf(rows),
+      notes: [total],
+    });
   };
   const notes = [
     `Ratios are B / A, with 95% confidence intervals. "The same" means within ${round(100 * margin)}%.`,
@@ -49,12 +52,11 @@ export function comparisonText(
     sensitivityNote(judgements),
   ];
   return [
-    `A: ${a}\nB: ${b}\n`,
     failureSection(failures),
     section('speed', 'Is B slower?', speedTable),
     section('cost', 'Does a fault hurt B more? Each side is relative to its own baseline.', costTable),
     section('outage', 'Does B have longer outages, or lose more writes?', outageTable),
-    `${notes.filter(Boolean).join('\n')}\n`,
+    notes.flatMap((note) => (note ? TABLE_FORMATS.table.remark(note) : [])).join(''),
   ]
     .flat()
     .join('\n');
@@ -65,7 +67,13 @@ const verdictText = (verdict: Verdict): string => (verdict === 'undecided' ? 'in
 const isDecidedDespiteInterval = (ratio: JudgedRatio): boolean =>
   ['worse', 'better'].includes(ratio.verdict) && isUnclear(ratio);
 
-function failureSection(failures: readonly FailureJudgement[]): string[] {
+export function outageSection(judgements: Rows): string {
+  const rows = outageTable(judgements.filter(({ question }) => question === 'outage'));
+  const caption = 'Outages, B / A. These runs may have another number of trials.';
+  return rows.length > 0 ? TABLE_FORMATS.table.table({ name: 'outage', caption, rows, notes: [] }) : '';
+}
+
+export function failureSection(failures: readonly FailureJudgement[]): string[] {
   if (failures.length === 0) return [];
   const cell = ({ failed, runs }: SideFailures) => (runs > 0 ? `${failed} of ${runs}` : NOT_MEASURED);
   const rows = failures.map(({ condition, kinds, a, b, verdict }) => ({

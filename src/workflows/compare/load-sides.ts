@@ -1,0 +1,76 @@
+import { basename, relative, resolve } from 'node:path';
+import { UserError } from '../../common/errors.js';
+import { withDataset } from '../../compat/open.js';
+import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
+import { faultsOf } from '../../figures/parts/fault-choice.js';
+import { orEmpty } from '../../results/core/query.js';
+import { leaderOutages } from '../../results/derived/impacts.js';
+import { loadCurves } from '../../results/performance/load-curve.js';
+import { measures } from '../../results/performance/run-measures.js';
+import { allRuns } from '../../results/runs/run.js';
+import type { FigureData } from './figures.js';
+import { type Setup, setupOf } from './setups.js';
+import { ofDataset, ofRelease, type Side } from './sides.js';
+
+export type Pair<T> = readonly [a: T, b: T];
+export type LoadedSide = Side & FigureData & { setup: Setup };
+
+export interface Sources {
+  data?: string;
+  /** The datasets that were made of arguments that are files. */
+  ingested?: ReadonlyMap<string, string>;
+}
+
+/** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
+export async function loadSides(
+  [a, b]: Pair<string>,
+  { data, ingested }: Sources,
+): Promise<Pair<LoadedSide>> {
+  if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
+  if (data) return loadReleases(datasetToRead(data), [a, b]);
+  const [first, second] = [a, b].map((arg) => ingested?.get(arg) ?? findDataset(arg));
+  if (first && second) {
+    // if the folders have the same name, the paths tell them apart
+    const isAmbiguous = basename(resolve(first)) === basename(resolve(second));
+    const nameOf = (arg: string, folder: string) =>
+      isAmbiguous ? relative('.', arg) || '.' : basename(resolve(folder));
+    return [await loadDataset(nameOf(a, first), first), await loadDataset(nameOf(b, second), second)];
+  }
+  if (!first) refuseLeftOutOfPackage(a);
+  if (!second) refuseLeftOutOfPackage(b);
+  if (first || second)
+    throw new UserError(
+      `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets or files, or two releases or builds`,
+    );
+  const { measureBoth } = await import('./measure-both.js');
+  const { folder, releases } = await measureBoth([a, b]);
+  return loadReleases(folder, releases);
+}
+
+async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {
+  const results = await readResults(folder);
+  const sideOf = (release: string) => withResults(ofRelease(results.runs, release), results);
+  return [sideOf(a), sideOf(b)];
+}
+
+async function loadDataset(name: string, folder: string): Promise<LoadedSide> {
+  const results = await readResults(folder);
+  return withResults(ofDataset(name, results.runs), results);
+}
+
+function withResults(
+  side: Side,
+  { runRows, ...results }: Awaited<ReturnType<typeof readResults>>,
+): LoadedSide {
+  return { ...results, ...side, setup: setupOf(side, runRows) };
+}
+
+function readResults(folder: string) {
+  return withDataset(folder, async (data) => ({
+    runs: await measures(data),
+    runRows: await allRuns(data),
+    faults: await faultsOf(data),
+    curves: await loadCurves(data),
+    losses: await orEmpty(leaderOutages(data)),
+  }));
+}

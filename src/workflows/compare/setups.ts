@@ -1,0 +1,38 @@
+import { hostOf } from '../../answers/setup/machines.js';
+import { describeSystems } from '../../answers/setup/systems.js';
+import { listNumbers, listValues, type Run } from '../../answers/setup/values.js';
+import type { Side } from './sides.js';
+
+export interface Setup {
+  name: string;
+  system: string;
+  hardware: string;
+  /** Such as `20 trials`, for the configurations that have a ratio. */
+  trials: string;
+  /** Empty if no run recorded its machine. */
+  machines: ReadonlySet<string>;
+}
+
+/** @param allRuns the table `runs` of the side's dataset */
+export function setupOf({ name, runs: measured }: Side, allRuns: readonly Run[]): Setup {
+  const ids = new Set(measured.map(({ run_id }) => run_id));
+  const runs = allRuns.filter(({ run_id }) => ids.has(run_id));
+  const configurations = measured.map(({ configuration }) => configuration);
+  const withRatio = configurations.filter(({ baseline, rows }) => baseline && rows.length > 0);
+  const counts = listNumbers(
+    (withRatio.length > 0 ? withRatio : configurations).map(({ rows }) => rows.length),
+  );
+  const withMachine = runs.filter((run) => run.host_cpu_model);
+  return {
+    name,
+    system: describeSystems(runs)['Database'] ?? '',
+    hardware: listValues(runs, hostOf),
+    trials: `${counts} ${counts === '1' ? 'trial' : 'trials'}`,
+    machines: new Set(withMachine.map((run) => [run.host, run.host_cpu_model, run.host_cpus].join())),
+  };
+}
+
+/** False if the machine of a side is not known. */
+export function machinesDiffer({ machines: a }: Setup, { machines: b }: Setup): boolean {
+  return a.size > 0 && b.size > 0 && [...a].every((machine) => !b.has(machine));
+}
