@@ -45,7 +45,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [frames, slow, linux, command, committed, browser, pandas, attached, process, shipped]
+        kind: [frames, slow, linux, command, committed, browser, pandas, latex, attached, process, shipped]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -26,17 +26,23 @@ export function formatRatioValue(ratio: RatioWithInterval, unit: RatioUnit): str
   return formatParts(ratio, unit).value;
 }
 
+/** Returns `5.2 to 5.8%`. Empty without an interval. */
+export function formatRatioInterval(ratio: RatioWithInterval, preferredUnit: RatioUnit): string {
+  const { interval, unit } = formatParts(ratio, preferredUnit);
+  return interval && interval + unit;
+}
+
 function formatParts(
   ratio: RatioWithInterval,
   preferredUnit: RatioUnit,
-): { value: string; interval: string } {
+): { value: string; interval: string; unit: RatioUnit } {
   const unit = ratio.value < MAX_PERCENT_RATIO ? preferredUnit : '×';
   const noChange = unit === '%' ? 100 : 1;
   const value = noChange * ratio.value;
   const ends = ratio.low == null || ratio.high == null ? [] : [noChange * ratio.low, noChange * ratio.high];
   const decimals = decimalsFor(value, ends, noChange);
   const format = (amount: number) => withDecimals(amount, decimals);
-  return { value: format(value) + unit, interval: ends.map(format).join(' to ') };
+  return { value: format(value) + unit, interval: ends.map(format).join(' to '), unit };
 }
 
 /** The last digit is the first one of the margin of error. Below a doubling, it is at least a percentage point. */
@@ -61,7 +67,14 @@ export function decimalsForMargin(value: number, margin: number): number {
   return margin > 1e-9 * Math.abs(value) ? decimalsForDigits(margin, 1) : -Infinity;
 }
 
+/** By the number of decimals. Making a formatter takes far longer than using it. */
+const formatters: Intl.NumberFormat[] = [];
+
 export function withDecimals(amount: number, decimals: number): string {
   const shown = Math.min(Math.max(0, decimals), 9);
-  return amount.toLocaleString('en-US', { minimumFractionDigits: shown, maximumFractionDigits: shown });
+  formatters[shown] ??= new Intl.NumberFormat('en-US', {
+    minimumFractionDigits: shown,
+    maximumFractionDigits: shown,
+  });
+  return formatters[shown].format(amount);
 }

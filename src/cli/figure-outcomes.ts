@@ -48,8 +48,8 @@ export function describeFolder(job: FigureJob, outcomes: readonly FigureOutcome[
 }
 
 export function captionsWarning(outcomes: readonly FigureOutcome[]): string {
-  const captions = outcomes.flatMap(({ figure, captions }) =>
-    captions ? [figure.title, captions.long] : [],
+  const captions = outcomes.flatMap(({ figure, captions, paperTexts }) =>
+    captions ? [figure.title, captions.long, paperTexts?.tabular, paperTexts?.setup] : [],
   );
   return pdflatexWarning(captions.join(' '), 'captions.tex');
 }

@@ -44,7 +44,7 @@ function workspace(context: TestContext) {
 
 test.for([
   [ALL, ['captions.json', 'captions.tex', 'impact.csv', 'index.html', PDF]],
-  [PAPER, ['captions.tex', 'leader-throughput.csv']],
+  [PAPER, ['captions.tex', 'index.html', 'leader-throughput.csv']],
 ] as const)('%s backs up the user’s files, but not its own', async ([options, files], context) => {
   const { at, measure, figures, read, filesWith } = workspace(context);
   writeOutputFiles(at('.'), Object.fromEntries(files.map((file) => [file, `my ${file}`])));

@@ -62,7 +62,9 @@ export async function drawPaper(file: string, options: { out?: string; check?: t
   }
   const outcomes = await renderFigures(job);
   for (const outcome of outcomes) print(describeOutcome(outcome));
-  print(`${captionsWarning(outcomes)}figures and captions.tex are in ${job.out}\n`);
+  print(
+    `${captionsWarning(outcomes)}figures and captions.tex are in ${job.out}\nits index.html lists the tables and values for LaTeX\n`,
+  );
   printAside(describeUnchanged(outcomes));
 }
 

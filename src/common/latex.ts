@@ -36,6 +36,18 @@ export function pdflatexWarning(text: string, place: string): string {
   return `warning: pdflatex cannot set ${characters.join(' ')} in ${place}: use LuaLaTeX or XeLaTeX with a font that has them\n`;
 }
 
+/** Returns raised letters for the footnotes with these indexes, because numbers would look like citations or exponents. */
+export function footnoteMarks(indexes: readonly number[]): string {
+  return indexes.length > 0 ? `\\textsuperscript{${indexes.map(lettersOf).join(',')}}` : '';
+}
+
+/** Counts a to z, then aa, ab and so on. */
+function lettersOf(index: number): string {
+  const alphabet = 'abcdefghijklmnopqrstuvwxyz';
+  const rounds = Math.floor(index / alphabet.length);
+  return (rounds > 0 ? lettersOf(rounds - 1) : '') + alphabet.charAt(index % alphabet.length);
+}
+
 /** Escapes a text for LaTeX, and keeps each number on one line with its unit. */
 export function escapeLatex(text: string): string {
   const escapeCharacter = (char: string) => ESCAPES[char] ?? char.replace(/[{}$&#_%]/, '\\$&');

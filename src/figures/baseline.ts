@@ -13,6 +13,7 @@ import { COLUMN_PX, figure } from './parts/figure.js';
 import { kindsIn } from './parts/kinds.js';
 import { contentWidth, type Strip, stackSpec } from './parts/layout.js';
 import { levelGrid } from './parts/level-grid.js';
+import { loadNumbers } from './parts/load-numbers.js';
 import { loadText } from './parts/load-panels.js';
 import {
   baselinePanels,
@@ -46,6 +47,7 @@ export default figure<LoadPlot>({
     const strips = baselineStrips(plot, contentWidth(widthPx));
     return stackSpec(strips, relabel(plot.choices, ...headingNames(plot)), caption(plot), widthPx);
   },
+  numbers: loadNumbers,
   tables: loadCsv,
   offer: baselineOffer,
   ...captionsFrom(caption),

@@ -9,6 +9,7 @@ import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js'
 import { type Choices, choicesIn } from './parts/choices.js';
 import { COLUMN_PX, databaseToName, figure } from './parts/figure.js';
 import { outageDetails, outageMethod } from './parts/outage-caption.js';
+import { matrixNumbers } from './parts/outage-numbers.js';
 import { type OutageCell, type OutagePlot, outageSpec } from './parts/outage-plot.js';
 
 type Answer = Matrix & { choices?: Choices };
@@ -26,6 +27,7 @@ export default figure<Answer>({
   isWide: (matrix) =>
     Math.min(new Set(cellsOf(matrix).map(databaseKey)).size, matrix.columns.length) > MAX_IN_COLUMN,
   spec: (answer, widthPx = COLUMN_PX) => outageSpec(plotOf(answer), captionParts(answer), widthPx),
+  numbers: matrixNumbers,
   tables: (matrix) =>
     estimatesCsv(cellsOf(matrix), 'disruption_s', 'downtime_s', 'longest_gap_s', 'lost_writes'),
   ...captionsFrom(captionParts),

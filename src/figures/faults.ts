@@ -33,6 +33,7 @@ import {
   roleOf,
 } from './parts/fault-choice.js';
 import { faultOffer } from './parts/fault-labels.js';
+import { faultNumbers } from './parts/fault-numbers.js';
 import { faultCurves } from './parts/fault-plot.js';
 import {
   COLUMN_PX,
@@ -158,6 +159,10 @@ function faultFigure(definition: Definition): Figure {
         faults,
         labels: [...labels, ...(curves?.names ?? []), plotHeadings(plot, role)],
       };
+    },
+    numbers: (plot) => {
+      const means = [...new Set([...plot.means, ...(roleCurves(plot)?.means ?? [])])];
+      return faultNumbers({ ...plot, means }, [plot.statistic]);
     },
     tables: ({ means, outages, statistic, openLoops }) =>
       meansCsv(means, statistic === THROUGHPUT ? ['served'] : LATENCY_STATISTICS, outages, openLoops),

@@ -20,6 +20,7 @@ import {
   requireFewRows,
   roleOf,
 } from './parts/fault-choice.js';
+import { faultNumbers } from './parts/fault-numbers.js';
 import { roleTable } from './parts/fault-plot.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
@@ -35,6 +36,7 @@ export default figure<ChosenFaults & WithOpenLoops>({
     withOpenLoops(data, { ...(await query(data)), choices: textChoicesIn(options) }),
   spec: (faults, widthPx = COLUMN_PX) =>
     stackSpec(roleTable(faults, [THROUGHPUT], contentWidth(widthPx)).strips, '', caption(faults), widthPx),
+  numbers: (faults) => faultNumbers(faults, [THROUGHPUT]),
   tables: ({ means, outages, openLoops }) => meansCsv(means, ['served'], outages, openLoops),
   ...captionsFrom(caption),
 });
@@ -83,5 +85,5 @@ async function query(data: Queryable): Promise<ChosenFaults> {
     ),
   );
   requireFewRows(chosen);
-  return chosen;
+  return { ...chosen, available: paired };
 }

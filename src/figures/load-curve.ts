@@ -6,6 +6,7 @@ import { curvePanel, MAX_CURVES, seriesStyle } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { beside, chunks, contentWidth, GAP_PX, type Strip, stackSpec } from './parts/layout.js';
 import { legend } from './parts/legend.js';
+import { loadNumbers } from './parts/load-numbers.js';
 import { type LoadSeries, loadPanels } from './parts/load-panels.js';
 import {
   hasSeveralLoads,
@@ -40,6 +41,7 @@ export default figure<LoadPlot>({
     ];
     return stackSpec(strips, '', caption(plot), widthPx);
   },
+  numbers: loadNumbers,
   tables: loadCsv,
   ...captionsFrom(caption),
 });

@@ -21,6 +21,7 @@ import { type Choices, textChoicesIn } from './parts/choices.js';
 import { COLUMN_PX, figure, MissingData, type Queryable, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
 import { joinSentences } from './parts/notes.js';
+import { outageNumbers } from './parts/outage-numbers.js';
 import { phaseStrips } from './parts/phase-bars.js';
 import { onlySystem } from './parts/system-note.js';
 
@@ -31,6 +32,8 @@ const MIN_WAIT_S = 0.05;
 export interface Anatomy {
   /** The worst comes last. */
   outages: LeaderOutage[];
+  /** Also those that are not drawn. In an array, `databaseToName` would take them for drawn. */
+  allOutages: ReadonlySet<LeaderOutage>;
   omitted: string[];
   choices: Choices;
 }
@@ -43,6 +46,7 @@ export default figure<Anatomy>({
   namesDatabase: true,
   query,
   spec,
+  numbers: ({ outages, allOutages, omitted }) => outageNumbers(outages, [...allOutages], omitted),
   tables: ({ outages }) =>
     estimatesCsv(outages, 'disruption_s', 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
   ...captionsFrom(caption),
@@ -65,7 +69,7 @@ async function query(data: Queryable, options: Choices): Promise<Anatomy> {
       leaderless.map(shortDatabaseLabels(leaderless)).map((label) => `${label}, which has no leader`),
     ),
   ];
-  return { outages, omitted, choices: textChoicesIn(options) };
+  return { outages, allOutages: new Set(all), omitted, choices: textChoicesIn(options) };
 }
 
 function isNoticed({ firstWrite, back, leader_survived_s }: TrialRecovery): boolean {

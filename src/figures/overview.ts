@@ -24,6 +24,7 @@ import {
   roleOf,
 } from './parts/fault-choice.js';
 import { faultOffer } from './parts/fault-labels.js';
+import { faultNumbers } from './parts/fault-numbers.js';
 import { roleTable } from './parts/fault-plot.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
 import { kindsIn } from './parts/kinds.js';
@@ -84,6 +85,7 @@ export default figure<Overview>({
       ],
     };
   },
+  numbers: ({ faults, statistics }) => faultNumbers(faults, statistics),
   caption: captionsFrom(caption).caption,
   short: captionsFrom(shortCaption).short,
 });

@@ -22,6 +22,7 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
   lab: () => [jupyterLab],
   chromium: () => [chromium],
   pandas: () => [pandas],
+  latex: () => [latex],
   test: (releases) => [
     ...PURPOSES['collect']!(releases),
     dqlite,
@@ -30,8 +31,9 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
     jupyterLab,
     chromium,
     pandas,
+    latex,
   ],
-  long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex, emulator],
+  long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, emulator],
 };
 
 export async function setUp(purpose: string, releases: readonly string[] = [DEFAULT_RELEASE]) {

@@ -36,3 +36,10 @@ test('a LaTeX table that is longer than a page is continued', () => {
   assert.deepEqual(text.match(/tab:[\w-]+/g), ['tab:rates', 'tab:rates-2']);
   assert.equal(text.match(/^row/gm)?.length, 60);
 });
+
+test('footnote marks are raised letters in LaTeX, and other brackets stay', () => {
+  const rows = [{ name: 'disk [7] [2] [1]', rate: '2' }];
+  const text = TABLE_FORMATS.latex.table({ ...table(rows), notes: ['[1] noisy', '[2] short'] });
+  assert.ok(text.includes(String.raw`disk [7]\textsuperscript{a,b} & 2`), text);
+  assert.ok(text.includes(String.raw`\textsuperscript{a}\,noisy; \textsuperscript{b}\,short`), text);
+});

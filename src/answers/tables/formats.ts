@@ -1,6 +1,6 @@
 // One table for the terminal, for Markdown and for LaTeX.
 
-import { escapeLatex } from '../../common/latex.js';
+import { escapeLatex, footnoteMarks } from '../../common/latex.js';
 import { textTable } from '../../common/table.js';
 import { sumOf } from '../../results/core/interval.js';
 import { escapeMarkdown, markdownTable } from './markdown.js';
@@ -46,11 +46,8 @@ function latexTable({ name, caption, rows, notes }: CaptionedTable): string {
   const columns = filledColumns(rows);
   const isNumeric = (column: string, i: number) =>
     i > 0 && rows.some((row) => /^\d/.test(String(row[column])));
-  // after a line break, LaTeX would read [ or * as its argument
-  const line = (cells: readonly string[]) =>
-    `${cells.map(escapeLatex).join(' & ').replace(/^[[*]/, '{$&}')} \\\\`;
-  const pages: FindingsRow[][] = [];
-  for (const lines of fitRows(rows, LATEX_COLUMNS)) {
+  const pages: string[][] = [];
+  for (const lines of latexRows(rows, notes)) {
     const page = pages.at(-1);
     if (page && page.length + lines.length <= LATEX_LINES) page.push(...lines);
     else pages.push(lines);
@@ -62,17 +59,49 @@ function latexTable({ name, caption, rows, notes }: CaptionedTable): string {
     '\\centering\\footnotesize\\setlength{\\tabcolsep}{4pt}',
     `\\begin{tabular}{${columns.map((column, j) => (isNumeric(column, j) ? 'r' : 'l')).join('')}}`,
     '\\toprule',
-    line(columns),
+    latexLine(columns),
     '\\midrule',
-    ...page.map((row) => line(columns.map((column) => cellText(row[column] ?? null)))),
+    ...page,
     '\\bottomrule',
     '\\end{tabular}',
     ...(i === pages.length - 1 && notes.length > 0
-      ? [`\\par\\smallskip ${escapeLatex(notes.join('; '))}`]
+      ? [`\\par\\smallskip ${notes.map(latexNote).join('; ')}`]
       : []),
     '\\end{table*}',
   ]);
   return `${floats.flat().join('\n')}\n`;
+}
+
+/** Returns the lines of each row. The footnote marks that end its first cell, such as `[2] [1]`, become raised letters. */
+function latexRows(rows: readonly FindingsRow[], notes: readonly string[]): string[][] {
+  const columns = filledColumns(rows);
+  const [labelColumn = ''] = columns;
+  const labels = rows.map((row) => splitMarks(cellText(row[labelColumn] ?? null), notes));
+  const unmarked = rows.map((row, i) => ({ ...row, [labelColumn]: labels[i]?.text ?? null }));
+  return fitRows(unmarked, LATEX_COLUMNS).map((lines, i) => {
+    const labelEnd = lines.findLast((line) => line[labelColumn]);
+    return lines.map((line) => {
+      const cells = columns.map((column) => cellText(line[column] ?? null));
+      return latexLine(cells, line === labelEnd ? labels[i]?.footnotes : []);
+    });
+  });
+}
+
+function splitMarks(label: string, notes: readonly string[]): { text: string; footnotes: number[] } {
+  const [, rest = '', mark] = /^(.*) \[(\d+)\]$/s.exec(label) ?? [];
+  if (!mark || !notes.some((note) => note.startsWith(`[${mark}] `))) return { text: label, footnotes: [] };
+  const { text, footnotes } = splitMarks(rest, notes);
+  return { text, footnotes: [...footnotes, Number(mark) - 1].sort((a, b) => a - b) };
+}
+
+function latexLine([label = '', ...cells]: readonly string[], footnotes: readonly number[] = []): string {
+  // after a line break, LaTeX would read [ or * as its argument
+  const marked = escapeLatex(label).replace(/^[[*]/, '{$&}') + footnoteMarks(footnotes);
+  return `${[marked, ...cells.map(escapeLatex)].join(' & ')} \\\\`;
+}
+
+function latexNote(note: string): string {
+  return escapeLatex(note).replace(/^\[(\d+)\] /, (_, mark) => `${footnoteMarks([Number(mark) - 1])}\\,`);
 }
 
 /** Wraps the widest columns until the table has at most so many characters. Returns the lines of each row. */

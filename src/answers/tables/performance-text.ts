@@ -3,7 +3,6 @@ import { groupBy } from '../../common/group.js';
 import { number } from '../../common/quantities.js';
 import type { Row } from '../../dataset/schema.js';
 import { copiedRuns } from '../../results/core/copies.js';
-import type { Estimate } from '../../results/core/interval.js';
 import type { Queryable } from '../../results/core/query.js';
 import { countExcluded, type ExclusionCause } from '../../results/performance/excluded-runs.js';
 import { configurationSummaries, isMeasured, type Mean } from '../../results/performance/means.js';
@@ -13,13 +12,8 @@ import { allRuns } from '../../results/runs/run.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { outageTable, TOTALS_NOTE } from '../answers-of-configurations.js';
 import { formatNoTrials } from '../failed-runs.js';
-import {
-  decimalsForDigits,
-  decimalsForMargin,
-  formatRatio,
-  ratioUnitOf,
-  withDecimals,
-} from '../format-ratio.js';
+import { plusMinus } from '../format-mean.js';
+import { formatRatio, ratioUnitOf } from '../format-ratio.js';
 import { configurationLabel } from '../labels.js';
 import { commaList } from '../words.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
@@ -109,15 +103,6 @@ function meanCell(mean: Mean, metric: Metric): string | null {
 function ratioCell(mean: Mean, metric: Metric): string | null {
   const ratio = hasShares(mean) ? mean.ratios[metric] : null;
   return ratio && formatRatio(ratio, ratioUnitOf(metric));
-}
-
-/** Returns `0.580 ± 0.023`: three digits of the value, or more if the margin is smaller than the last of them. */
-function plusMinus({ value, high }: Pick<Estimate, 'value' | 'high'>): string {
-  const margin = (high ?? value) - value;
-  const decimals = value === 0 ? 0 : Math.max(decimalsForDigits(value, 3), decimalsForMargin(value, margin));
-  const rounded = withDecimals(Math.round(value * 10 ** decimals) / 10 ** decimals, decimals);
-  if (high === null) return rounded;
-  return `${rounded} ± ${withDecimals(decimals < 0 ? Number(margin.toPrecision(2)) : margin, decimals)}`;
 }
 
 /** Numbers the notes of some rows, because they are too long for a line of a table. */

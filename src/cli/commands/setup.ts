@@ -36,6 +36,7 @@ Purposes:
   lab       the tests that use JupyterLab
   chromium  the tests that use a browser
   pandas    the tests that compare frames with pandas
+  latex     the example paper
   test      npm run test:all
   long      npm run test:long`,
     )

@@ -5,7 +5,7 @@ import { parseJson } from '../../common/parse-json.js';
 import { readText } from '../../common/read-text.js';
 import { STAND_INS } from '../parts/former-figures.js';
 import { type Drawing, drawFigures, fileStem } from './draw.js';
-import { type FigureJob, outcomeOf, pagesOfJob, requireAnyFigure, requireWholePaper } from './figures.js';
+import { type FigureJob, outcomeOf, requireAnyFigure, requireWholePaper } from './figures.js';
 import {
   checksumOf,
   checksumOfFile,
@@ -16,7 +16,7 @@ import {
   SPEC_EXTENSION,
 } from './file-list.js';
 import { formerNamesOf } from './former-files.js';
-import type { FigureOutcome } from './pages.js';
+import { captionsTex, entriesOf, type FigureOutcome } from './pages.js';
 
 const STALE = 'is out of date, or was edited';
 
@@ -106,8 +106,9 @@ function checkLinks(out: string, list: FileList, outcomes: readonly FigureOutcom
 
 /** Outside a paper, captions.tex also depends on which figures were drawn earlier. */
 function checkCaptions(job: FigureJob, outcomes: readonly FigureOutcome[]): string[] {
-  const pages = job.paperFile ? Object.entries(pagesOfJob(job, outcomes)) : [];
-  return pages.flatMap(([file, content]) => checkContent(join(job.out, file), checksumOf(content)));
+  if (!job.paperFile) return [];
+  const expected = captionsTex(entriesOf(job, outcomes), job.dataset);
+  return checkContent(join(job.out, 'captions.tex'), checksumOf(expected));
 }
 
 function checkContent(path: string, expectedChecksum: string): string[] {

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { setupParagraph } from '../../answers/setup/paragraph.js';
 import { UserError } from '../../common/errors.js';
 import { UnmetChoice } from '../parts/choices.js';
 import {
@@ -21,9 +22,12 @@ import { fixTextWidths } from '../render/text-widths.js';
 import { loadVega } from '../render/view.js';
 import type { Width } from '../render/width.js';
 import { widthInPx } from '../render/width.js';
+import type { PaperTexts } from './latex-numbers.js';
+import { latexTabular } from './latex-table.js';
 
 export interface FigureNotes {
   captions?: Captions;
+  paperTexts?: PaperTexts;
   /** Why the figure was left out. */
   missing?: string;
   /** Set if the figure is missing because the dataset has no runs for it. */
@@ -68,7 +72,7 @@ export async function* drawFigures(
     const laidOut = new Promise<void>((resolve) => {
       onLaidOut = resolve;
     });
-    const drawing = drawFigure(figure, answers[i]!, optionsOf(figure), onLaidOut);
+    const drawing = drawFigure(figure, answers[i]!, optionsOf(figure), onLaidOut, datasets[i]);
     drawing.then(onLaidOut, onLaidOut); // its error is thrown when its turn comes
     await laidOut;
     if (previous) yield { figure: previous.figure, drawn: await previous.drawing };
@@ -82,6 +86,7 @@ export async function drawFigure(
   query: Promise<unknown>,
   options: DrawOptions,
   onLaidOut?: () => void,
+  data?: Queryable,
 ): Promise<Drawing> {
   const figure = withTextOptions(original, options);
   let isQueryDone = false;
@@ -109,7 +114,12 @@ export async function drawFigure(
       notes.add(
         `too high for a page, so it continues in ${stems.slice(1).join(', ')}; ${figure.offer ? '--faults, --kind or ' : ''}--database narrows it`,
       );
-    return { note: [...notes].join('; ') || undefined, captions: captionsOf(figure, answer), files };
+    return {
+      note: [...notes].join('; ') || undefined,
+      captions: captionsOf(figure, answer),
+      paperTexts: await paperTextsOf(figure, answer, data),
+      files,
+    };
   } catch (error) {
     if (error instanceof MissingData) return { missing: error.message, lacksData: true, files: {} };
     if (error instanceof TooNarrow || error instanceof UnmetChoice)
@@ -119,6 +129,15 @@ export async function drawFigure(
     const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;
     return { missing, threw: true, files: {} };
   }
+}
+
+async function paperTextsOf(figure: Figure, answer: unknown, data?: Queryable): Promise<PaperTexts> {
+  const numbers = figure.numbers?.(answer);
+  return {
+    tabular: numbers && latexTabular(numbers.table),
+    values: numbers?.values,
+    setup: data && (await setupParagraph(data, numbers?.runIds)),
+  };
 }
 
 /** Returns a picture for each page that the figure needs. */

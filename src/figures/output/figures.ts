@@ -7,7 +7,15 @@ import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js
 import { readFileList } from './file-list.js';
 import { OutputFolder } from './folder.js';
 import { formerNamesOf } from './former-files.js';
-import { captionsTex, entriesOf, type FigureOutcome, PAGE_FILES, type PagesJob, pagesOf } from './pages.js';
+import {
+  captionsTex,
+  entriesOf,
+  type FigureOutcome,
+  indexPage,
+  PAGE_FILES,
+  type PagesJob,
+  pagesOf,
+} from './pages.js';
 
 export interface FigureJob extends PagesJob {
   open(figure: Figure): Promise<Queryable>;
@@ -20,7 +28,7 @@ export interface FigureJob extends PagesJob {
   cacheKeyOf?(figure: Figure): string | undefined;
   /** Options of one figure, which replace those of the job. */
   optionsOf?(figure: Figure): DrawOptions;
-  /** For the file of a paper: nothing is written unless all figures can be drawn, and the only page is captions.tex. */
+  /** For the file of a paper: nothing is written unless all figures can be drawn, and the pages list no other figures. */
   paperFile?: string;
   onOutcome?(outcome: FigureOutcome): void;
 }
@@ -54,10 +62,10 @@ export async function renderFigures(job: FigureJob): Promise<FigureOutcome[]> {
   return outcomes;
 }
 
-export function pagesOfJob(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
-  return job.paperFile
-    ? { 'captions.tex': captionsTex(entriesOf(job, outcomes), job.dataset) }
-    : pagesOf(job, outcomes);
+function pagesOfJob(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
+  if (!job.paperFile) return pagesOf(job, outcomes);
+  const entries = entriesOf(job, outcomes);
+  return { 'captions.tex': captionsTex(entries, job.dataset), 'index.html': indexPage(entries, job) };
 }
 
 /** With `--run`, the names of both the link and its target end in the run. */

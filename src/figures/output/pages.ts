@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from '../../common/bundled/zod.js';
-import { html, htmlPage } from '../../common/html.js';
+import { type Html, html, htmlPage } from '../../common/html.js';
 import { escapeLatex } from '../../common/latex.js';
 import { readIfThere } from '../../common/read-if-there.js';
 import { figures } from '../index.js';
@@ -9,9 +9,13 @@ import { type Captions, type Figure, groupByReason } from '../parts/figure.js';
 import { successorsAmong } from '../parts/former-figures.js';
 import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
 import { FILE_NAME } from './file-list.js';
+import { definitionLines, idLine, NUMBER_MACROS, type PaperTexts } from './latex-numbers.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
-export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>, Partial<Captions> {
+export interface Entry
+  extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>,
+    Partial<Captions>,
+    PaperTexts {
   files: string[];
   missing?: string;
   lacksData?: true;
@@ -68,7 +72,7 @@ export function pagesOf(
 }
 
 export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Entry[] {
-  return outcomes.map(({ figure, files, captions, missing, lacksData }): Entry => {
+  return outcomes.map(({ figure, files, captions, paperTexts, missing, lacksData }): Entry => {
     const { order, title, question } = figure;
     const name = fileStem(figure, job);
     return {
@@ -77,6 +81,7 @@ export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): En
       title,
       question,
       ...captions,
+      ...paperTexts,
       files,
       missing,
       lacksData,
@@ -87,7 +92,15 @@ export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): En
 }
 
 const ENTRIES = z.array(
-  z.object({ name: z.string(), title: z.string(), question: z.string(), files: z.array(FILE_NAME) }),
+  z.object({
+    name: z.string(),
+    title: z.string(),
+    question: z.string(),
+    files: z.array(FILE_NAME),
+    tabular: z.string().optional(),
+    values: z.record(z.string(), z.string()).optional(),
+    setup: z.string().optional(),
+  }),
 );
 
 /** Returns no entries if captions.json is missing, damaged, or a file of the user. */
@@ -105,7 +118,7 @@ export function isOutdated(entry: Entry, { sourceOf }: PagesJob): boolean {
   return sourceOf !== undefined && entry.source?.checksum !== sourceOf(entry).checksum;
 }
 
-function indexPage(entries: readonly Entry[], job: PagesJob): string {
+export function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const drawn = entries.filter(hasCaptions);
   const sections = drawn.map((entry) => {
     const { name, title, question, long, files, source } = entry;
@@ -119,6 +132,7 @@ ${files.filter((file) => file.endsWith('.svg')).map((file) => html`<img src="${e
 <figcaption>${long}</figcaption>
 </figure>
 <p>${origin.filter(Boolean).join(' ')} ${links}</p>
+${macroList(entry)}
 </section>
 `;
   });
@@ -128,7 +142,26 @@ ${files.filter((file) => file.endsWith('.svg')).map((file) => html`<img src="${e
   const body = html`<h1>Figures</h1>
 <nav aria-label="Contents">${drawn.map(({ name, title }) => html`<a href="#${name}">${title}</a> `)}</nav>
 ${sections}${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>` : ''}`;
-  return htmlPage('Figures', html``, body);
+  return htmlPage('Figures', html``, body, 'td:first-child { width: 65%; max-width: none; }');
+}
+
+function macroList({ name, tabular, values = {}, setup }: Entry): Html {
+  const macros: [macro: string, text: string | undefined][] = [
+    [`\\figcaption{${name}}`, 'The short caption'],
+    [`\\figtable{${name}}`, tabular && 'The rows of the figure, as a table'],
+    [`\\figsetup{${name}}`, setup],
+  ];
+  for (const [key, text] of Object.entries(values)) macros.push([`\\figvalue{${name}}{${key}}`, text]);
+  const rows = macros.flatMap(([macro, text]) =>
+    text ? html`<tr><td><code>${macro}</code></td><td>${text}</td></tr>\n` : [],
+  );
+  const units =
+    'Throughput is per second, latency in ms, and outages in s. What was not measured has no key, such as the interval of a single trial.';
+  return html`<details><summary>LaTeX macros and keys</summary>
+<p class="note">${tabular ? units : 'This figure has no table and no values.'}</p>
+<table>
+${rows}</table>
+</details>`;
 }
 
 /** Returns the file for `\input{captions}`. A paper then uses `\figcaption{name}`, or `\figcaption{dataset/name}` for several datasets. */
@@ -146,12 +179,14 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
     // earlier releases filed all figures of a folder under one dataset, and then the five plots under 2022. Papers use those names
     const formerFolders = entry.dataset ? [folderOf(), ...(entry.dataset === 'study' ? ['2022'] : [])] : [];
     const aliases = formerFolders.map((one) => `\\dqfigalias{${one}/${name}}{${folderOf(entry)}/${name}}`);
-    return [line, ...aliases].join('\n');
+    const definitions = drawn.includes(entry) ? definitionLines(entry) : [];
+    return [idLine(entry), line, ...aliases, ...definitions].join('\n');
   });
   const example = drawn[0]?.name ?? 'name';
   return `% This file was written together with the figures.
 % Write \\input{captions}, and then \\caption[\\figtitle{${example}}]{\\figcaption{${example}}};
 % \\figcaptionlong{${example}} is the long caption.
+% index.html lists what \\figtable{FIGURE}, \\figvalue{FIGURE}{KEY} and \\figsetup{FIGURE} give.
 % If you input the captions of several datasets, \\figcaption{${example}} takes the first figure of that name.
 % \\figcaption{${folderOf(drawn[0])}/${example}} takes the figure of this dataset.
 \\DeclareRobustCommand{\\figtitle}[1]{\\dqfigtext{#1}{title}}
@@ -168,6 +203,7 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
     \\ifcsname dqfig@#2@title\\endcsname\\dqfiglist{#1/#2}\\else\\dqfigset{#2}{#3}{#4}{#5}\\dqfiglist{#2}\\fi
   \\fi}
 \\def\\dqfigset#1#2#3#4{%
+  \\expandafter\\let\\csname dqfig@#1@id\\endcsname\\dqfigid
   \\expandafter\\def\\csname dqfig@#1@title\\endcsname{#2}%
   \\expandafter\\def\\csname dqfig@#1@short\\endcsname{#3}%
   \\expandafter\\def\\csname dqfig@#1@long\\endcsname{#4}}
@@ -176,6 +212,7 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
     \\dqfigset{#1}{\\dqfigtext{#2}{title}}{\\dqfigtext{#2}{short}}{\\dqfigtext{#2}{long}}%
   \\fi}
 \\def\\dqfiglist#1{\\edef\\dqfignames{\\ifx\\dqfignames\\empty\\else\\dqfignames, \\fi#1}}
+${NUMBER_MACROS}
 ${lines.join('\n')}
 `;
 }

@@ -9,6 +9,7 @@ import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import type { Spec } from '../render/spec.js';
 import type { Choices, Offer } from './choices.js';
 import { withNote } from './notes.js';
+import type { FigureNumbers } from './numbers.js';
 import type { RUN_OPTIONS, ValuesOf } from './options.js';
 
 export { MissingData, orEmpty, type Queryable, type Spec };
@@ -53,6 +54,8 @@ export interface Figure<A = unknown> {
   caption(answer: A): string;
   /** Returns the contents of extra files by their extension, such as `csv`. Default: none. */
   tables?(answer: A): Record<string, string>;
+  /** Returns the table and the values for `\figtable` and `\figvalue`. Default: none. */
+  numbers?(answer: A): FigureNumbers | undefined;
 }
 
 export type Captions = Record<'short' | 'long', string>;

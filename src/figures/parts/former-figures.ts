@@ -88,6 +88,7 @@ function firstWithData(all: readonly Figure[]): Figure {
     isWide: ({ chosen, answer }) => chosen.isWide?.(answer) ?? false,
     short: ({ chosen, answer }) => (chosen.short ?? chosen.caption)(answer),
     caption: ({ chosen, answer }) => chosen.caption(answer),
+    numbers: ({ chosen, answer }) => chosen.numbers?.(answer),
     tables: ({ chosen, answer }) => chosen.tables?.(answer) ?? {},
   };
   return combined as Figure;

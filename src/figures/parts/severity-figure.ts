@@ -15,6 +15,7 @@ import {
   roleOf,
 } from './fault-choice.js';
 import { faultOffer } from './fault-labels.js';
+import { faultNumbers } from './fault-numbers.js';
 import { COLUMN_PX, type FigureOptions, figure, type Queryable } from './figure.js';
 import { contentWidth, stackSpec } from './layout.js';
 import { levelGrid } from './level-grid.js';
@@ -43,6 +44,7 @@ export const severityLevels = figure<Severities>({
     const options = CHOICE_NAMES.filter((name) => name !== 'shares' && name !== 'xRange');
     return { options, faults, labels: [...labels, [heading(plot)]] };
   },
+  numbers: (plot) => faultNumbers(plot, [plot.statistic]),
   tables: ({ means, statistic }) =>
     meansCsv(means, statistic === THROUGHPUT ? ['answered'] : LATENCY_STATISTICS),
   ...captionsFrom(caption),

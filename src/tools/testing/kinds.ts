@@ -20,6 +20,7 @@ export const TEST_KINDS = {
   browser: { about: 'pages in Chromium', needs: ['chromium'] },
   kernel: { about: 'the kernel in Jupyter', needs: ['jupyter', 'lab', 'chromium', 'pandas'] },
   pandas: { about: 'the same numbers as pandas', needs: ['pandas'] },
+  latex: { about: 'papers in pdflatex', needs: ['latex'] },
   attached: { about: 'failover on made-up clusters', alone: true },
   process: { about: 'dqlite as processes, built with Go', needs: ['process'], alone: true },
   cluster: { about: 'dqlite in Docker', needs: ['collect'], alone: true },
