@@ -33,7 +33,7 @@ export interface Anatomy {
   /** The worst comes last. */
   outages: LeaderOutage[];
   /** Also those that are not drawn. In an array, `databaseToName` would take them for drawn. */
-  allOutages: ReadonlySet<LeaderOutage>;
+  allOutages?: ReadonlySet<LeaderOutage>;
   omitted: string[];
   choices: Choices;
 }
@@ -46,7 +46,8 @@ export default figure<Anatomy>({
   namesDatabase: true,
   query,
   spec,
-  numbers: ({ outages, allOutages, omitted }) => outageNumbers(outages, [...allOutages], omitted),
+  numbers: ({ outages, allOutages, omitted }) =>
+    outageNumbers(outages, [...(allOutages ?? outages)], omitted),
   tables: ({ outages }) =>
     estimatesCsv(outages, 'disruption_s', 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
   ...captionsFrom(caption),
