@@ -151,6 +151,8 @@ const MIN_REQUESTS_FOR_P99 = 1000;
 /** Within one cycle, the cost of a healthy write in dqlite doubles, which gives a trend of about 0.6. */
 const MIN_TREND = 0.55;
 const MIN_TREND_S = 5;
+/** With fewer, a quarter of the run may hold no request by chance. */
+const MIN_TREND_REQUESTS_PER_WORKER = 10;
 
 /** Only dqlite's client makes writes wait for each other, and only these policies do so without batching them. */
 function serializesWrites({ database }: Row<'runs'>, policy = 'one-writer'): boolean {
@@ -178,6 +180,8 @@ function totalOf(
   const concurrent = allLatencies.filter((ofKind) => mix || ofKind === latencies);
   const busyWorkers = concurrent.reduce((total, { busy_s }) => total + busy_s, 0) / seconds;
   const leaders = new Set(events.flatMap(({ event, node }) => (event === 'leader_changed' ? node : [])));
+  const showsTrend =
+    seconds >= MIN_TREND_S && sum('ok') >= MIN_TREND_REQUESTS_PER_WORKER * (run.workers ?? 1);
   const notes = [
     leaders.size > 1 && NOTES.leaderReplaced,
     hasLongRequests && NOTES.longRequests,
@@ -188,7 +192,7 @@ function totalOf(
       NOTES.generatorWaits,
     kind === 'write' && (queued ?? 0) > 0.5 && serializesWrites(run, policy) && NOTES.queued,
     p99_ms !== null && sum('ok') < MIN_REQUESTS_FOR_P99 && NOTES.fewRequests,
-    seconds >= MIN_TREND_S && (trend ?? 1) < MIN_TREND && NOTES.falling,
+    showsTrend && (trend ?? 1) < MIN_TREND && NOTES.falling,
     isLoadBusy && NOTES.loadIsLimit,
     run.target_role === 'follower' && kind === 'read' && !mix && NOTES.idle,
     isDisturbed(run) && NOTES.disturbed,

@@ -68,6 +68,7 @@ test.for([
   ['releases', 14],
   ['shipped/databases', 7],
   ['shipped/failover', 7],
+  ['shipped/severity', 19],
   ['shipped/three-systems', 18],
 ] as const)('data/%s draws %i figures with readable numbers and legends', async ([name, count], t) => {
   const dataset = await openDataset(packagePath('data', name));

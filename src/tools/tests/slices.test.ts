@@ -71,7 +71,7 @@ test('a request without an answer costs its time, and counts as the slowest', ()
 
 test.for([
   ['a single worker gets to a second request', 80],
-  ['no worker gets to a second request', 200],
+  ['no worker gets to a second request', 400],
 ] as const)('a queue that outlasts its slice has its true rate if %s', async ([, serviceMs], context) => {
   // a server that takes one request at a time, from nine workers
   const queue: MadeUpSetting = {
@@ -86,7 +86,7 @@ test.for([
   context.onTestFinished(() => slow.close());
   const [writes] = await performanceMeans(slow);
   assertNear(writes?.means.throughput_per_s?.value ?? 0, 1000 / serviceMs);
-  assert.ok(writes?.notes.includes(NOTES.longRequests));
+  assert.deepEqual(writes?.notes, [NOTES.longRequests, NOTES.fewRequests]);
 });
 
 test('notes tell of a busy load, and of a follower without work', () => {
