@@ -48,7 +48,7 @@ export interface Figure<A = unknown> {
   isWide?(answer: A): boolean;
   /** Makes the spec. It must depend on nothing but its arguments. `widthPx` is the width of the picture. Default: `COLUMN_PX`. */
   spec(answer: A, widthPx?: number): Spec;
-  /** A caption of at most 60 words in plain text, for places with little room. Default: the caption. */
+  /** A caption of at most 60 words in plain text, plus caveats, for places with little room. Default: the caption. */
   short?(answer: A): string;
   /** Says in plain text what the data shows, in whole sentences. */
   caption(answer: A): string;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { packagePath } from '../../common/paths.js';
-import { compareCommands, ownCommand, PYTHON } from './measure-commands.js';
+import { packagePath, packageRoot } from '../../common/paths.js';
+import { compareCommands, PYTHON } from './measure-commands.js';
 
 const MAX_RATIO_TO_MATPLOTLIB = 0.4;
 const FIGURES_OF_2022 =
@@ -12,7 +12,18 @@ do "$python" "$script" "$chart" "$picture"; done`;
 /** Times the seven figures that 2022 has, from the data and in three formats, beside seven runs of matplotlib that each draw one PNG. */
 export async function run(folder: string): Promise<void> {
   const out = join(folder, 'figures');
-  const figures = ownCommand('figures', '--only', FIGURES_OF_2022, '--out', out);
+  const figures = [
+    'npm',
+    '--prefix',
+    packageRoot,
+    'run',
+    'figures',
+    '--',
+    '--only',
+    FIGURES_OF_2022,
+    '--out',
+    out,
+  ];
   const script = packagePath('src/tools/bench/charts-of-2022.py');
   // the folder is removed before each round, because existing figures would not be drawn again
   await compareCommands(
