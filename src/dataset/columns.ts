@@ -22,6 +22,23 @@ export async function readColumns(result: DuckDBResult, maxRows: number, ifNull:
   return { names, columns, rowCount };
 }
 
+/** Turns the result of `readColumns` into an object for each row. */
+export function toRows<R extends object>({
+  names,
+  columns,
+  rowCount,
+}: Awaited<ReturnType<typeof readColumns>>): R[] {
+  // copying one object is several times as fast as building each from its entries
+  const emptyRow: Record<string, unknown> = Object.fromEntries(names.map((name) => [name, null]));
+  const rows = Array.from({ length: rowCount }, () => ({ ...emptyRow }));
+  for (const [i, name] of names.entries()) {
+    const column = columns[i] ?? [];
+    let index = 0;
+    for (const row of rows) row[name] = column[index++];
+  }
+  return rows as R[];
+}
+
 /** Private fields of a DuckDB vector. They are read directly, because the public methods are several times slower. */
 interface VectorInternals {
   /** Has a bit for each value; 0 means null. If `data` is null, no value is null. */

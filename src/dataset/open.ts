@@ -4,7 +4,7 @@ import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { registerInputs } from '../common/inputs.js';
 import type { Catalog } from './catalog.js';
-import { readColumns } from './columns.js';
+import { readColumns, toRows } from './columns.js';
 import { readDataPackage } from './datapackage.js';
 import { settingsForDatasets } from './define-tables.js';
 import { type Duck, openDuck } from './duck.js';
@@ -126,10 +126,7 @@ export async function openTables(
   return {
     folder: path,
     async query<R extends object>(sql: string, parameters?: object, maxRows?: number): Promise<R[]> {
-      const { names, columns, rowCount } = await queryColumns(sql, parameters, maxRows);
-      return Array.from({ length: rowCount }, (_, row) => {
-        return Object.fromEntries(names.map((name, i) => [name, columns[i]![row]])) as R;
-      });
+      return toRows<R>(await queryColumns(sql, parameters, maxRows));
     },
     async frame(sql, parameters) {
       const { names, columns } = await queryColumns(sql, parameters, MAX_FRAME_ROWS, Number.NaN);

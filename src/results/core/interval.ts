@@ -51,8 +51,17 @@ export function unclippedMean(values: readonly number[]): Estimate {
   const trials = values.length;
   const { mean, variance } = moments(values);
   if (trials < 2) return { value: mean, low: null, high: null, trials };
-  const halfWidth = jstat.studentt.inv(0.975, trials - 1) * Math.sqrt(variance / trials);
+  const halfWidth = criticalT(trials - 1) * Math.sqrt(variance / trials);
   return { value: mean, low: mean - halfWidth, high: mean + halfWidth, trials };
+}
+
+const criticalValues = new Map<number, number>();
+
+/** For a 95% interval. jStat finds it by iteration, and a CDF needs it for thousands of points. */
+function criticalT(degreesOfFreedom: number): number {
+  const t = criticalValues.get(degreesOfFreedom) ?? jstat.studentt.inv(0.975, degreesOfFreedom);
+  criticalValues.set(degreesOfFreedom, t);
+  return t;
 }
 
 /** Returns the mean, and the sample variance (divided by n − 1). */

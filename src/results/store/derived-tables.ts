@@ -1,5 +1,6 @@
 import { createTable } from '../../dataset/append.js';
 import type { Catalog } from '../../dataset/catalog.js';
+import { readColumns, toRows } from '../../dataset/columns.js';
 import type { Queryable } from '../core/query.js';
 import { makePerformance } from '../performance/rows.js';
 import { makePerformanceSummary, PERFORMANCE_SUMMARY } from '../performance/summary-table.js';
@@ -16,9 +17,12 @@ export async function createPerformanceSummary(catalog: Catalog): Promise<void> 
 }
 
 export function withNumbers(catalog: Catalog): Queryable {
-  const withoutBigints = (row: object) =>
-    Object.fromEntries(Object.entries(row).map(([name, v]) => [name, typeof v === 'bigint' ? Number(v) : v]));
+  const toNumber = (value: unknown) => (typeof value === 'bigint' ? Number(value) : value);
   return {
-    query: async <R extends object>(sql: string) => (await catalog.query(sql)).map(withoutBigints) as R[],
+    async query<R extends object>(sql: string) {
+      await catalog.defineNamed(sql);
+      const result = await readColumns(await catalog.duck.connection.run(sql), Infinity, null);
+      return toRows<R>({ ...result, columns: result.columns.map((column) => column.map(toNumber)) });
+    },
   };
 }
