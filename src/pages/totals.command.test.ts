@@ -8,6 +8,7 @@ import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { runCli } from '../tools/testing/run-cli.js';
 import { packedPage } from './readme/packed-page.js';
 import { reportSections } from './report/content.js';
+import { renderReport } from './report/report.js';
 import { runGroups } from './report/run-groups.js';
 
 const folder = temporaryFolder(afterFile);
@@ -44,3 +45,20 @@ test('their page calls no run left out, and has the rows of performance below a 
       [200, 800],
     );
   }));
+
+test('without an overview, their report still has a plot and the ratios for readers without JavaScript', async () => {
+  const page = await withDataset(data, renderReport);
+  assert.ok(page.includes('alt="Throughput with a fault on the leader"'));
+  assert.ok(page.includes('<td>25%</td>'));
+});
+
+test('a report on dqlite under a user’s own load says nothing about 2022', async () => {
+  const [table, own] = [join(folder, 'own.csv'), join(folder, 'own')];
+  writeFileSync(
+    table,
+    'fault,target_role,kind,workers,throughput_per_s,mean_ms\nnone,none,read,9,800,2\ncrash,follower,read,9,700,3\n',
+  );
+  await runCli(['ingest', table, '--database', 'dqlite', '--out', own]);
+  const ids = (await withDataset(own, reportSections)).map(({ id }) => id);
+  assert.equal(ids.at(-1), 'setting');
+});

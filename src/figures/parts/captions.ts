@@ -139,8 +139,7 @@ export function caveats(
   );
   return [...groupBy(each, ({ text }) => text)].flatMap(([text, same]) => {
     const words = capitalize(caveatWords(text));
-    if (text === NOTES.idle)
-      return isComplete ? 'Under reads alone, a follower has nothing to replicate.' : [];
+    if (text === NOTES.idle) return isComplete ? `${words}.` : [];
     // the picture shows it at its mark
     if (text === NOTES.leaderReplaced && !isComplete) return [];
     if (text === NOTES.queued) {

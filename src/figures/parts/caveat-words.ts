@@ -24,6 +24,7 @@ export function concernsAny(note: string, mean: Mean, statistics: readonly Stati
 /** Datasets store their notes, which are written to stand in a row of a table. */
 const CAPTION_WORDS = new Map<string, string>([
   [NOTES.belowLimit, 'the node stayed below its resource limit'],
+  [NOTES.idle, 'under reads alone, a follower has nothing to replicate'],
   [NOTES.outage, 'the mean includes an outage, so it depends on the run length'],
   [NOTES.late, 'over 5% of the successful requests took more than 1 s'],
   [NOTES.withdrawn, 'throughput is omitted for runs that counted responses after the fault ended'],

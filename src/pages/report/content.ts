@@ -10,7 +10,7 @@ import {
 } from '../../answers/measures.js';
 import { bareText, costReading } from '../../answers/readings.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
-import { failedWords } from '../../answers/tables/performance.js';
+import { failedWords, hasShares } from '../../answers/tables/performance.js';
 import type { FindingsRow } from '../../answers/tables/table.js';
 import { commaList, evidenceWords, faultLabel, LATENCY_LABELS, number } from '../../answers/words.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
@@ -21,16 +21,17 @@ import type { Dataset } from '../../dataset/open.js';
 import { FIVE_PLOTS, figuresOf } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import { orEmpty } from '../../results/core/query.js';
-import { isOwnLoad, isStated } from '../../results/core/setting.js';
+import { isOwnLoad, isStated, repeats2022 } from '../../results/core/setting.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { queryTrials } from '../../results/derived/trials.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { configurationSummaries, performanceMeans } from '../../results/performance/means.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
 import { releaseLabels } from '../../vocabulary/databases.js';
+import { captionWithMarks, footnoteLines, footnotesOf, tableWithMarks } from './footnotes.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { ShownNumber, type Tabular, toTabular } from './tabular.js';
 
@@ -41,46 +42,66 @@ export interface Section {
   readonly about?: string;
   readonly figures?: readonly PageFigure[];
   readonly table?: Tabular;
+  /** The numbered notes of the whole page. Only the main table has them. */
+  readonly footnotes?: readonly string[];
 }
 
-const DETAIL_TABLES = ['performance', 'severities', 'writes', 'claims'] as const;
+const DETAIL_TABLES = ['performance', 'severities', 'writes'] as const;
 
 /** Returns the sections of a report, without those for which the dataset has no data. Calls `onBroken` if a figure throws. */
 export async function reportSections(data: Dataset, onBroken?: () => void): Promise<Section[]> {
+  const figures = await pageFigures(data, onBroken);
+  const main = figures.filter(({ name }) => FIVE_PLOTS.includes(name));
+  const beside2022 = figures.filter(({ name }) => name === 'published');
+  const others = figures.filter((figure) => !main.includes(figure) && !beside2022.includes(figure));
+  const runs = tableWithMarks(await runTable(data), await footnotesOf(data));
+  const sections: Section[] = [
+    await tableSection(data, 'recovery'),
+    { id: 'figures', title: 'Throughput and latency', figures: main },
+    await tableSection(data, 'faults'),
+    await tableSection(data, 'consistency'),
+    { id: 'more', title: main.length > 0 ? 'More figures' : 'Figures', figures: others },
+    ...(await Promise.all(DETAIL_TABLES.map((id) => tableSection(data, id)))),
+    { id: 'runs', title: 'Every run', about: RUNS_NOTE, table: runs },
+    await tableSection(data, 'setting'),
+    { id: 'published', title: 'Comparison with 2022', figures: beside2022 },
+    await tableSection(data, 'claims'),
+  ];
+  return sections.filter((section) => (section.figures ?? section.table?.rows)?.length);
+}
+
+async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFigure[]> {
   const prepareOrLeaveOut = (figure: Figure) =>
     prepareFigure(data, figure).catch((error: Error) => {
       say(`error: ${figure.name} could not be drawn: ${error.message}`);
       onBroken?.();
       return [];
     });
-  const pageFigures: PageFigure[] = [];
-  for (const figure of (await figuresOf(data)).filter(({ drawnAs, name }) => !drawnAs && name !== 'overview'))
-    pageFigures.push(...(await prepareOrLeaveOut(figure)));
-  const isMain = ({ name }: PageFigure) => FIVE_PLOTS.includes(name);
-  const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
-    const { title, about, rows } = FINDINGS_TABLES[id];
-    return {
-      id,
-      title,
-      about: adaptCommands(about),
-      table: toTabular(await orEmpty<FindingsRow>(rows(data))),
-    };
+  const isRepetition = (await performanceMeans(data)).some(repeats2022);
+  const skipped = isRepetition ? ['overview'] : ['overview', 'published'];
+  const prepared: PageFigure[] = [];
+  for (const figure of await figuresOf(data))
+    if (!figure.drawnAs && !skipped.includes(figure.name))
+      prepared.push(...(await prepareOrLeaveOut(figure)));
+  const footnotes = await footnotesOf(data);
+  return prepared.map((figure) => ({ ...figure, caption: captionWithMarks(figure.caption, footnotes) }));
+}
+
+export async function tableSection(data: Dataset, id: keyof typeof FINDINGS_TABLES): Promise<Section> {
+  const { title, about, rows } = FINDINGS_TABLES[id];
+  const footnotes = await footnotesOf(data);
+  return {
+    id,
+    title,
+    about: adaptCommands(about),
+    table: tableWithMarks(toTabular(await orEmpty<FindingsRow>(rows(data))), footnotes),
+    footnotes: id === (await mainTableId(data)) ? footnoteLines(footnotes) : [],
   };
-  const sections: Section[] = [
-    await tableSection('recovery'),
-    { id: 'figures', title: 'Throughput and latency', figures: pageFigures.filter(isMain) },
-    await tableSection('faults'),
-    await tableSection('consistency'),
-    {
-      id: 'more',
-      title: pageFigures.some(isMain) ? 'More figures' : 'Figures',
-      figures: pageFigures.filter((one) => !isMain(one)),
-    },
-    ...(await Promise.all(DETAIL_TABLES.map(tableSection))),
-    { id: 'runs', title: 'Every run', about: RUNS_NOTE, table: await runTable(data) },
-    await tableSection('setting'),
-  ];
-  return sections.filter((one) => (one.figures ?? one.table!.rows).length > 0);
+}
+
+/** The table of ratios, or that of absolute values if there are none. */
+export async function mainTableId(data: Dataset): Promise<'faults' | 'performance'> {
+  return (await configurationSummaries(data)).some(hasShares) ? 'faults' : 'performance';
 }
 
 const RUNS_NOTE =

@@ -9,7 +9,7 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title'> {
   /** Whether it has the width of a page, and not that of a column. */
   readonly isWide: boolean;
   readonly caption: string;
-  /** The spec that `npm run figures -- --without-title` writes. */
+  /** The spec that `npm run figures -- --without-title --without-notes` writes. */
   readonly spec: Spec;
   /** A row for each run, for the table “Data” below the figure. With fewer than two runs, the page makes the table from the spec. */
   readonly rows?: Tabular;
@@ -17,7 +17,7 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title'> {
 
 /** Returns a list with the prepared figure, or an empty list if the dataset has no data for it. `run` is for figures of a single run. */
 export async function prepareFigure(data: Queryable, original: Figure, run?: string): Promise<PageFigure[]> {
-  const options = { withoutTitle: true, ...(run && { run }) };
+  const options = { withoutTitle: true, withoutNotes: true, ...(run && { run }) };
   const figure = withTextOptions(original, options);
   const { name, title } = figure;
   const prepare = async (queryResult: unknown) => {

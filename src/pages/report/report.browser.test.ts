@@ -29,9 +29,9 @@ test('every figure is drawn when it comes into sight, without an error, and no r
   assert.deepEqual(troubles, []);
 });
 
-test('the page of a study of speed begins with the five plots, above its single runs', async () => {
+test('the page of a study of speed has its main table and the five plots above its single runs', async () => {
   const ids = await page.$$eval('main section', (all) => all.map(({ id }) => id));
-  assert.deepEqual(ids.slice(0, 3), ['figures', 'faults', 'viewer']);
+  assert.deepEqual(ids.slice(0, 3), ['faults', 'figures', 'viewer']);
   assert.equal(await page.locator('.timeline svg').count(), 3);
   const titles = await page.locator('article h3').allTextContents();
   assert.deepEqual(titles.slice(0, 5), [
@@ -41,6 +41,30 @@ test('the page of a study of speed begins with the five plots, above its single 
     'Throughput with a fault on a follower',
     'Latency with a fault on a follower',
   ]);
+});
+
+test('without JavaScript, a desktop and a phone start with the overview, and have the main table', async () => {
+  const pictures = new Set<string>();
+  for (const viewport of [DESK, PHONE]) {
+    const plain = await page.context().browser()?.newPage({ javaScriptEnabled: false, viewport });
+    assert.ok(plain);
+    await plain.goto(page.url());
+    const overview = plain.getByAltText(/^Throughput and latency, without a fault and with one/);
+    const box = await overview.boundingBox();
+    assert.ok(box && box.y < 120 && box.height > 200 && box.width <= viewport.width, JSON.stringify(box));
+    pictures.add(await overview.evaluate((image: HTMLImageElement) => image.currentSrc));
+    assert.deepEqual(
+      await plain.locator('#faults td:visible').allTextContents(),
+      await page.locator('#faults td').allTextContents(),
+    );
+    await plain.close();
+  }
+  assert.equal(pictures.size, 2, 'a phone has its own layout');
+});
+
+test('the comparison with 2022 comes last', async () => {
+  const ids = await page.$$eval('main section', (all) => all.map(({ id }) => id));
+  assert.deepEqual(ids.slice(-2), ['published', 'claims']);
 });
 
 test('a plot has one heading', async () => {

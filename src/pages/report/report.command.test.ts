@@ -94,11 +94,14 @@ test('the table of all runs tells what happened in each, with reads and writes a
   assert.deepEqual(Object.fromEntries(cells), expected);
 });
 
-test('a report has the title that its dataset was given', async () => {
+test('the HTML of the study has its title, overview and ratios, and each note once', async () => {
   const page = await withDataset(packagePath('data/shipped/study'), (data) =>
     renderPage(data, { footer: '', scripts: html`` }),
   );
   assert.match(page, /<h1>The five plots of dqlite<\/h1>/);
+  assert.match(page, /<main>\s*<div id="opening"><figure/);
+  assert.ok(page.includes('<td>10.4% (10.1 to 10.7)</td>'));
+  assert.equal(page.match(/mostly queueing/g)?.length, 1);
 });
 
 test('a report warns if other programs used the CPU during most runs', () => {

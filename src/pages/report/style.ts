@@ -5,6 +5,19 @@ body { max-width: 78rem; }
 h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 #page-error:empty, #found:empty { display: none; }
 #found { font-size: 1.15rem; font-weight: 600; }
+#viewer:has(#view:empty) > h2, body:has(#view:empty) .hint { display: none; }
+.static { max-width: 56rem; }
+.static img { display: block; width: 100%; }
+@media screen and (prefers-color-scheme: dark) { .static img { filter: invert(.92) hue-rotate(180deg); } }
+#setting .n { text-align: left; }
+.footnote { margin: .15rem 0; }
+#opening > section > .scroll, #opening > section > div > .scroll, #setting .scroll { max-height: none; }
+@media screen and (max-width: 36rem) {
+  :is(#faults, #recovery) :is(td, th, th button) { min-width: 0; font-size: .72rem; }
+  :is(#faults, #recovery) :is(td, th) { padding-inline: .2rem; }
+  #faults td:first-child { min-width: 5.5rem; }
+  #faults td:last-child, #recovery td:is(:nth-child(4), :last-child) { min-width: 10rem; }
+}
 #contents { margin-top: 2rem; }
 #sections .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); grid-auto-flow: dense; }
 #sections #figures article:first-child { grid-column: auto; }

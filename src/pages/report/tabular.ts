@@ -1,7 +1,7 @@
 export interface Tabular {
   readonly names: readonly string[];
   readonly rows: readonly (readonly unknown[])[];
-  /** For some columns, by their names: what the page shows in each row in place of a number. The CSV file has the number. */
+  /** For some columns, by their names: what the page shows in each row in place of the value. The CSV file has the value. */
   readonly texts?: Readonly<Record<string, readonly (string | null)[]>>;
 }
 

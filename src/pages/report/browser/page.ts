@@ -16,9 +16,8 @@ export async function showPage(source: Source): Promise<void> {
   addEventListener('error', ({ error }) => showError(error));
   addEventListener('unhandledrejection', ({ reason }) => showError(reason));
   await startViewer(JSON.parse(byId('index').textContent!), source);
-  byId('sections').append(...(await source.sections()).map(sectionElement));
+  placeSections(await source.sections());
   const opening = document.getElementById('opening');
-  opening?.append(...document.querySelectorAll('#figures, #faults'));
   if (opening && viewAt(location.hash)) byId('viewer').scrollIntoView();
   const headings = document.querySelectorAll('#sections h2');
   const linkTo = ({ parentElement, textContent }: Element) =>
@@ -29,7 +28,24 @@ export async function showPage(source: Source): Promise<void> {
   document.documentElement.dataset['drawn'] = 'yes';
 }
 
-function sectionElement({ id, title, about = '', figures = [], table }: Section): HTMLElement {
+/** Replaces the tables that the page has for readers without JavaScript. */
+function placeSections(sections: readonly Section[]): void {
+  byId('sections').replaceChildren();
+  for (const section of sections) {
+    const inOpening = document.querySelector(`#opening > #${section.id}`);
+    if (inOpening) inOpening.replaceWith(sectionElement(section));
+    else byId('sections').append(sectionElement(section));
+  }
+}
+
+function sectionElement({
+  id,
+  title,
+  about = '',
+  footnotes = [],
+  figures = [],
+  table,
+}: Section): HTMLElement {
   const note = about.split('`').map((part, i) => (i % 2 === 0 ? part : element('code', {}, part)));
   const content = table
     ? dataTable(id, table, id === 'runs' && !byId('viewer').hidden ? { linkOf: runLink } : {})
@@ -38,8 +54,9 @@ function sectionElement({ id, title, about = '', figures = [], table }: Section)
     'section',
     { id },
     element('h2', {}, title),
-    element('p', { className: 'note' }, ...note),
     content,
+    element('p', { className: 'note' }, ...note),
+    ...footnotes.map((line) => element('p', { className: 'note footnote' }, line)),
   );
 }
 

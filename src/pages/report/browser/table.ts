@@ -42,7 +42,7 @@ export function dataTable(
     const words = search.value.toLowerCase().split(/\s+/);
     for (const tr of tableRows) {
       // with a space between the cells, a word cannot match the end of one cell and the start of the next
-      const text = [...tr.cells].map((cell) => cell.textContent!.toLowerCase()).join(' ');
+      const text = [...tr.cells].map((cell) => `${cell.textContent} ${cell.title}`.toLowerCase()).join(' ');
       tr.hidden = !words.every((word) => text.includes(word));
     }
     count.value = `${tableRows.filter((tr) => !tr.hidden).length} of ${tableRows.length} rows`;
@@ -70,6 +70,7 @@ const INTEGER_FORMAT = new Intl.NumberFormat('en-US');
 const FRACTION_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 6 });
 
 function cellElement(value: unknown, text?: string | null): HTMLTableCellElement {
+  if (typeof value === 'string' && text) return element('td', { textContent: text, title: value });
   if (typeof value !== 'number') return element('td', { textContent: String(value ?? '') });
   const format = Number.isInteger(value) ? INTEGER_FORMAT : FRACTION_FORMAT;
   return element('td', { className: 'n', textContent: text ?? format.format(value) });
