@@ -15,3 +15,9 @@ export function dataOrExample(dataOption: string | undefined): string {
   printAside(`note: ${choice}. For another dataset, such as ${STUDY}, add --data DIR.\n`);
   return reference ? relative('.', reference) || '.' : EXAMPLE;
 }
+
+/** Returns the shipped study, and says so. `argument` is how the command takes another dataset. */
+export function studyByDefault(argument: string): string {
+  printAside(`note: the command uses ${STUDY}. For another dataset, add ${argument}.\n`);
+  return STUDY;
+}

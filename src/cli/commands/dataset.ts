@@ -6,6 +6,8 @@ import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import { datasetToChange, datasetToRead } from '../../dataset/places.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
+import { STUDY } from '../../vocabulary/shipped-data.js';
+import { studyByDefault } from '../data-or-example.js';
 import { examples } from '../examples.js';
 import {
   choice,
@@ -33,12 +35,13 @@ export const dataset: DefineCommand = (program) => {
   const commandOnDataset = (name: string, example: string): Command =>
     command(name, example).argument('<dir>', 'folder of the dataset');
 
-  commandOnDataset('info', 'info data/reference')
+  command('info', 'info data/reference')
+    .argument('[dir]', `folder of the dataset; default: ${STUDY}`)
     .description('print a short overview of a dataset')
-    .action(async (dir: string) => {
+    .action(async (dir: string | undefined) => {
       const { datasetInfo } = await import('../dataset-info.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
-      const folder = datasetToRead(dir);
+      const folder = datasetToRead(dir ?? studyByDefault('its folder'));
       await printChangesWarning(folder);
       print(await datasetInfo(folder));
     });
@@ -146,7 +149,11 @@ export const dataset: DefineCommand = (program) => {
     .option(...FORCE_OPTION)
     .action(async (dir: string, { out, ...options }: SubsetOptions & { out: string }) => {
       const { subset } = await import('../../sharing/rewrite/subset.js');
-      print(`${out}: ${counted(await subset(datasetToRead(dir), out, options), 'run')}\n`);
+      const { droppedBaselinesWarning } = await import('../../sharing/rewrite/dropped-baselines.js');
+      const source = datasetToRead(dir);
+      const warning = await droppedBaselinesWarning(source, options);
+      print(`${out}: ${counted(await subset(source, out, options), 'run')}\n`);
+      printAside(warning);
     });
 
   commandOnDataset('upgrade', 'upgrade data/theirs')

@@ -1,5 +1,7 @@
 import type { TableFormat } from '../../answers/tables/formats.js';
 import { pdflatexWarning } from '../../common/latex.js';
+import { STUDY } from '../../vocabulary/shipped-data.js';
+import { studyByDefault } from '../data-or-example.js';
 import { chooseData, type DataOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { addLogOptions } from '../log-options.js';
@@ -12,17 +14,15 @@ export const summary: DefineCommand = (program) => {
   const command = program
     .command('summary')
     .description('print outages, throughput and latency, for the terminal or a paper')
-    .requiredOption('--data <dir>', 'folder of the dataset, or a file or folder as ingest takes it')
+    .option(
+      '--data <dir>',
+      `folder of the dataset, or a file or folder as ingest takes it; default: ${STUDY}`,
+    )
     .addOption(
       choice('--format <format>', 'output format', ['table', 'latex', 'markdown', 'csv', 'json'], 'table'),
     );
   addLogOptions(command, 'If --data is no dataset:')
-    .configureHelp(
-      examples(
-        'npm run summary -- --data data/shipped/study',
-        'npm run summary -- --data data/shipped/study --format latex',
-      ),
-    )
+    .configureHelp(examples('npm run summary', 'npm run summary -- --data data/shipped/study --format latex'))
     .addHelpText(
       'after',
       `
@@ -46,7 +46,7 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
       );
       const { spreadsheetCsv } = await import('../../common/csv.js');
       const { performanceText } = await import('../../answers/tables/performance-text.js');
-      using chosen = await chooseData(options);
+      using chosen = await chooseData({ ...options, data: options.data ?? studyByDefault('--data DIR') });
       const { data, database } = chosen;
       await printChangesWarning(data);
       if (format !== 'csv' && format !== 'json') {

@@ -19,18 +19,10 @@ export interface SubsetOptions {
 
 /** Copies some runs of a dataset into a new one, with or without their requests. Returns the number of copied runs. */
 export function subset(folder: string, out: string, options: SubsetOptions): Promise<number> {
-  const { run, scenario, status, operationsOfTrials = Infinity, operationsOfRuns, force } = options;
+  const { operationsOfTrials = Infinity, operationsOfRuns, force } = options;
   return rewrite([folder], out, {
     replace: force,
-    choose: (all) => {
-      const ids = all.map(({ run_id }) => run_id);
-      refuseUnknown('run', [...(run ?? []), ...(operationsOfRuns ?? [])], ids);
-      const scenarios = scenario?.flatMap((name) => scenariosNamed(name, all));
-      refuseUnknown('status', status ?? [], ['complete', 'partial', 'failed']);
-      return all.filter(
-        (one) => allows(run, one.run_id) && allows(scenarios, one.scenario) && allows(status, one.status),
-      );
-    },
+    choose: (all) => chooseRuns(all, options),
     describe: ([source], chosen) => ({
       ...describeRuns(chosen, {
         title: titleOfSubset(source!, chosen.length),
@@ -40,6 +32,17 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
     }),
     keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
+}
+
+export function chooseRuns<R extends Row<'runs'>>(all: readonly R[], options: SubsetOptions): R[] {
+  const { run, scenario, status, operationsOfRuns } = options;
+  const ids = all.map(({ run_id }) => run_id);
+  refuseUnknown('run', [...(run ?? []), ...(operationsOfRuns ?? [])], ids);
+  const scenarios = scenario?.flatMap((name) => scenariosNamed(name, all));
+  refuseUnknown('status', status ?? [], ['complete', 'partial', 'failed']);
+  return all.filter(
+    (one) => allows(run, one.run_id) && allows(scenarios, one.scenario) && allows(status, one.status),
+  );
 }
 
 /** The fault in the name of a scenario may have either of its names: `freeze-leader` finds `pause-leader`, and the other way round. */
