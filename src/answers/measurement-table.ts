@@ -1,4 +1,4 @@
-import { textTable } from '../common/table.js';
+import { splitTable } from '../common/split-table.js';
 import type { Queryable } from '../results/core/query.js';
 import { limitedRuns } from '../results/derived/limits.js';
 import { runDisruptionWords } from './disruption-words.js';
@@ -27,5 +27,5 @@ export async function measurementTable(data: Queryable, runId?: string): Promise
     }),
   );
   const [first] = rows;
-  return first ? `\n${textTable(Object.keys(first), rows)}` : '';
+  return first ? `\n${splitTable(Object.keys(first), rows)}` : '';
 }

@@ -1,5 +1,5 @@
 import { counted } from '../common/counted.js';
-import { textTable } from '../common/table.js';
+import { splitTable } from '../common/split-table.js';
 import type { CheckedRun } from '../consistency/check-dataset.js';
 import { countVerdicts } from '../results/derived/verdict-counts.js';
 import { isAtLeastAsStrong } from '../vocabulary/models.js';
@@ -8,6 +8,9 @@ import { MEASURES, type MeasureName } from './measures.js';
 import { bareText, sumReading } from './readings.js';
 import { countText } from './units.js';
 import { commaList } from './words.js';
+
+/** The release, the scenario and the workload identify a row. */
+const KEY_COLUMNS = 3;
 
 export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
   const runRows = checkedRuns.flatMap(({ runRow, verdict, expected, reason }) =>
@@ -20,7 +23,8 @@ export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
     ...one,
     why: why.join('; ') || null,
   }));
-  const table = rows.length === 0 ? '' : `\n${textTable(Object.keys(rows[0]!) as 'why'[], rows)}`;
+  const table =
+    rows.length === 0 ? '' : `\n${splitTable(Object.keys(rows[0] ?? {}), rows, { keyCount: KEY_COLUMNS })}`;
   const summary = `${table}${describeWrites(checkedRuns)}`;
   const invalidRuns = checkedRuns.filter(({ verdict }) => verdict === 'invalid');
   if (invalidRuns.length === 0) return summary;

@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
+import { wrapColumns } from '../answers/tables/formats.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
+import { output } from '../common/output.js';
 import { isCheckout, packagePath } from '../common/paths.js';
+import { TERMINAL_COLUMNS } from '../common/table.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
@@ -271,6 +274,11 @@ async function selectFigures(
 }
 
 function listFigures(): void {
-  for (const { name, question, drawnAs } of figures)
-    print(`${name.padEnd(NAME_WIDTH)}  ${drawnAs ? `draws ${drawnAs}` : question}\n`);
+  const indent = ' '.repeat(NAME_WIDTH + 2);
+  // a program that reads the list expects one figure on each line
+  const width = output().stdout.isTTY ? TERMINAL_COLUMNS - indent.length : Infinity;
+  for (const { name, question, drawnAs } of figures) {
+    const lines = wrapColumns(drawnAs ? `draws ${drawnAs}` : question, width);
+    print(`${name.padEnd(indent.length)}${lines.join(`\n${indent}`)}\n`);
+  }
 }

@@ -2,8 +2,11 @@ import { readFileSync } from 'node:fs';
 import { Command, type Option } from 'commander';
 import { adaptCommands } from '../common/adapt-commands.js';
 import { closestName, UserError } from '../common/errors.js';
+import { output, type Stream } from '../common/output.js';
 import { isCheckout, packagePath } from '../common/paths.js';
+import { TERMINAL_COLUMNS } from '../common/table.js';
 import { COMMANDS } from './commands/index.js';
+import { fitHelp } from './help-width.js';
 import { commandsHeading, type DefineCommand } from './options.js';
 import { Exit, print, printAside } from './terminal.js';
 
@@ -39,7 +42,9 @@ export function newProgram(tools = isCheckout ? TOOL_STARTERS : {}): Command {
   program.exitOverride();
   program.showHelpAfterError('(for options and examples, add --help)');
   program.configureOutput({
-    writeOut: (text) => print(adaptCommands(text)),
+    writeOut: (text) => print(fitHelp(adaptCommands(text))),
+    getOutHelpWidth: () => helpWidth(output().stdout),
+    getErrHelpWidth: () => helpWidth(output().stderr),
     writeErr: printAside,
     outputError: (text, write) => write(suggestChoice(text)),
   });
@@ -57,6 +62,11 @@ export function newProgram(tools = isCheckout ? TOOL_STARTERS : {}): Command {
     command.hook('preSubcommand', (_, subcommand) => rejectOptionsTakenByNpm(subcommand));
   }
   return program;
+}
+
+/** A pipe has no width, and gets Commander's default. */
+function helpWidth({ columns }: Stream): number {
+  return Math.min(columns || 80, TERMINAL_COLUMNS);
 }
 
 /** Suggests the nearest of an option's allowed values. Commander itself suggests only names of options and commands. */

@@ -1,3 +1,5 @@
+export const TERMINAL_COLUMNS = 100;
+
 /** Formats a table for the terminal. Numeric columns are right-aligned. Numbers other than integers get `decimals` decimal places. */
 export function textTable<R extends object>(
   columns: readonly (keyof R & string)[],

@@ -1,6 +1,7 @@
 import { counted } from '../common/counted.js';
 import { indent } from '../common/say.js';
-import { textTable } from '../common/table.js';
+import { splitTable } from '../common/split-table.js';
+import { TERMINAL_COLUMNS } from '../common/table.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import type { CheckedRun } from './check-dataset.js';
 import type { RunVerdict, WitnessOperation } from './judge.js';
@@ -29,7 +30,10 @@ function witnessTable(witness: readonly WitnessOperation[]): string {
     done_ms: one.done_ns === null ? null : one.done_ns / 1e6,
   }));
   const requestColumns = ['operation', 'client', 'node', 'op', 'key', 'argument'] as const;
-  return textTable([...requestColumns, 'result', 'outcome', 'sent_ms', 'done_ms'], rows);
+  const indentedWidth = TERMINAL_COLUMNS - 4;
+  return splitTable([...requestColumns, 'result', 'outcome', 'sent_ms', 'done_ms'], rows, {
+    width: indentedWidth,
+  });
 }
 
 /** Keeps only the end of a long list, because that is where two reads of a list differ. */

@@ -1,5 +1,5 @@
 import { counted } from '../../common/counted.js';
-import { textTable } from '../../common/table.js';
+import { splitTable } from '../../common/split-table.js';
 import type { Queryable } from '../../results/core/query.js';
 import { isStated } from '../../results/core/setting.js';
 import type { Impact } from '../../results/derived/impacts.js';
@@ -87,7 +87,7 @@ function systemTables(
           ...(hasReturns && losses !== ALL_NODES && { return: returnCell(impact?.runs ?? []) }),
         };
       });
-    return rows.length === 0 ? [] : ['', textTable(Object.keys(rows[0]!), rows).trimEnd()];
+    return rows.length === 0 ? [] : ['', splitTable(Object.keys(rows[0]!), rows).trimEnd()];
   };
   const failoverCell = (_: string, impact?: Impact) => timeCells(impact, 'failover_s');
   const backCell = (loss: string, impact?: Impact) => {

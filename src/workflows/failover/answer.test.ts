@@ -25,9 +25,8 @@ const tableOf = async (context: TestContext, loads: Record<string, MadeUpLoad>) 
 const cellsOf = (table: string, loss: string) =>
   table
     .split('\n')
-    .find((line) => line.startsWith(`${loss}  `))!
-    .split(/ {2,}/)
-    .slice(1);
+    .filter((line) => line.startsWith(`${loss}  `))
+    .flatMap((line) => line.split(/ {2,}/).slice(1));
 
 test('the table names the system, its client and its promise, and has a row for each loss', async (context) => {
   assert.equal(
