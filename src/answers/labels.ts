@@ -183,7 +183,8 @@ export function systemAndLoadNames(
           'workers',
         );
   const hasName = ![OWN_WORKLOAD, SLICED_WORKLOAD, NOT_KNOWN].includes(workload);
-  const name = hasName && uncapitalize(RUN_WORKLOADS[workload].label);
+  const name =
+    hasName && (workload === 'registers' ? 'key-value' : uncapitalize(RUN_WORKLOADS[workload].label));
   const isMixed = all.some(
     (other) => other.workload !== workload || (other.arrivals === 'open') !== (arrivals === 'open'),
   );

@@ -108,6 +108,7 @@ function caption(plot: RequestPlot): CaptionParts {
   const [system, otherSystem] = new Set(runs.map(systemLabels(runs)));
   const which = selectionSentence(plot);
   const systemSentence = system && !otherSystem && `${system}.`;
+  const isBinned = plot.runs.some(({ points }) => points.some(({ kind }) => kind === null));
   const isTimed = runs.some((run) => !hasFlag(run, 'no_latency'));
   return {
     subject: `${isTimed ? 'Latency' : 'Outcome'} of requests, by their start time.`,
@@ -117,7 +118,7 @@ function caption(plot: RequestPlot): CaptionParts {
       shorter: [sentences(systemSentence, 'Single runs.'), which],
     },
     findings: [findings(plot.runs)],
-    notes: [],
+    notes: [isBinned ? 'Rows of dots are histogram bins.' : 'Dense regions are thinned.'],
     choices: plot.choices,
   };
 }

@@ -3,6 +3,7 @@ import { test } from 'vitest';
 import type { RunDetails } from '../results/runs/run.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import evidence from './evidence.js';
+import { captionsOf } from './parts/figure.js';
 
 test('a run with time before its fault is preferred, because it shows what the fault changed', async (context) => {
   const data = await openSynthetic(context, {
@@ -62,4 +63,14 @@ test('nodes with a single sample each are drawn as points', () => {
     return JSON.stringify(evidence.spec({ run, use, evidence: [] })).includes('"point":true');
   };
   assert.deepEqual([hasPoints(30), hasPoints(10, 20)], [true, false]);
+});
+
+test('only the long caption names the run', async (context) => {
+  const data = await openSynthetic(context, {
+    operations: 4_000,
+    keep: ({ scenario, trial }) => trial === 1 && scenario === 'crash-follower',
+  });
+  const { short, long } = captionsOf(evidence, await evidence.query(data, {}));
+  assert.doesNotMatch(short, /crash-follower|raft\d/);
+  assert.match(long, /Run: \S*crash-follower/);
 });

@@ -1,4 +1,5 @@
-import { evidenceWords, roleAndFaultWords, round } from '../answers/words.js';
+import { systemLabels } from '../answers/labels.js';
+import { evidenceWords, faultOnRole, roleAndFaultWords, round } from '../answers/words.js';
 import { keepOneDatabase } from '../results/core/setting.js';
 import { type Evidence, evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidence.js';
 import { trials } from '../results/derived/trials.js';
@@ -7,7 +8,7 @@ import { isStack } from '../vocabulary/databases.js';
 import { confirmsFault, EVIDENCE_METRICS } from '../vocabulary/evidence.js';
 import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
-import { type CaptionParts, captionsFrom } from './parts/captions.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis } from './parts/run.js';
@@ -15,6 +16,9 @@ import { fewestTicks } from './parts/ticks.js';
 
 /** Bytes per MB of memory: 2^20, as in the memory limits of the 2022 evaluation. */
 const MB = 2 ** 20;
+
+/** Keeps the highest line clear of the top of its panel. */
+const HEADROOM = 1.15;
 
 const ROLE_COLOURS: Readonly<Record<string, string>> = { leader: '$second', follower: '$strong' };
 
@@ -47,15 +51,27 @@ export default figure<RunUse>({
 
 const headingOf = (run: RunDetails) => `${roleAndFaultWords(run)}${run.window ? ' (shaded)' : ''}`;
 
-function caption({ run, evidence }: RunUse): CaptionParts {
+function caption({ run, use, evidence }: RunUse): CaptionParts {
   const confirmation = run.fault_confirmed && evidence.find(confirmsFault);
   const beside = evidence.filter(({ metric }) => EVIDENCE_METRICS[metric].isOnlyTold);
+  const system = systemLabels([run])(run);
+  const hasClient = use.some(({ node }) => node === 'client');
   return {
-    subject: `CPU and memory use of each node during run ${run.run_id}.`,
-    method: { full: `${headingOf(run)}.`, brief: '' },
-    findings: confirmation
-      ? [`The fault took effect: ${[confirmation, ...beside].map(evidenceWords).join('; ')}.`]
-      : [],
+    subject: `CPU and memory use of each node${hasClient ? ' and the client' : ''} during one run.`,
+    method: {
+      full: sentences(system && `System: ${system}.`, `${faultOnRole(run)}${run.window ? ' (shaded)' : ''}.`),
+      brief: '',
+    },
+    findings:
+      confirmation && faultDescription(run.fault)?.endsProcess
+        ? ['A node’s line stops when its process ends.']
+        : [],
+    details: [
+      `Run: ${run.run_id}.`,
+      confirmation
+        ? `The fault took effect: ${[confirmation, ...beside].map(evidenceWords).join('; ')}.`
+        : '',
+    ],
     notes: [],
     choices: {},
   };
@@ -97,9 +113,10 @@ function nodeStyles(run: RunDetails) {
       name: 'node with the fault',
       colour: ROLE_COLOURS[run.target_role] ?? '$third',
       dash: [],
+      width: 3.5,
     },
-    others: { name: others, colour: '$muted', dash: [] },
-    client: { name: 'client', colour: '$ink', dash: [2, 2] },
+    others: { name: others, colour: '$muted', dash: [], width: 0.7 },
+    client: { name: 'client', colour: '$ink', dash: [2, 2], width: 1 },
   };
 }
 
@@ -118,6 +135,7 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
     memory: one.memory_bytes === null || isRestart(i) ? null : round(one.memory_bytes / MB),
   }));
   const styles = Object.values(groups).filter(({ name }) => values.some(({ who }) => who === name));
+  const widths = styleEncoding('who', styles, 'width');
   // a line through one sample is invisible
   const hasNoLine = new Set(use.map(({ node }) => node)).size === use.length;
   const plot = (
@@ -133,7 +151,7 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
     };
     const top = values.reduce((most, row) => Math.max(most, row[field] ?? 0), 0) || 1;
     return {
-      height: 52,
+      height: 68,
       layer: layersWithRows([
         faultWindowLayer(run, x),
         {
@@ -150,15 +168,12 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
               type: 'quantitative',
               title,
               axis: { values: fewestTicks({ domain: [0, top], isLog: false }), ...axis },
-              scale: { domainMin: 0, domainMax: top, nice: false },
+              scale: { domainMin: 0, domainMax: HEADROOM * top, nice: false },
             },
             detail: { field: 'node' },
             color: styleEncoding('who', styles, 'colour'),
             strokeDash: styleEncoding('who', styles, 'dash'),
-            strokeWidth: {
-              condition: { test: { field: 'who', equal: groups.target.name }, value: 2.2 },
-              value: 1,
-            },
+            strokeWidth: { ...widths, type: 'ordinal', scale: { ...widths.scale, type: 'ordinal' } },
           },
         },
       ]),

@@ -30,7 +30,7 @@ import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
 import { kindsIn } from './parts/kinds.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
 import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load-plot.js';
-import { systemLabel } from './parts/names.js';
+import { settingWords, systemLabel } from './parts/names.js';
 import { type Outage, overviewPanels } from './parts/overview-panels.js';
 import {
   isUnbounded,
@@ -40,7 +40,7 @@ import {
   statisticWords,
 } from './parts/statistic.js';
 import { timelineTitles } from './parts/timeline-panels.js';
-import { faultHeading, timelineDetails } from './parts/timeline-words.js';
+import { faultHeading, timelineDetails, timelineNotes } from './parts/timeline-words.js';
 import type { Spec } from './render/spec.js';
 
 interface Overview {
@@ -128,7 +128,8 @@ function latencyStatistic(faults: ChosenFaults): Statistic | undefined {
   return (hasP99 && p99) || usual;
 }
 
-function caption({ faults, statistics, load, timeline }: Overview): CaptionParts {
+function caption(overview: Overview): CaptionParts {
+  const { faults, statistics, load, timeline } = overview;
   const outage = faults.outages.length > 1 ? 'the worst outage' : 'the outage';
   const below = [load && 'the baseline at selected loads', timeline && `${outage} over time`]
     .filter(Boolean)
@@ -144,14 +145,24 @@ function caption({ faults, statistics, load, timeline }: Overview): CaptionParts
       isSelection && 'Most harmful level of each fault, at one load.',
       hasTrialDots && 'Faint dots are trials.',
     ),
+    notes: [...parts.notes, ...outageNotes(overview)],
     details: [...(parts.details ?? []), ...(timeline ? timelineDetails(timeline) : [])],
   };
+}
+
+function outageNotes({ faults, timeline }: Overview): string[] {
+  if (!timeline) return [];
+  const { load } = settingWords(
+    timeline.rows.map(({ configuration }) => configuration),
+    faults.choices,
+  );
+  return [load && `Load in the outage: ${load}.`, ...timelineNotes(timeline)];
 }
 
 /** The caveats of four plots together would not fit. `withoutNotes` asks for them all the same. */
 function shortCaption(overview: Overview): CaptionParts {
   const parts = caption(overview);
-  return parts.choices.withoutNotes ? parts : { ...parts, notes: [] };
+  return parts.choices.withoutNotes ? parts : { ...parts, notes: outageNotes(overview) };
 }
 
 function spec(overview: Overview, widthPx = COLUMN_PX): Spec {

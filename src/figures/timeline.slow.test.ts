@@ -163,6 +163,38 @@ test('a log without latencies or a fault has a timeline, and no figure states a 
   }
 });
 
+test('a few failed requests are crosses, which the legend counts', async (t) => {
+  const lines = Array.from(
+    { length: 2000 },
+    (_, i) => `${i / 100},2,${i === 500 || i === 900 ? 'fail' : 'ok'}`,
+  );
+  const spec = await specOf(await openLog(t, ['due_s,latency_ms,outcome', ...lines]), 'timeline');
+  assert.deepEqual(areasIn(spec, 'failed'), []);
+  assertTells(JSON.stringify(spec), '2 failed requests');
+});
+
+test('a slight zoom keeps the height of a peak', async () => {
+  const peakIn = async (xRange?: [number, number]) => {
+    const [steps = []] = areasIn(await specOf(systems, 'timeline', { xRange }));
+    return Math.max(...steps.map(({ value }) => value));
+  };
+  assert.equal(await peakIn([-2, 10]), await peakIn());
+});
+
+test('the short caption explains the bins, the peak and the end of an outage', async () => {
+  assertTells(await captionOf(systems, 'timeline'), 'Bins: 0.25 s', 'backlog', 'succeed within 1 s');
+});
+
+test('thinning does not line requests up in bands', async (t) => {
+  const random = createRandom(1);
+  const lines = Array.from({ length: 8000 }, (_, i) => `${i / 1000},${(10 ** (random() / 4)).toFixed(4)},ok`);
+  const data = await openLog(t, ['due_s,latency_ms,outcome', ...lines]);
+  const { runs } = (await everyRequest.query(data, {})) as { runs: { points: { wait_ms: number }[] }[] };
+  // the lowest row of cells reaches from 1 to 1.33 ms, so about half of its 160 points are below 1.15 ms
+  const { length } = runs.flatMap(({ points }) => points).filter(({ wait_ms }) => wait_ms < 1.15);
+  assert.ok(length > 55 && length < 105, String(length));
+});
+
 function randomLoads(seed: number): Record<string, MadeUpLoad> {
   const random = createRandom(seed);
   const loads = Array.from({ length: [1, 3, 8][seed % 3] ?? 1 }, (_, i): [string, MadeUpLoad] => {

@@ -21,7 +21,13 @@ import { contentWidth, stackSpec } from './parts/layout.js';
 import { allNames, faultsNamed, settingSentence, systemLabel, systemNames } from './parts/names.js';
 import { type RowHeading, timelineStrips } from './parts/timeline-layout.js';
 import { metricsOf, timelineTitles } from './parts/timeline-panels.js';
-import { faultHeading, outcomeOf, rangeWords, timelineDetails } from './parts/timeline-words.js';
+import {
+  faultHeading,
+  outcomeOf,
+  rangeWords,
+  timelineDetails,
+  timelineNotes,
+} from './parts/timeline-words.js';
 
 interface TimelinePlot extends Timeline {
   choices: Choices;
@@ -136,7 +142,7 @@ function caption(plot: TimelinePlot): CaptionParts {
       shorter: [trials],
     },
     findings,
-    notes: [],
+    notes: timelineNotes(plot),
     details: timelineDetails(plot),
     choices,
   };

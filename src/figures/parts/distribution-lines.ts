@@ -18,8 +18,15 @@ import { NO_FAULT_NAMES, systemLabel } from './names.js';
 const BASELINE_STYLE: LineStyle = { color: '$ink', strokeDash: [] };
 /** Without those of the leader and the follower. */
 const COLOURS = ['$third', '$published', '$muted', '$unknown', '$heathigh'];
-/** One more than there are colours, which makes 30 styles. */
-const DASHES = [[], [5, 2], [2.5, 3.5], [1.5, 1.5], [6, 2, 1.5, 2], [10, 2]];
+/** One more than there are colours, which makes 30 styles. Only the baseline is solid. */
+const DASHES = [
+  [9, 3],
+  [4, 2],
+  [2, 4],
+  [1.5, 1.5],
+  [6, 2, 1.5, 2],
+  [5, 1.5, 1.5, 1.5, 1.5, 1.5],
+];
 /** With more failures, the p99 of all requests is not on the curve. */
 const MAX_ERROR_RATE = 0.01;
 

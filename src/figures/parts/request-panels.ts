@@ -36,8 +36,8 @@ export const NO_SUCCESS = 'no request succeeded';
 
 /** Points of later kinds are drawn on top. */
 const POINT_STYLES = [
-  { kind: 'read', label: 'reads', color: '$third' },
-  { kind: 'write', label: 'writes', color: '$heathigh' },
+  { kind: 'read', label: 'reads', color: '$node' },
+  { kind: 'write', label: 'writes', color: '$heathigh', shape: 'triangle-up' },
   { kind: 'request', label: 'requests', color: '$heathigh' },
   { kind: 'either', label: 'reads and writes', color: '$muted' },
   { kind: 'failed', label: 'failed', color: '$fail' },
@@ -116,9 +116,11 @@ function requestPanel(requests: RequestPanel, { x, y, width, height }: Frame): S
   const endsEarly = run.duration_s < MIN_SAME_LENGTH_SHARE * x.domain[1];
   const layers = [
     marks('rect', shades, { color: WINDOW_MARK.fill }),
-    ...POINT_STYLES.map(({ kind, color }) =>
-      manyDots(points.filter((point) => kindOf(point) === kind).map(positionOf), color),
-    ),
+    ...POINT_STYLES.map(({ kind, color, shape }) => {
+      const positions = points.filter((point) => kindOf(point) === kind).map(positionOf);
+      if (!shape) return manyDots(positions, color);
+      return { ...dots(positions, { color, shape, size: 7, aria: false }), isCompact: true };
+    }),
     dots(lost.map(positionOf), LOST),
   ];
   const names = headings.flatMap((heading) => boldLinesOf(heading, width + MARGIN_PX));
@@ -157,7 +159,7 @@ function manyDots(positions: readonly Position[], color: string): Marks {
 function legendEntries(all: readonly RequestPanel[]): LegendEntry[] {
   const kinds = new Set(all.flatMap(({ points }) => points.map(kindOf)));
   const entries: LegendEntry[] = POINT_STYLES.filter(({ kind }) => kinds.has(kind)).map(
-    ({ label, color }) => ({ label, style: { shape: 'circle', color } }),
+    ({ label, color, shape = 'circle' }) => ({ label, style: { shape, color, size: 30 } }),
   );
   if (all.some(({ lost }) => lost.length > 0))
     entries.push({ label: MEASURES.lost_writes.label, style: LOST });

@@ -12,7 +12,7 @@ import { textPx } from './wrap.js';
 const EVENTS = {
   fault: { label: 'Fault', style: { color: '$ink', strokeWidth: 0.9 } },
   removal: { label: 'Fault removed', style: { color: '$muted', strokeWidth: 0.9, strokeDash: [6, 2, 1, 2] } },
-  leader: { label: 'New leader', style: { color: '$published', strokeWidth: 1, strokeDash: [3, 2] } },
+  leader: { label: 'New leader', style: { color: '$third', strokeWidth: 1.2, strokeDash: [4, 2] } },
   recovery: { label: 'Recovered', style: { color: '$heathigh', strokeWidth: 1.5, strokeDash: [1.5, 1.5] } },
 } satisfies Record<Milestone['type'], LegendEntry>;
 
@@ -24,10 +24,22 @@ export function eventsWithin(milestones: readonly Milestone[], time: Scale): Mil
   return milestones.filter(({ timeS }) => clamp(time, timeS) === timeS);
 }
 
-/** The lines reach from `bottom` to `top`, in the units of the y axis. */
-export function eventLines(milestones: readonly Milestone[], bottom: number, top: number): Marks[] {
+/** Beside its line, “New leader” would seem to name the time without a leader, so it stands in the legend. */
+export const canBeLabelled = ({ type }: Milestone): boolean => type !== 'leader';
+
+/** The lines reach from `bottom` to `top`, or to `labelTop` if they can have a label, in the units of the y axis. */
+export function eventLines(
+  milestones: readonly Milestone[],
+  bottom: number,
+  top: number,
+  labelTop: number,
+): Marks[] {
   return [...groupBy(milestones, ({ type }) => type)].map(([type, same]) => {
-    const positions = same.map(({ timeS }) => ({ x: round(timeS), y: bottom, y2: top }));
+    const positions = same.map((event) => ({
+      x: round(event.timeS),
+      y: bottom,
+      y2: canBeLabelled(event) ? labelTop : top,
+    }));
     return marks('rule', positions, EVENTS[type].style);
   });
 }
@@ -43,10 +55,12 @@ export function eventLabels(milestones: readonly Milestone[], time: Scale, width
     const neededPx = textPx(label, FONT_PX) + LABEL_GAP_PX;
     const next = milestones[i + 1];
     const text = textAbove(label, 0, false);
-    if (linePx - neededPx >= freeFromPx) {
+    const fitsRight = linePx + neededPx + LABEL_GAP_PX <= (next ? pxOf(next) : width);
+    // a label reads as the name of the time below it, so it follows its line if it can
+    if (!fitsRight && linePx - neededPx >= freeFromPx) {
       labels.push({ ...text, dx: linePx - LABEL_GAP_PX, align: 'right' });
       freeFromPx = linePx + LABEL_GAP_PX;
-    } else if (linePx + neededPx + LABEL_GAP_PX <= (next ? pxOf(next) : width)) {
+    } else if (fitsRight) {
       labels.push({ ...text, dx: linePx + LABEL_GAP_PX });
       freeFromPx = linePx + neededPx + 2 * LABEL_GAP_PX;
     } else return [];

@@ -1,12 +1,14 @@
 // The y axis and the curves of a timeline's panels.
 
 import { commaList, number, round } from '../../answers/words.js';
+import { counted } from '../../common/counted.js';
+import { sumOf } from '../../results/core/interval.js';
 import { areAdjacent, type Bin, failureRateOf, quantileOf, throughputOf } from '../../results/runs/bins.js';
 import type { Timeline, TimelineRow } from '../../results/runs/timeline.js';
 import { latencyAxis } from './latency-axis.js';
 import { LINE_PX } from './layout.js';
 import type { LegendEntry } from './legend.js';
-import { type Marks, marks, type Position } from './panel.js';
+import { dots, type Marks, marks, type Position } from './panel.js';
 import { type Axis, clamp, verticalTicks } from './ticks.js';
 
 export interface Curves {
@@ -28,13 +30,16 @@ const STEPS = {
 const MEDIAN = { color: '$ink', strokeWidth: 1 };
 const OTHERS = { color: '$line', strokeWidth: 0.6 };
 const FAILED = { color: '$fail', opacity: 0.8 };
-const OTHERS_FAILED = { color: '$fail', strokeWidth: 0.6 };
+const OTHERS_FAILED = { color: '$fail', strokeWidth: 0.8, strokeDash: [1, 1] };
+const CROSS = { shape: 'M-1,-1L1,1M-1,1L1,-1', color: '$fail', filled: false, strokeWidth: 1.4, size: 36 };
 const SWATCH = { shape: 'square', size: 60 };
 /** A backlog drains at many times the usual throughput, which would flatten the rest. */
 const MAX_PEAK_RATIO = 1.7;
 /** Rows share their throughput axis unless it would be this many times too long for one. */
 const MAX_SHARED_RATIO = 2;
 const MIN_FAILED_PX = 2;
+/** Failures in so few bins of a trial, and below this fraction of the axis, would be too small to see as a curve. */
+const ISOLATED = { maxBins: 5, maxFraction: 0.1 };
 
 export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: number): Curves {
   const tops = rows.map(axisEndOf);
@@ -43,15 +48,21 @@ export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: n
   const failedOf = (bin: Bin) =>
     bin.failed > 0 ? Math.max(failureRateOf(bin), (top * MIN_FAILED_PX) / height) : null;
   const isHigh = (bin: Bin) => Math.max(throughputOf(bin), failureRateOf(bin)) > top * (1 - LINE_PX / height);
+  const failures = failuresIn(row);
+  const crosses = failures.isolated.map((bin) => ({
+    x: round((bin.fromS + bin.toS) / 2, 7),
+    y: round(failedOf(bin)),
+  }));
   const successes = steps([row.median], throughputOf);
   return {
     y: throughputAxis(top, height),
     layers: [
       area(successes, fillOf(row, rows)),
       line(steps(row.others, throughputOf), OTHERS),
-      line(steps(row.others, failedOf), OTHERS_FAILED),
-      area(steps([row.median], failedOf), { ...FAILED, stroke: FAILED.color, strokeWidth: 0.5 }),
+      line(steps(failures.others, failedOf), OTHERS_FAILED),
+      area(steps(failures.median, failedOf), { ...FAILED, stroke: FAILED.color, strokeWidth: 0.5 }),
       line(successes, MEDIAN),
+      dots(crosses, CROSS),
     ],
     warning: peakWords(row, top),
     highTimesS: binsOf(row)
@@ -76,20 +87,43 @@ export function latencyCurves(row: TimelineRow, { rows, range }: Timeline, heigh
 
 export function curveLegend({ rows }: Timeline): LegendEntry[] {
   const hasTrials = rows.some(({ others }) => others.length > 0);
-  const failing = rows.find(({ median }) => median.some(({ failed }) => failed > 0));
-  const othersFailed = rows.some(({ others }) => others.flat().some(({ failed }) => failed > 0));
+  const failing = rows.find((row) => failuresIn(row).median.length > 0);
+  const othersFailed = rows.some((row) => failuresIn(row).others.length > 0);
+  const isolated = sumOf(rows.flatMap((row) => failuresIn(row).isolated.map(({ failed }) => failed)));
+  const count = counted(isolated, failing || othersFailed ? 'isolated failure' : 'failed request');
   return [
     hasTrials && { label: 'Median trial', style: MEDIAN },
     hasTrials && { label: 'Other trials', style: OTHERS },
     failing && { label: 'Successful', style: { ...fillOf(failing, rows), ...SWATCH } },
     failing && { label: 'Failed', style: { ...FAILED, ...SWATCH } },
     othersFailed && { label: 'Failed in other trials', style: OTHERS_FAILED },
+    isolated > 0 && { label: hasTrials ? `${count} in total` : count, style: CROSS },
   ].flatMap((entry) => entry || []);
 }
 
 export const binsOf = ({ median, others }: TimelineRow): Bin[] => [median, ...others].flat();
 
 export const latenciesOf = (row: TimelineRow): number[] => binsOf(row).flatMap(({ maxMs }) => maxMs ?? []);
+
+/** Whether throughput leaves the axis with requests that had queued since earlier bins. A closed loop has no such queue. */
+export function hasBacklogPeak(row: TimelineRow): boolean {
+  const [peak] = binsOf(row).sort((a, b) => throughputOf(b) - throughputOf(a));
+  if (!peak || row.configuration.arrivals !== 'open') return false;
+  return throughputOf(peak) > axisEndOf(row) && (peak.maxMs ?? 0) / 1000 > peak.toS - peak.fromS;
+}
+
+/** The trials whose failures are curves, and the bins whose failures are crosses. */
+function failuresIn(row: TimelineRow): { median: Bin[][]; others: Bin[][]; isolated: Bin[] } {
+  const maxRate = ISOLATED.maxFraction * axisEndOf(row);
+  const isCurve = (bins: readonly Bin[]) =>
+    bins.length > ISOLATED.maxBins || bins.some((bin) => failureRateOf(bin) > maxRate);
+  const trials = [row.median, ...row.others].map((bins) => bins.filter(({ failed }) => failed > 0));
+  return {
+    median: trials.slice(0, 1).filter(isCurve),
+    others: trials.slice(1).filter(isCurve),
+    isolated: trials.filter((bins) => !isCurve(bins)).flat(),
+  };
+}
 
 /** A step function for each trial. It breaks between trials, and where a bin is missing or has no value. */
 function steps(trials: readonly Bin[][], valueIn: (bin: Bin) => number | null): Position[] {

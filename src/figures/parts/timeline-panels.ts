@@ -8,7 +8,7 @@ import { beside, FONT_PX, GAP_PX, LINE_PX, linesOf, type Strip, type TextLine, t
 import type { LegendEntry } from './legend.js';
 import { type Marks, margin, marks, panel, textAbove } from './panel.js';
 import { type Axis, clamp, placeOn, type Scale, valueAt } from './ticks.js';
-import { eventLabels, eventLegend, eventLines, eventsWithin } from './timeline-events.js';
+import { canBeLabelled, eventLabels, eventLegend, eventLines, eventsWithin } from './timeline-events.js';
 import {
   binsOf,
   type Curves,
@@ -46,15 +46,16 @@ interface PanelTexts {
 const THROUGHPUT: Metric = { title: 'Throughput (requests/s)', curvesOf: throughputCurves };
 const LATENCY: Metric = { title: 'Maximum latency', curvesOf: latencyCurves };
 const MIN_WIDTH_PX = 40;
-/** In a narrower panel, the label of a peak would cross its curve. */
-const MIN_INSET_WIDTH_PX = 150;
+/** In a lower panel, a second line of a warning would cross the curve. */
+const MIN_TWO_LINE_HEIGHT_PX = 64;
 
 export function timelinePanel(row: TimelineRow, metric: Metric, frame: Frame, shown: PanelTexts): Strip {
   const { timeline, choices, time, marginPx, width, height } = frame;
   const { y, layers, warning = '', highTimesS = [] } = metric.curvesOf(row, timeline, height);
   const labels = shown.namesEvents ? directLabels(frame) : [];
   const labelLines = Math.min(1, labels.length);
-  const warnsAbove = highTimesS.length > 0 && width < MIN_INSET_WIDTH_PX;
+  const inset = warningLines(warning, [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)], frame);
+  const warnsAbove = inset.length === 0;
   const title = [shown.hasTitle ? relabel(choices, metric.title) : '', warnsAbove ? warning : ''].flatMap(
     (text) => linesOf(text, width),
   );
@@ -62,15 +63,11 @@ export function timelinePanel(row: TimelineRow, metric: Metric, frame: Frame, sh
   const texts = [
     ...labels,
     ...above.map((text, i) => textAbove(text, labelLines + i, i >= title.length)),
-    ...warningLines(
-      warnsAbove ? '' : warning,
-      [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)],
-      frame,
-    ),
+    ...inset,
     ...endLabel(row, frame),
   ];
   const lineTop = valueAt(y, 1 + (labelLines * LINE_PX) / height);
-  const events = eventLines(eventsWithin(row.milestones, time), y.domain[0], lineTop);
+  const events = eventLines(eventsWithin(row.milestones, time), y.domain[0], y.domain[1], lineTop);
   const x = shown.hasTimeLabels ? time : { ...time, title: '', hidesLabels: true };
   return beside(
     margin(marginPx),
@@ -107,7 +104,9 @@ export function metricsOf({ rows }: Timeline): Metric[] {
 /** The curves, and the events unless they are named at their lines. */
 export function timelineLegend(frame: Frame): LegendEntry[] {
   const events = frame.timeline.rows.flatMap(({ milestones }) => eventsWithin(milestones, frame.time));
-  return [...curveLegend(frame.timeline), ...(directLabels(frame).length > 0 ? [] : eventLegend(events))];
+  const unlabelled =
+    directLabels(frame).length > 0 ? events.filter((event) => !canBeLabelled(event)) : events;
+  return [...curveLegend(frame.timeline), ...eventLegend(unlabelled)];
 }
 
 /** The titles that the option `labels` can replace. */
@@ -121,14 +120,23 @@ function timeTitle({ rows, startsAtFault }: Timeline): string {
   return `Time since the ${isRepeated ? 'first ' : ''}fault (s)`;
 }
 
-/** Stands at the top of the panel, as far right as it is free of lines. */
-function warningLines(warning: string, busyTimesS: readonly number[], { time, width }: Frame): TextLine[] {
-  const neededPx = Math.min(width, textPx(warning, FONT_PX) + 2);
-  const busyPx = busyTimesS.map((timeS) => width * placeOn(time, timeS));
-  const crossings = (endPx: number) => busyPx.filter((px) => px > endPx - neededPx && px < endPx + 2).length;
-  const ends = [width, ...busyPx.map((px) => px - 3)].filter((endPx) => endPx >= neededPx);
-  const [dx] = ends.sort((a, b) => crossings(a) - crossings(b) || b - a);
-  return textLines(linesOf(warning, width), 0, { dx, align: 'right', colour: '$muted' });
+/** Stands at the top of the panel, as far right as it is free of lines. Empty if there is no such place. */
+function warningLines(
+  warning: string,
+  busyTimesS: readonly number[],
+  { time, width, height }: Frame,
+): TextLine[] {
+  if (!warning) return [];
+  const busyPx = busyTimesS.map((timeS) => width * placeOn(time, clamp(time, timeS)));
+  const ends = [width, ...busyPx.map((px) => px - 3)].sort((a, b) => b - a);
+  const wrappings = height < MIN_TWO_LINE_HEIGHT_PX ? [[warning]] : [[warning], warning.split(/(?<=:) /)];
+  for (const lines of wrappings) {
+    const neededPx = Math.max(...lines.map((line) => textPx(line, FONT_PX))) + 2;
+    const isFree = (endPx: number) => busyPx.every((px) => px <= endPx - neededPx || px >= endPx + 2);
+    const dx = ends.find((endPx) => endPx >= neededPx && isFree(endPx));
+    if (dx !== undefined) return textLines(lines, 0, { dx, align: 'right', colour: '$muted' });
+  }
+  return [];
 }
 
 /** Without it, the end of a shorter run could be taken for an outage. */
@@ -141,7 +149,9 @@ function endLabel(row: TimelineRow, { time, width, height }: Frame): TextLine[] 
 
 function directLabels({ timeline, time, width }: Frame) {
   const [row, second] = timeline.rows;
-  return row && !second ? eventLabels(eventsWithin(row.milestones, time), time, width) : [];
+  return row && !second
+    ? eventLabels(eventsWithin(row.milestones, time).filter(canBeLabelled), time, width)
+    : [];
 }
 
 /** A fault that stays needs no shade. */

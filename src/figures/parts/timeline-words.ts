@@ -19,6 +19,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, labelFor } from './choices.js';
 import { allNames } from './names.js';
+import { hasBacklogPeak } from './timeline-marks.js';
 
 /** Returns `Crash of the leader, as stated`. */
 export function faultHeading(configuration: Configuration, choices: Choices): string {
@@ -47,9 +48,8 @@ export function outcomeOf(configuration: Impact): string {
   );
 }
 
-/** How to read the marks. */
-export function timelineDetails({ rows }: Timeline): string[] {
-  const types = rows.flatMap(({ milestones }) => milestones.map(({ type }) => type));
+/** What a reader needs to understand the numbers in the picture. */
+export function timelineNotes({ rows }: Timeline): string[] {
   const usualWidthsS = rows
     .flatMap(({ median, others }) => [median, ...others])
     .map((bins) =>
@@ -58,8 +58,18 @@ export function timelineDetails({ rows }: Timeline): string[] {
         0.5,
       ),
     );
+  const hasRecovery = rows.some(({ configuration }) => configuration.runs.some(({ back_s }) => back_s));
   return [
-    `Requests count when they end, in bins of ${rangeWords(usualWidthsS)} s; those without a response count at their start.`,
+    `Bins: ${rangeWords(usualWidthsS)} s${rows.some(hasBacklogPeak) ? '; the peak is the backlog draining' : ''}.`,
+    hasRecovery ? `An outage ends when requests succeed within ${LATE_AFTER_S} s again.` : '',
+  ];
+}
+
+/** How to read the marks. */
+export function timelineDetails({ rows }: Timeline): string[] {
+  const types = rows.flatMap(({ milestones }) => milestones.map(({ type }) => type));
+  return [
+    'Requests count when they end; those without a response count at their start.',
     rows.some(({ configuration }) => configuration.runs.some(isNotBack)) &&
       `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
     rows.some(({ others }) => others.length > 0) &&
@@ -67,7 +77,6 @@ export function timelineDetails({ rows }: Timeline): string[] {
     rows.some(({ configuration }) => configuration.workload === FILLING_WORKLOAD) &&
       'The workload first fills the store, and writes that find it locked fail.',
     types.includes('removal') && 'The time of a fault that was removed is shaded.',
-    types.includes('recovery') && `Recovery is when requests succeed within ${LATE_AFTER_S} s again.`,
   ].flatMap((sentence) => sentence || []);
 }
 

@@ -22,17 +22,25 @@ const GRID = { columns: 160, rowsPerDecade: 8 };
 export const isHarmlessSql = (dueS: string, lengthS: string): string =>
   `done_ns IS NULL AND (reason = 'busy' OR reason = 'run_ended' AND ${dueS} > ${lengthS} - 1)`;
 
-/** Selects the slowest request in each cell of a grid, so that a plot has few points but still shows rare requests. */
+/**
+ * Selects one request in each cell of a grid, so that a plot has few points but still shows rare requests.
+ * The top cell of a column gives its slowest. The others give an arbitrary one, because their slowest would line up in bands.
+ */
 export async function requestPoints(data: Queryable, run: RunDetails): Promise<RequestPoint[]> {
   const points = await data.query<RequestPoint>(
     `WITH waits AS (
        SELECT kind, (due_ns - $start::BIGINT) / 1e9 AS due_s, if(outcome = 'ok', greatest(done_ns - due_ns, 1000) / 1e6, NULL) AS wait_ms
        FROM requests WHERE run_id = $run AND (${isHarmlessSql('(due_ns - $start::BIGINT) / 1e9', '$length')}) IS NOT TRUE
      ), cells AS (
-       SELECT kind, max(struct_pack(wait_ms, due_s)) AS slowest FROM waits WHERE due_s BETWEEN 0 AND $length
-       GROUP BY kind, floor(due_s / $length * ${GRID.columns}), floor(log10(wait_ms) * ${GRID.rowsPerDecade})
+       SELECT kind, floor(due_s / $length * ${GRID.columns}) AS grid_column, max(struct_pack(wait_ms, due_s)) AS slowest,
+         arg_min(struct_pack(wait_ms, due_s), hash(due_s, wait_ms)) AS arbitrary
+       FROM waits WHERE due_s BETWEEN 0 AND $length
+       GROUP BY kind, grid_column, floor(log10(wait_ms) * ${GRID.rowsPerDecade})
+     ), selected AS (
+       SELECT kind, if(slowest.wait_ms < max(slowest.wait_ms) OVER (PARTITION BY kind, grid_column), arbitrary, slowest) AS request
+       FROM cells
      )
-     SELECT kind, slowest.due_s AS due_s, slowest.wait_ms AS wait_ms FROM cells ORDER BY ALL`,
+     SELECT kind, request.due_s AS due_s, request.wait_ms AS wait_ms FROM selected ORDER BY ALL`,
     { run: run.run_id, start: run.start_ns, length: run.duration_s },
   );
   if (points.length > 0) return points;

@@ -38,17 +38,21 @@ const MIN_MISSED_REQUESTS = 15;
 const MIN_GAP_S = 0.1;
 const EMPTY_BIN: Bin = { fromS: 0, toS: 0, ok: 0, failed: 0, maxMs: null };
 
-/** Returns the bins of each run, by its name. Those of the table `timelines` may reach beyond the range. */
+/**
+ * Returns the bins of each run, by its name. Those of the table `timelines` may reach beyond the range.
+ * @param spanS the length of time for which the width of the bins is chosen
+ */
 export async function timeSeries(
   data: Queryable,
   runs: readonly AlignedRun[],
   range: TimeRange,
+  spanS = range[1] - range[0],
 ): Promise<Map<string, Bin[]>> {
   const stored = await storedSeries(data);
   const impacts = await impactByRun(data);
   const binnings = runs.map((aligned) => {
     const { run_id } = aligned.run;
-    return binningOf(aligned, range, stored.get(run_id), impacts.get(run_id)?.longest_gap_s ?? 0);
+    return binningOf(aligned, range, spanS, stored.get(run_id), impacts.get(run_id)?.longest_gap_s ?? 0);
   });
   const counted = await queryBins(data, REQUEST_BINS_SQL, binnings);
   const others = binnings.filter(({ run }) => !counted.has(run.run_id));
@@ -76,10 +80,10 @@ export const storedSeries = cached(async (data): Promise<ReadonlyMap<string, Sto
 function binningOf(
   { run, zeroS }: AlignedRun,
   [fromS, toS]: TimeRange,
+  spanS: number,
   stored: StoredSeries | undefined,
   longestGapS: number,
 ): Binning {
-  const spanS = toS - fromS;
   const rate = stored?.requests_per_s ?? 0;
   const clockS = hasFlag(run, 'whole_seconds') ? 1 : 0.001;
   const filledS = Math.min(MIN_REQUESTS_PER_BIN / rate, spanS / MIN_BINS);

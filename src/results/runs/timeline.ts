@@ -25,6 +25,9 @@ export interface TimelineRow {
   faultPeriods: TimeRange[];
 }
 
+/** Up to this zoom, a range keeps the bins of the whole run, so that a peak has the same height in both. */
+const MAX_ZOOM_WITH_SAME_BINS = 3;
+
 /** A configuration without any bin in the range has no row. By default, the range covers all runs. */
 export async function timelineOf(
   data: Queryable,
@@ -32,11 +35,19 @@ export async function timelineOf(
   chosenRange?: TimeRange,
 ): Promise<Timeline> {
   const runs = await alignRuns(data, configurations);
-  const range = chosenRange ?? [
+  const whole: TimeRange = [
     Math.min(...runs.map(({ zeroS }) => 0 - zeroS)),
     Math.max(...runs.map(({ run, zeroS }) => run.duration_s - zeroS)),
   ];
-  const series = await timeSeries(data, runs, range);
+  const range = chosenRange ?? whole;
+  const wholeS = whole[1] - whole[0];
+  const rangeS = range[1] - range[0];
+  const series = await timeSeries(
+    data,
+    runs,
+    range,
+    wholeS <= MAX_ZOOM_WITH_SAME_BINS * rangeS ? wholeS : rangeS,
+  );
   const binsOf = ({ run }: AlignedRun) => series.get(run.run_id) ?? [];
   const rows: TimelineRow[] = [];
   for (const configuration of configurations) {
