@@ -7,12 +7,17 @@ import {
   type RunImpact,
   wasDownBefore,
 } from '../results/derived/impacts.js';
+import { faultDescription } from '../vocabulary/faults.js';
 import { leadsWithNotBack, NOT_HEALTHY, STILL_DOWN } from './cell-words.js';
 import { depthOf, disruptedRuns } from './disruption-words.js';
 import { lostInTrialsText, totalWrites } from './impact-words.js';
 import { bareText, costReading, meanOutage, outageMeasureOf, sumReading } from './readings.js';
 
+export const UNTIL_LIFTED = 'until lifted';
+
 export interface OutageSummary {
+  /** `node` for any other target, and in a system without a leader. */
+  role: 'leader' | 'follower' | 'node';
   /** The mean of the trials that recovered. If most did not, the shortest of their lower bounds. Null if no trial has a time. */
   seconds: number | null;
   isBound: boolean;
@@ -45,6 +50,7 @@ export function summarizeOutage(impact: Impact, otherWarnings: readonly (string 
   const depth = depthOf(isBound ? unrecovered : disruptedRuns(runs));
   const { lost, verified, acknowledged, losingRuns } = totalWrites(runs);
   return {
+    role: roleHit(impact),
     seconds: reading?.value ?? null,
     isBound,
     text: reading ? bareText(reading) : '',
@@ -63,6 +69,15 @@ export function summarizeOutage(impact: Impact, otherWarnings: readonly (string 
   };
 }
 
+export function roleHit({
+  fault,
+  target_role,
+  leaderless,
+}: Pick<Impact, 'fault' | 'target_role' | 'leaderless'>): OutageSummary['role'] {
+  if (leaderless || faultDescription(fault)?.hitsAll) return 'node';
+  return target_role === 'leader' || target_role === 'follower' ? target_role : 'node';
+}
+
 function warningsOf(impact: Impact): (string | false)[] {
   const { runs } = impact;
   const unrecovered = runs.filter(isNotBack).length;
@@ -70,7 +85,7 @@ function warningsOf(impact: Impact): (string | false)[] {
   // the marks of several such trials hide each other, and a lower bound would seem to be of all trials
   const needsCount = unrecovered > 1 || leadsWithNotBack(impact);
   return [
-    endsWithLift(impact) && 'until lifted',
+    endsWithLift(impact) && UNTIL_LIFTED,
     needsCount && unrecovered < runs.length && `${unrecovered} ${STILL_DOWN}`,
     downBefore > 0 && `${downBefore} ${NOT_HEALTHY}`,
   ];

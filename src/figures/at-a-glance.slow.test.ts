@@ -142,3 +142,13 @@ test('no texts overlap, in a column or on a page', async (t) => {
   for (const widthPx of [320, 672])
     assert.deepEqual(textProblems(await layoutAt(atAGlance.spec(shown, widthPx), widthPx)), []);
 });
+
+test('an outage that ends with its fault is a dashed bar in the colour of the role', async (t) => {
+  const load = THREE['frozen-etcd']!;
+  const shown = await glance(t, { load });
+  const cells = shown.cells.map((cell) => ({ ...cell, warnings: ['until lifted'] }));
+  const lifted = JSON.stringify(atAGlance.spec({ ...shown, cells }));
+  assert.match(lifted, /"type":"rect","color":"\$leader"[^}]*strokeDash/);
+  assert.match(lifted, /Until the fault was removed/);
+  assert.doesNotMatch(JSON.stringify(atAGlance.spec(shown)), /strokeDash/);
+});

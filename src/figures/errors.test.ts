@@ -25,7 +25,7 @@ async function draw(context: TestContext, loads: Record<string, MadeUpLoad>) {
   const answer = await errors.query(await openDatasetOfLoads(context, loads), {});
   const layout = await layoutAt(errors.spec(answer));
   assert.deepEqual(textProblems(layout), []);
-  return { picture: layout.texts.map(({ text }) => text).join(' '), caption: errors.caption(answer) };
+  return { picture: layout.texts.map(({ text }) => text).join(' '), caption: errors.caption(answer), answer };
 }
 
 test('the longer outage comes first, even if it is under 1% of a long run', async (context) => {
@@ -98,4 +98,18 @@ test('runs without a fault are left out if no fault that is drawn has their kind
     usual: { durationS: 5, arrivals: 'closed', run: { scenario: 'baseline' } },
   });
   assert.doesNotMatch(JSON.stringify(errors.spec(await errors.query(data, {}))), /No fault/);
+});
+
+test('the short caption defines the unit, and names a system that is not drawn', async (context) => {
+  const { answer } = await draw(context, {
+    dqlite: refusing('crash', 2, 15),
+    etcd: refusing('crash', 3, 15, { database: 'etcd' }),
+  });
+  assert.match(errors.short?.(answer) ?? '', /under a fault\. “Seconds of load” is .* Not drawn: etcd/);
+});
+
+test('late requests have the colour of the role', async (context) => {
+  const run = { scenario: 'crash', fault: 'crash', target_role: 'leader' } as const;
+  const { answer } = await draw(context, { late: { outage: { fromS: 5, toS: 10 }, run } });
+  assert.match(JSON.stringify(errors.spec(answer)), /"\$leader"/);
 });

@@ -1,5 +1,6 @@
 import { faultLabels } from '../answers/labels.js';
 import { NOT_MEASURED } from '../answers/measures.js';
+import { roleHit } from '../answers/outage-summary.js';
 import { capitalize, commaList, onRole, round } from '../answers/words.js';
 import { groupBy } from '../common/group.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
@@ -11,22 +12,26 @@ import { captionsFrom } from './parts/captions.js';
 import { choicesIn } from './parts/choices.js';
 import { affectedText, type ErrorAnswer, errorCaption } from './parts/error-caption.js';
 import { type ErrorRow, errorRows } from './parts/error-rows.js';
+import { BAR_COLOURS } from './parts/fault-rows.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
 import { type LegendEntry, legend } from './parts/legend.js';
 import { barSeries, remarkCell, seriesIn, type TrialCell } from './parts/trial-cell.js';
 import { type TrialTable, trialLabelPx, trialTable } from './parts/trial-table.js';
 
+type Series = ReadonlyMap<OutcomeShare, LegendEntry>;
+
 /** From the worst outcome to the best. Failures are dark and successes light, so that they also differ in greyscale. */
-const SERIES = new Map<OutcomeShare, LegendEntry>([
-  ['dropped', barSeries('Never sent', '$ink')],
-  ['fail', barSeries('Refused', '$fail')],
-  ['unknown', barSeries('In doubt', '$unknown')],
-  ['late', barSeries('Late (> 1 s)', '$better')],
-  ['within_1s', barSeries('0.1 to 1 s', '$heatlow', '$line')],
-  ['within_100ms', barSeries('Within 0.1 s', '$paper', '$line')],
-  ['ok', barSeries('Succeeded', '$paper', '$line')],
-]);
+const seriesWith = (lateColour: string): Series =>
+  new Map<OutcomeShare, LegendEntry>([
+    ['dropped', barSeries('Never sent', '$ink')],
+    ['fail', barSeries('Refused', '$fail')],
+    ['unknown', barSeries('In doubt', '$unknown')],
+    ['late', barSeries('Late (> 1 s)', lateColour)],
+    ['within_1s', barSeries('0.1 to 1 s', '$neutral', '$line')],
+    ['within_100ms', barSeries('Within 0.1 s', '$paper', '$line')],
+    ['ok', barSeries('Succeeded', '$paper', '$line')],
+  ]);
 
 export default figure<ErrorAnswer>({
   name: 'errors',
@@ -43,13 +48,22 @@ export default figure<ErrorAnswer>({
 function spec(answer: ErrorAnswer, widthPx = COLUMN_PX): Spec {
   const { rows } = answer;
   const width = contentWidth(widthPx);
-  const tables = [...groupBy(rows, ({ unit }) => unit)].map(([unit, ofUnit]) => tableOf(unit, ofUnit, rows));
+  const series = seriesWith(roleColour(rows));
+  const tables = [...groupBy(rows, ({ unit }) => unit)].map(([unit, ofUnit]) =>
+    tableOf(unit, ofUnit, rows, series),
+  );
   const labelPx = Math.max(...tables.map((table) => trialLabelPx(table, width)));
   const strips = tables.flatMap((table) => trialTable(table, width, labelPx));
   const cells = tables.flatMap((table) => table.rows.flatMap((row) => row.cells));
-  const entries = seriesIn(cells, [...SERIES.values()]);
+  const entries = seriesIn(cells, [...series.values()]);
   const heading = `${affectedLabel(rows)} under a fault ${commonTarget(rows)}`.trim();
   return stackSpec([legend(entries, width), ...strips], heading, errorCaption(answer), widthPx);
+}
+
+/** Grey if the faults hit different roles. */
+function roleColour(rows: readonly ErrorRow[]): string {
+  const [role, otherRole] = new Set(rows.filter(({ fault }) => fault !== NO_FAULT).map(roleHit));
+  return role && !otherRole ? BAR_COLOURS[role] : '$ended';
 }
 
 function affectedLabel(rows: readonly ErrorRow[]): string {
@@ -67,7 +81,12 @@ function commonTarget(rows: readonly ErrorRow[]): string {
   return others.length === 0 ? target : '';
 }
 
-function tableOf(unit: OutcomeUnit, rows: readonly ErrorRow[], all: readonly ErrorRow[]): TrialTable {
+function tableOf(
+  unit: OutcomeUnit,
+  rows: readonly ErrorRow[],
+  all: readonly ErrorRow[],
+  series: Series,
+): TrialTable {
   const kinds = KINDS.filter((kind) =>
     all.some((row) => row.kinds.some((outcomes) => outcomes.kind === kind)),
   );
@@ -88,16 +107,18 @@ function tableOf(unit: OutcomeUnit, rows: readonly ErrorRow[], all: readonly Err
       label: labelOf(row),
       details: [commaList(!commonTarget(all) && targetOf(row), otherWindow && windowOf(row)), row.failedRuns],
       group: unit,
-      cells: kinds.map((kind) => cellOf(row, kind)),
+      cells: kinds.map((kind) => cellOf(row, kind, series)),
     })),
   };
 }
 
-function cellOf(row: ErrorRow, kind: Kind): TrialCell {
+function cellOf(row: ErrorRow, kind: Kind, allSeries: Series): TrialCell {
   const outcomes = row.kinds.find((candidate) => candidate.kind === kind);
   if (!outcomes) return remarkCell(NOT_MEASURED);
   // the number of successes grows with the length of a run, so only their percentage is drawn
-  const drawn = [...SERIES].filter(([outcome]) => row.unit === 'percent' || BAD_OUTCOMES.includes(outcome));
+  const drawn = [...allSeries].filter(
+    ([outcome]) => row.unit === 'percent' || BAD_OUTCOMES.includes(outcome),
+  );
   return {
     text: affectedText(row, outcomes),
     segments: drawn.map(([outcome, series]) => ({ length: outcomes.means[outcome] ?? 0, series })),

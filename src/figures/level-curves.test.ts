@@ -41,6 +41,24 @@ test('severity-levels has a panel for each fault, and marks where the leader was
   );
 });
 
+test('an operation type with one level is a bar below the labelled curve', async (t) => {
+  const data = await openTotals(
+    t,
+    `fault,role,severity,kind,throughput
+    none,,,read,200
+    none,,,write,50
+    cpu-limit,leader,0.5,read,150
+    cpu-limit,leader,0.2,read,80
+    cpu-limit,leader,0.1,read,40
+    cpu-limit,leader,0.1,write,15`,
+  );
+  const spec = await specOf(data, 'cpu-levels');
+  const [reads, ...others] = levelPanelsIn(spec);
+  assert.deepEqual(others, []);
+  assert.match(reads?.text ?? '', /20% 40% 75%/);
+  assert.match(cellTextsIn(spec).join(), /0\.1.*: 30%/);
+});
+
 test('a value that the axis cannot show is marked', async () => {
   const [onLog] = levelPanelsIn(await specOf(severities, 'cpu-levels', { scale: 'log' }));
   const [latency] = levelPanelsIn(await specOf(severities, 'cpu-levels', { statistic: 'mean' }));

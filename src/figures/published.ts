@@ -8,15 +8,25 @@ import { published, publishedCurve, recomputedCurve } from '../results/derived/p
 import { systemKey } from '../results/derived/systems.js';
 import type { Comparison } from '../results/performance/beside-2022.js';
 import { comparePublished, repetitionOf2022 } from '../results/performance/beside-2022.js';
+import { loadOf } from '../results/performance/load-curve.js';
 import type { Mean } from '../results/performance/means.js';
 import { faultDescription, severityWords } from '../vocabulary/faults.js';
 import { type CaptionParts, captionsFrom, caveats, methodSentences } from './parts/captions.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
 import { type Curve, type CurvePanel, curvePanel, seriesStyle } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { beside, contentWidth, GAP_PX, LINE_PX, stackSpec, textLines, textPanel } from './parts/layout.js';
+import {
+  beside,
+  contentWidth,
+  GAP_PX,
+  LINE_PX,
+  linesOf,
+  stackSpec,
+  textLines,
+  textPanel,
+} from './parts/layout.js';
 import { legend } from './parts/legend.js';
-import { loadPanels } from './parts/load-panels.js';
+import { loadPanels, loadText } from './parts/load-panels.js';
 import { publishedRows, publishedTex } from './parts/published-tables.js';
 import { exactly, scaleEstimate } from './parts/scale-estimate.js';
 import { axisNames, THROUGHPUT } from './parts/statistic.js';
@@ -82,16 +92,14 @@ function caption(answer: Beside2022): CaptionParts {
   const [ours, theirs] = [limitsOf(faults.filter(onFollower)), limitsOf(publishedRates().filter(onFollower))];
   return {
     subject:
-      'Read latency against throughput (top), and relative throughput under faults (bottom), here and in 2022.',
-    method: methodSentences(faults, {}),
+      'Read latency against throughput (top), and relative throughput under faults (bottom), here and in 2022. “Recomputed” excludes the time spent filling the store, which the published curve counts.',
+    method: methodSentences([...faults, ...answer.curve], {}),
     findings: [
       `2022 had one trial${isImported(answer) ? '' : ', on another machine'}.`,
       ours && `Follower limits: ${ours}; in 2022: ${theirs}.`,
     ],
     notes: caveats(faults, faultOnRole, false, [THROUGHPUT]),
-    details: [
-      'The published curve counts the time in which the store was filled; the one recomputed from its raw files does not.',
-    ],
+    details: ['The recomputed curve comes from the raw files of 2022.'],
     choices: answer.choices,
   };
 }
@@ -109,7 +117,12 @@ function loadPanel(answer: Beside2022): CurvePanel {
   const curves: Curve[] = [
     { label, style: STYLES.ours, points: panel?.curves[0]?.points ?? [] },
     { label: '2022, published', style: STYLES.published, points: pointsOf(publishedCurve()) },
-    { label: '2022, recomputed', style: STYLES.recomputed, points: pointsOf(recomputedCurve()) },
+    {
+      label: '2022, recomputed',
+      style: STYLES.recomputed,
+      points: pointsOf(recomputedCurve()),
+      isHollow: true,
+    },
   ];
   const points = curves.flatMap((curve) => curve.points);
   return {
@@ -195,14 +208,16 @@ function spec(answer: Beside2022, widthPx = COLUMN_PX): Spec {
     width >= MIN_ROW_PX
       ? [beside(...inRow())]
       : panels.map((panel) => alone({ ...panel, y: panels[0]?.y ?? panel.y }));
+  const loads = commaList(...new Set(answer.faults.filter(loadOf).map(loadText)));
+  const headingLines = linesOf(`Relative read throughput${loads && ` (here: ${loads})`}`, width - MARGIN_PX);
   const heading = {
-    panels: [textPanel(textLines(['Relative read throughput'], 0, { dx: MARGIN_PX }), width)],
-    height: LINE_PX,
+    panels: [textPanel(textLines(headingLines, 0, { dx: MARGIN_PX }), width)],
+    height: headingLines.length * LINE_PX,
   };
   const upper = loadPanel(answer);
-  const entries = upper.curves.map(({ label, style }) => {
+  const entries = upper.curves.map(({ label, style, isHollow }) => {
     const { colour, shape } = seriesStyle(style);
-    return { label, style: { color: colour, shape, size: 30 } };
+    return { label, style: { color: colour, shape, size: 40, filled: !isHollow, strokeWidth: 0.8 } };
   });
   return stackSpec(
     [alone({ ...upper, isUnlabelled: true }), heading, ...lower, legend(entries, width)],

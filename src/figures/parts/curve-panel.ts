@@ -46,6 +46,8 @@ export interface Curve {
   /** Chooses its colour and marker. */
   style: number;
   points: readonly CurvePoint[];
+  /** Draws hollow markers on a dashed line. */
+  isHollow?: boolean;
   /** Single trials, as faint dots. */
   trials?: readonly CurvePoint[];
 }
@@ -66,6 +68,12 @@ export interface CurvePanel {
 const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'triangle-down', 'cross'];
 export const MAX_CURVES = SHAPES.length;
 const CAP_PX = 2;
+const HOLLOW_LINE = { strokeDash: { expr: 'datum.isHollow ? [1.5, 2.5] : []' } };
+const HOLLOW_MARKER = {
+  fillOpacity: { expr: 'datum.isHollow ? 0 : 1' },
+  stroke: { expr: 'datum.isHollow ? datum.colour : null' },
+  strokeWidth: 0.8,
+};
 
 export const seriesStyle = (index: number): Record<'colour' | 'shape', string> => ({
   colour: SERIES_COLOURS[index % MAX_CURVES] ?? '$strong',
@@ -122,6 +130,7 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
         label: curve.label,
         order,
         load: point.load,
+        isHollow: curve.isHollow,
         isMinor: point.hidesErrorBars,
         x: across.value,
         y: up.value,
@@ -136,6 +145,7 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
       .map((trial) => ({ x: round(trial.x.value), y: round(trial.y.value), colour: styleOf(curve).colour })),
   );
 
+  const hasHollow = curves.some(({ isHollow }) => isHollow);
   const xTitle = linesOf(x.title ?? '', width);
   const encoding = {
     x: { field: 'x', ...encodeAxis(x, horizontalTicks(x, width), { title: xTitle }) },
@@ -154,7 +164,7 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
     },
     {
       data: { values: panel.isScatter ? [] : points },
-      mark: { type: 'line', strokeWidth: 1.3 },
+      mark: { type: 'line', strokeWidth: 1.3, ...(hasHollow && HOLLOW_LINE) },
       encoding: { ...encoding, order: { field: 'order' } },
     },
     {
@@ -165,6 +175,7 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
         opacity: 1,
         size: { expr: 'datum.isMinor ? 8 : 22' },
         shape: { expr: 'datum.shape' },
+        ...(hasHollow && HOLLOW_MARKER),
       },
       encoding,
     },

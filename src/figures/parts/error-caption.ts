@@ -15,13 +15,19 @@ import { trialCountWords } from './outage-caption.js';
 
 export type ErrorAnswer = ErrorRows & { choices: Choices };
 
-export function errorCaption({ rows, omitted, unmeasured, choices }: ErrorAnswer): CaptionParts {
+const MAX_NAMED_SYSTEMS = 3;
+
+export function errorCaption({
+  rows,
+  omitted,
+  otherSystems,
+  unmeasured,
+  choices,
+}: ErrorAnswer): CaptionParts {
   const trials = `${trialCountWords(rows.map((row) => row.trials.length))}.`;
   const [system] = rows.map(systemLabels(rows));
   const rates = rows.filter(({ unit }) => unit === 'percent');
   const details = sentences(
-    rows.some(({ unit }) => unit === 'seconds') &&
-      'Seconds of load are the affected requests divided by the offered rate.',
     rates.some((row) => row.hasSchedule) && 'Percentages are of the requests that were due during the fault.',
     rates.some((row) => !row.hasSchedule) && 'In a closed loop, percentages are of the whole run.',
     rows.some((row) => row.isBound) && `${BOUND_SIGN}: some trials did not recover while the fault lasted.`,
@@ -30,17 +36,31 @@ export function errorCaption({ rows, omitted, unmeasured, choices }: ErrorAnswer
     unmeasured,
   );
   return {
-    subject: `Requests that ${badWords(rows)} under each fault, by outcome.`,
+    subject: subjectOf(rows),
     method: {
       full: sentences(systemAndLoadWords(rows), trials),
       brief: sentences(system && `${system}.`, trials),
       shorter: [trials],
     },
     findings: [...groupBy(rows, ({ unit }) => unit).values()].map(worstFaultSentence),
-    notes: [],
+    notes: [otherSystemsNote(otherSystems)],
     details: [details],
     choices,
   };
+}
+
+function subjectOf(rows: readonly ErrorRow[]): string {
+  const faults = rows.filter(({ fault }) => fault !== NO_FAULT);
+  return sentences(
+    `Requests that ${badWords(rows)} under ${faults.length > 1 ? 'each' : 'a'} fault.`,
+    rows.some(({ unit }) => unit === 'seconds') &&
+      '“Seconds of load” is their number divided by the request rate.',
+  );
+}
+
+function otherSystemsNote(names: readonly string[]): string {
+  if (names.length > MAX_NAMED_SYSTEMS) return `${names.length} other systems are not drawn.`;
+  return names.length > 0 ? `Not drawn: ${names.join('; ')}.` : '';
 }
 
 /** The late and failed requests without their unit: `5.3`, `≥ 38` or `< 1`. */

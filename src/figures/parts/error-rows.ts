@@ -1,6 +1,7 @@
 // Chooses the configurations that the figure `errors` shows.
 
 import { formatSystemFailures } from '../../answers/failed-runs.js';
+import { systemLabels } from '../../answers/labels.js';
 import { formatUnmeasured } from '../../answers/unmeasured-faults.js';
 import { faultVariantWords } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
@@ -11,6 +12,7 @@ import {
   type RequestOutcomes,
   requestOutcomes,
 } from '../../results/derived/request-outcomes.js';
+import { systemKey } from '../../results/derived/systems.js';
 import { excludedTrials } from '../../results/performance/excluded-trials.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
@@ -26,6 +28,8 @@ export interface ErrorRows {
   rows: ErrorRow[];
   /** How many configurations with a fault have no row. */
   omitted: number;
+  /** The names of the systems with faults that are not drawn. */
+  otherSystems: string[];
   /** A sentence on the faults without a usable run, or empty. */
   unmeasured: string;
 }
@@ -40,9 +44,8 @@ export async function errorRows(data: Queryable): Promise<ErrorRows> {
   const main = await mainSetting(data);
   const isMain = (run: Pick<RequestOutcomes, 'workload' | 'debian_release'>) =>
     run.workload === main.workload && run.debian_release === main.debian_release;
-  const candidates = keepOneDatabase(await requestOutcomes(data)).filter(
-    (row) => isMain(row) && !isControl(row),
-  );
+  const all = await requestOutcomes(data);
+  const candidates = keepOneDatabase(all).filter((row) => isMain(row) && !isControl(row));
   const allFaults = candidates.filter(({ fault }) => fault !== NO_FAULT);
   const faults = mostHarmfulFaults(allFaults);
   if (faults.length === 0)
@@ -56,11 +59,18 @@ export async function errorRows(data: Queryable): Promise<ErrorRows> {
     }));
   return {
     rows,
+    otherSystems: systemsWithoutRow(all, rows),
     omitted: allFaults.length - faults.length,
     unmeasured: formatUnmeasured(
       unmeasured.filter(({ run }) => isMain(run) && databaseKey(run) === databaseKey(main)),
     ),
   };
+}
+
+function systemsWithoutRow(all: readonly RequestOutcomes[], rows: readonly ErrorRow[]): string[] {
+  const drawn = new Set(rows.map(systemKey));
+  const others = all.filter((row) => row.fault !== NO_FAULT && !drawn.has(systemKey(row)));
+  return [...new Set(others.map(systemLabels(all)))].filter(Boolean);
 }
 
 const harmOf = ({ kinds }: RequestOutcomes): number => Math.max(...kinds.map(({ affected }) => affected));

@@ -119,7 +119,12 @@ export function barRow(row: FaultRow, cuts: readonly Cut[]): BarRow {
   return { label: row.label, cells: cuts.map((cut) => cellOf(row, cut)) };
 }
 
-const BAR_COLOURS = { leader: '$leader', follower: '$measured', node: '$node', control: '$ended' } as const;
+export const BAR_COLOURS = {
+  leader: '$leader',
+  follower: '$measured',
+  node: '$node',
+  control: '$ended',
+} as const;
 
 /** The error bar is the confidence interval of what the axis shows: the ratio, or the mean. */
 function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRelative }: Cut): BarCell {

@@ -22,6 +22,7 @@ import {
   lanesOf,
   levelMarks,
   type SeriesStyle,
+  valueLabels,
   WARNING_SIZE,
 } from './level-panel.js';
 import { WARNINGS } from './level-warnings.js';
@@ -120,16 +121,18 @@ function rowStrip({ y, panels }: LevelRow, styles: readonly SeriesStyle[], sizes
   const strips = panels.map(({ heading = '', levels, points, reference }, i): Strip => {
     const x = levelAxis(levels, width);
     const xTitle = x.isLog ? logTitleLines(levels.title, width) : linesOf(levels.title, width);
+    const frame = { x, y, width, height, reference };
     const strip = panel({
       x: { domain: [0, width], isLog: false, ticks: x.ticks },
       y: { ...y, title: '', hidesLabels: i > 0 },
       width,
       height,
-      layers: levelMarks(points, styles, { x, y, width, height, reference }),
+      layers: levelMarks(points, styles, frame),
       texts: [
         ...(i === 0 ? title : []),
         ...textLines(linesOf(heading, width), headingTop),
         ...textLines(xTitle, height + TICK_LABELS_PX, { dx: width / 2, align: 'center' }),
+        ...valueLabels(points, frame),
       ],
     });
     const textsPx = (titleLines.length + xTitle.length) * LINE_PX + TICK_LABELS_PX - headingTop;

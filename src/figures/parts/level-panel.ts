@@ -1,10 +1,12 @@
 // The marks of curves against the levels of a number.
 
 import { groupBy } from '../../common/group.js';
+import type { TextLine } from './layout.js';
 import type { LevelAxis } from './level-axis.js';
 import { WARNINGS, type Warning } from './level-warnings.js';
 import { dots, type Marks, marks } from './panel.js';
-import { type Axis, clamp, type Interval, valueAt } from './ticks.js';
+import { placeLabels } from './point-labels.js';
+import { type Axis, clamp, type Interval, placeOn, valueAt } from './ticks.js';
 
 export interface LevelPoint {
   /** The name of its curve. */
@@ -14,6 +16,8 @@ export interface LevelPoint {
   level: number;
   /** Null interrupts the curve. */
   y: Interval | null;
+  /** The value, as a label. */
+  text?: string;
   warnings: readonly Warning[];
 }
 
@@ -36,7 +40,10 @@ export interface LevelFrame {
 export const LANE_PX = 8;
 export const WARNING_SIZE = 26;
 const RING_SIZE = 110;
-const CAP_PX = 2;
+/** Caps are wider than a marker, so that a narrow interval stays visible. */
+const CAP_PX = 4.5;
+const RING_RADIUS_PX = 6;
+const MIN_PX_PER_LABEL = 30;
 
 const fromData = (...properties: string[]) =>
   Object.fromEntries(properties.map((name) => [name, { expr: `datum.${name}` }]));
@@ -54,7 +61,7 @@ export function levelMarks(
   const lanes = lanesOf(points);
   // the first curve is drawn last, so that it lies on top
   const curves = styles.toReversed().map((style) => ({ style, own: byLabel.get(style.label) ?? [] }));
-  const lines = curves.flatMap(({ style, own }) => curveLines(own, style, frame));
+  const lines = curves.flatMap(({ style, own }) => curveLines(own, style.colour, frame));
   const markers = curves.flatMap(({ style, own }) =>
     own.flatMap((point) => [
       ...valueMarkers(point, style, frame),
@@ -65,6 +72,38 @@ export function levelMarks(
     marks('rule', [...guides(frame), ...lines], fromData('stroke', 'strokeWidth', 'strokeDash')),
     dots(markers, { strokeWidth: 0.9, ...fromData('fill', 'stroke', 'shape', 'size') }),
   ];
+}
+
+/** Labels the points of a single curve. Among several curves or many levels, labels would be ambiguous. */
+export function valueLabels(points: readonly LevelPoint[], frame: LevelFrame): TextLine[] {
+  const { width, height } = frame;
+  if (new Set(points.map(({ label }) => label)).size > 1 || points.length * MIN_PX_PER_LABEL > width)
+    return [];
+  const at = (x: number, y: number) => [x, height * (1 - placeOn(frame.y, y))] as const;
+  const sorted = points.toSorted((a, b) => a.level - b.level);
+  const anchors = sorted.flatMap(({ level, y, text = '' }) =>
+    y ? { text, position: at(frame.x.positionOf(level), y.value) } : [],
+  );
+  const positions = anchors.map(({ position }) => position);
+  const drawn = [...guides(frame), ...curveLines(sorted, '', frame)].map(({ x, y, x2, y2 }) => ({
+    from: at(x, y),
+    to: at(x2, y2),
+  }));
+  const rings = positions.flatMap(([x, y]) => [
+    { from: [x - RING_RADIUS_PX, y], to: [x + RING_RADIUS_PX, y] } as const,
+    { from: [x, y - RING_RADIUS_PX], to: [x, y + RING_RADIUS_PX] } as const,
+  ]);
+  const lines = [...drawn, ...rings].map((line) => ({ ...line, cost: 300 }));
+  const offsets = placeLabels(
+    anchors.map(({ text }) => text),
+    [{ width, height, points: positions, lines }],
+  );
+  return anchors.flatMap(({ text, position: [x, y] }, i): TextLine | [] => {
+    const offset = offsets[i];
+    return offset
+      ? { text, dx: Math.round(x + offset[0]), dy: Math.round(y + offset[1]), align: 'center' }
+      : [];
+  });
 }
 
 /** Gives a point that cannot be drawn a warning in its place. */
@@ -83,7 +122,7 @@ function warningsAbove({ y, warnings }: LevelPoint): Warning[] {
   return warnings.filter((warning) => !y || warning !== 'newLeader');
 }
 
-function curveLines(points: readonly LevelPoint[], { colour }: SeriesStyle, frame: LevelFrame): Line[] {
+function curveLines(points: readonly LevelPoint[], colour: string, frame: LevelFrame): Line[] {
   const { positionOf, breakAt = -1 } = frame.x;
   return points.flatMap(({ level, y }, i) => {
     if (!y) return [];

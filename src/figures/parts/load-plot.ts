@@ -139,7 +139,7 @@ export function plateauSentence({ curves: [curve = [], second] }: LoadPlot): str
     );
     const rate = point.means.throughput_per_s;
     if (rate && gain <= MAX_GAIN)
-      return `With ${loadText(point)}, throughput is ${number(rate.value)} ${point.kind}s/s; more load adds at most ${Math.max(0, Math.ceil(100 * (gain - 1)))}%.`;
+      return `With ${loadText(point)}, throughput is ${number(rate.value)} ${point.kind}s/s; more load adds at most ${Math.max(0, Math.ceil(100 * (gain - 1)))}% (upper end of the confidence interval).`;
   }
   return '';
 }

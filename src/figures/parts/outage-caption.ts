@@ -2,8 +2,10 @@
 
 import { FLAGGED, flagWords, NOT_HEALTHY, STILL_DOWN } from '../../answers/cell-words.js';
 import { BOUND_SIGN } from '../../answers/units.js';
+import { uncapitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
 import { type CaptionParts, sentences } from './captions.js';
+import { lastsUntilLifted } from './outage-bars.js';
 import { type OutagePlot, outagesIn } from './outage-plot.js';
 
 /** Returns `One trial each` or `Means of 3 to 10 trials`. */
@@ -21,8 +23,11 @@ export function outageMethod(plot: OutagePlot, database?: string): CaptionParts[
   const exception = cells.some((cell) => cell.trials > 1 && cell.unrecoveredS.length > 0)
     ? ', without those that did not recover'
     : '';
+  const marks = cells.some((cell) => cell.trials > 1)
+    ? `Bars are ${uncapitalize(trials)}`
+    : 'Each bar is one trial';
   return {
-    full: sentences(database && `System: ${database}.`, `${trials}${exception}.`),
+    full: sentences(database && `System: ${database}.`, `${marks}${exception}.`),
     brief: sentences(
       isUnnamed && `${database}.`,
       `${trials}${hasTotals ? '; lost writes are totals' : ''}.`,
@@ -44,6 +49,8 @@ export function outageDetails(plot: OutagePlot): string[] {
     cells.some((cell) => cell.isLongestGap) && 'Older runs have only their longest gap between responses.',
     cells.some((cell) => cell.isPartial) &&
       'A partial outage affects under 75% of the requests, or mainly one operation type.',
+    cells.some(lastsUntilLifted) &&
+      'A dashed bar ended only when the fault was removed, so it reflects the duration of the fault.',
     cells.some((cell) => cell.isBound) &&
       `A time with ${BOUND_SIGN} is the shortest among the trials that ended before recovery.`,
     warns(STILL_DOWN) && `“${STILL_DOWN}” counts the trials that did not recover.`,

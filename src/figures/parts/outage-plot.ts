@@ -1,7 +1,7 @@
 // The picture of `databases` and `at-a-glance`: systems by faults.
 
 import { FLAGGED } from '../../answers/cell-words.js';
-import type { OutageSummary } from '../../answers/outage-summary.js';
+import { type OutageSummary, UNTIL_LIFTED } from '../../answers/outage-summary.js';
 import { commaList } from '../../answers/words.js';
 import { sumOf } from '../../results/core/interval.js';
 import type { Flag } from '../../vocabulary/flags.js';
@@ -10,7 +10,8 @@ import type { CaptionParts } from './captions.js';
 import type { Spec } from './figure.js';
 import { contentWidth, stackSpec } from './layout.js';
 import { type LegendEntry, legend } from './legend.js';
-import { barSeries, remarkCell, seriesIn, type TrialCell } from './trial-cell.js';
+import { outageBar, outageLegend } from './outage-bars.js';
+import { remarkCell, seriesIn, type TrialCell, withRoomForTrials } from './trial-cell.js';
 import { type TrialRow, type TrialTable, trialTable } from './trial-table.js';
 
 export interface OutageCell extends OutageSummary {
@@ -36,21 +37,25 @@ export interface OutagePlot {
   rows: readonly OutageRow[];
 }
 
-const FULL = barSeries('Full outage', '$measured', '$measured');
-const PARTIAL = barSeries('Partial outage', '$heatlow', '$measured');
 const DAGGER = { shape: 'M0,-1V1M-0.5,-0.4H0.5', size: 64, stroke: '$ink', strokeWidth: 0.8 };
 /** A page also needs room for the heading, the legend and the note. */
 const MAX_TABLE_PX = PAGE_HEIGHT_PX - 110;
+/** With less width for each fault, a small table has its faults below each other. */
+const MIN_PX_PER_FAULT = 120;
+const MAX_STACKED_ROWS = 12;
 
 export function outageSpec(plot: OutagePlot, caption: CaptionParts, widthPx: number): Spec {
   const width = contentWidth(widthPx);
-  const table = tableOf(plot);
+  const table = tableOf(plot, width);
   let strips = trialTable(table, width);
   // the caption names the clients too
   if (sumOf(strips.map(({ height }) => height)) > MAX_TABLE_PX)
-    strips = trialTable(tableOf({ ...plot, rows: plot.rows.map((row) => ({ ...row, client: '' })) }), width);
+    strips = trialTable(
+      tableOf({ ...plot, rows: plot.rows.map((row) => ({ ...row, client: '' })) }, width),
+      width,
+    );
   const cells = table.rows.flatMap((row) => row.cells);
-  const entries = [...seriesIn(cells, [FULL, PARTIAL]), ...flagEntries(plot)];
+  const entries = [...outageLegend(outagesIn(plot)), ...seriesIn(cells, []), ...flagEntries(plot)];
   return stackSpec([legend(entries, width), ...strips], plot.heading, caption, widthPx);
 }
 
@@ -59,7 +64,7 @@ export function outagesIn({ rows }: Pick<OutagePlot, 'rows'>): OutageCell[] {
 }
 
 /** A single system gets a row for each fault, which leaves more room for its bars. */
-function tableOf(plot: OutagePlot): TrialTable {
+function tableOf(plot: OutagePlot, width: number): TrialTable {
   const areAllGaps = outagesIn(plot).every(({ isLongestGap }) => isLongestGap);
   const axisTitle = areAllGaps ? 'Longest time without a response (s)' : 'Outage (s)';
   const cellsOf = (row: OutageRow) => row.cells.map((cell) => trialCellOf(cell, areAllGaps));
@@ -69,7 +74,7 @@ function tableOf(plot: OutagePlot): TrialTable {
       label: plot.faults[i] ?? '',
       details: [],
       group: '',
-      cells: [cell],
+      cells: [withRoomForTrials(cell)],
     }));
     const details = commaList(first.client, ...first.warnings);
     return {
@@ -83,7 +88,19 @@ function tableOf(plot: OutagePlot): TrialTable {
     group: row.family,
     cells: cellsOf(row),
   }));
-  return { headings: plot.faults, rows, axisTitle };
+  const isCramped = width < MIN_PX_PER_FAULT * plot.faults.length;
+  const canStack =
+    rows.length * plot.faults.length <= MAX_STACKED_ROWS && !plot.rows.some((row) => row.specialFault);
+  const table = { headings: plot.faults, rows, axisTitle };
+  return isCramped && canStack ? stacked(table) : table;
+}
+
+/** Turns each column into a section of rows. */
+function stacked({ headings, rows, axisTitle }: TrialTable): TrialTable {
+  const sections = headings.map((heading, i) =>
+    rows.map((row) => ({ ...row, group: heading, cells: row.cells.slice(i, i + 1).map(withRoomForTrials) })),
+  );
+  return { headings: [''], rows: sections.flat(), axisTitle, namesGroups: true };
 }
 
 function labelOf(row: OutageRow, above: OutageRow | undefined): Pick<TrialRow, 'label' | 'details'> {
@@ -103,12 +120,12 @@ function trialCellOf(cell: OutageCell | string, areAllGaps: boolean): TrialCell 
   const warnings = cell.isLongestGap && !areAllGaps ? [...cell.warnings, 'longest gap'] : cell.warnings;
   return {
     text: cell.text && cell.flags.length > 0 ? `${cell.text}${FLAGGED}` : cell.text,
-    segments: [{ length: cell.seconds ?? 0, series: cell.isPartial ? PARTIAL : FULL }],
+    segments: [{ length: cell.seconds ?? 0, series: outageBar(cell) }],
     trials: cell.recoveredS,
     lowerBounds: cell.unrecoveredS,
     remarks: [
       ...(cell.lostText ? [{ text: cell.lostText, isAlarming: true }] : []),
-      ...warnings.map((text) => ({ text })),
+      ...warnings.filter((text) => text !== UNTIL_LIFTED).map((text) => ({ text })),
     ],
   };
 }

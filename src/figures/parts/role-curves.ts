@@ -83,8 +83,11 @@ function parameterCurves(plot: RolePlot): RoleCurves | undefined {
 
 /** Undefined if only the control is left, which the caption then reports. */
 function remainingBars(plot: RolePlot, curves: RoleCurves | undefined): FaultPlot | undefined {
-  const means = plot.means.filter((mean) => !curves?.means.includes(mean));
-  const bars = { ...plot, means: means.every(isOwnLoad) ? means.sort(variantOrder) : means };
+  const remaining = plot.means.filter((mean) => !curves?.means.includes(mean));
+  const kinds = remaining.filter((mean) => roleOf(mean) !== 'control').map(({ kind }) => kind);
+  const means = curves ? remaining.filter(({ kind }) => kinds.includes(kind)) : remaining;
+  const choices = plot.levelsOf && curves?.isRelative ? { ...plot.choices, shares: true } : plot.choices;
+  const bars = { ...plot, choices, means: means.every(isOwnLoad) ? means.sort(variantOrder) : means };
   const isOnlyControl = everyFault(bars).every((fault) => roleOf(fault) === 'control');
   return curves && isOnlyControl ? undefined : bars;
 }

@@ -93,6 +93,6 @@ function caption(plot: Severities): CaptionParts {
   const ownHeading = choices.withoutTitle && labelFor(choices, [heading(plot)]);
   const subject = ownHeading || commaList(heading(plot), isRelative && 'relative to no fault');
   const parts = faultCaption(plot, statistic, `${subject}.`);
-  const scope = 'Only faults with three or more levels are drawn.';
+  const scope = 'Only faults and operation types with three or more levels are drawn.';
   return { ...parts, details: [scope, controlSentence(plot), ...(parts.details ?? [])] };
 }

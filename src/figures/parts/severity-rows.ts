@@ -1,5 +1,6 @@
 // Turns the means at several severities of a fault into curves.
 
+import { formatRatioValue, ratioUnitOf } from '../../answers/format-ratio.js';
 import { commaList, number, onRole } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
@@ -19,6 +20,7 @@ import { faultsNamed, NO_FAULT_NAMES, systemLabel } from './names.js';
 import { exactly, scaleEstimate } from './scale-estimate.js';
 import { isWorseIfLower, severityLevel, severityTitle } from './severity-axis.js';
 import { amountText, axisNames, type Statistic, THROUGHPUT } from './statistic.js';
+import type { Interval } from './ticks.js';
 import { valueAxis } from './value-axis.js';
 
 export interface SeverityPlot {
@@ -72,7 +74,7 @@ export function severityRows(plot: SeverityPlot): LevelRow[] {
   });
 }
 
-/** The means of each fault that some system has at three or more severities, all else being equal. */
+/** The means of each fault and operation type that some system has at three or more severities, all else being equal. */
 export function withSeverityCurve(all: readonly Mean[]): Mean[] {
   const means = all.filter((mean) => severityLevel(mean) !== null && roleOf(mean) !== 'control');
   const detailsOf = detailLabels(means);
@@ -83,7 +85,10 @@ export function withSeverityCurve(all: readonly Mean[]): Mean[] {
       (curve) => new Set(curve.map(severityLevel)).size >= MIN_LEVELS,
     );
   };
-  return byFault(means).filter(hasCurve).flat();
+  return byFault(means).flatMap((ofFault) => {
+    const kinds = kindsIn(ofFault).filter((kind) => hasCurve(ofFault.filter((mean) => mean.kind === kind)));
+    return ofFault.filter(({ kind }) => kinds.includes(kind));
+  });
 }
 
 /** Ratios need a baseline for every value. A user's title for the absolute axis asks for that axis. */
@@ -111,6 +116,8 @@ function pointMaker(
 ): (mean: Mean) => LevelPoint {
   const hasRoles = new Set(means.map(({ target_role }) => target_role)).size > 1;
   const detailsOf = detailLabels(means);
+  const textOf = (estimate: Interval) =>
+    isRelative ? formatRatioValue(estimate, ratioUnitOf(statistic)) : amountText(statistic, estimate.value);
   return (mean) => {
     const estimate = isRelative ? mean.ratios[statistic] : mean.means[statistic];
     return {
@@ -118,6 +125,7 @@ function pointMaker(
       role: mean.target_role,
       level: severityLevel(mean) ?? 0,
       y: estimate && scaleEstimate(estimate, isRelative ? noChange(statistic) : 1),
+      text: estimate ? textOf(estimate) : '',
       warnings: warningsOf(mean, failovers, statistic),
     };
   };

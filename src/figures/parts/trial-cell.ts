@@ -17,6 +17,8 @@ export interface TrialCell {
   /** The trials that ended before recovery. */
   lowerBounds: readonly number[];
   remarks: readonly Remark[];
+  /** Extra room for the points, both above and below the bar. */
+  paddingPx?: number;
 }
 
 export interface Remark {
@@ -26,7 +28,7 @@ export interface Remark {
 
 export interface Shape {
   type: 'rule' | 'rect' | 'point';
-  /** Shapes with the same style object share a layer. */
+  /** Shapes with equal styles share a layer. */
   style: object;
   position: Position;
 }
@@ -51,6 +53,8 @@ const BAR_PX = 11;
 const MIN_VISIBLE_FRACTION = 0.01;
 /** Trials are spread over this height, so that equal ones do not hide each other. */
 const SPREAD_PX = 9;
+const MAX_SPREAD_PX = 26;
+const PX_PER_TRIAL = 2.6;
 
 export function barSeries(label: string, color: string, stroke = '$paper'): LegendEntry {
   return { label, style: { shape: 'square', size: 80, color, stroke, strokeWidth: 0.5 } };
@@ -58,6 +62,11 @@ export function barSeries(label: string, color: string, stroke = '$paper'): Lege
 
 export function remarkCell(text: string): TrialCell {
   return { text: '', segments: [], trials: [], lowerBounds: [], remarks: text ? [{ text }] : [] };
+}
+
+export function withRoomForTrials(cell: TrialCell): TrialCell {
+  const spreadPx = Math.min(MAX_SPREAD_PX, PX_PER_TRIAL * cell.trials.length);
+  return { ...cell, paddingPx: Math.max(0, spreadPx - SPREAD_PX) / 2 };
 }
 
 export function maxValueOf({ segments, trials, lowerBounds }: TrialCell): number {
@@ -98,23 +107,42 @@ function drawBar({ segments }: TrialCell, { xOf }: PlacedColumn, middle: number)
   });
 }
 
-function drawTrials({ trials, lowerBounds }: TrialCell, { xOf }: PlacedColumn, middle: number): Shape[] {
+function drawTrials(
+  { trials, lowerBounds, paddingPx = 0 }: TrialCell,
+  { xOf }: PlacedColumn,
+  middle: number,
+): Shape[] {
+  const spreadPx = SPREAD_PX + 2 * paddingPx;
   const point = ({ style }: LegendEntry, value: number, y: number): Shape => ({
     type: 'point',
     style,
     position: { x: xOf(value), y: round(y, 4) },
   });
   return [
-    ...trials.map((value, i) => point(TRIAL, value, middle + SPREAD_PX * ((i + 0.5) / trials.length - 0.5))),
+    ...overlappingGroups(trials, xOf).flatMap((group) => {
+      const stepPx = Math.min(PX_PER_TRIAL, spreadPx / group.length);
+      return group.map((value, i) => point(TRIAL, value, middle + stepPx * (i - (group.length - 1) / 2)));
+    }),
     ...lowerBounds.map((value) => point(NOT_RECOVERED, value, middle)),
   ];
+}
+
+function overlappingGroups(values: readonly number[], xOf: PlacedColumn['xOf']): number[][] {
+  const groups: number[][] = [];
+  let previousX = -Infinity;
+  for (const value of values.toSorted((a, b) => a - b)) {
+    if (xOf(value) - previousX > PX_PER_TRIAL) groups.push([]);
+    groups.at(-1)?.push(value);
+    previousX = xOf(value);
+  }
+  return groups;
 }
 
 /** The first remark stands beside the marks if it fits there. The others stand below. */
 function drawRemarks(cell: TrialCell, column: PlacedColumn, top: number): TextLine[] {
   const besideX = column.xOf(maxValueOf(cell)) + REMARK_GAP_PX;
   const texts: TextLine[] = [];
-  let lineTop = cell.text ? top + LINE_PX : top;
+  let lineTop = cell.text ? top + LINE_PX + (cell.paddingPx ?? 0) : top;
   for (const [i, { text, isAlarming }] of cell.remarks.entries()) {
     const style = isAlarming ? { bold: true, colour: '$fail' } : { colour: '$muted' };
     const fitsBeside = besideX + textPx(text, FONT_PX) <= column.left + column.width;

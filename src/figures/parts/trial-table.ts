@@ -22,9 +22,12 @@ export interface TrialTable {
   headings: readonly string[];
   rows: readonly TrialRow[];
   axisTitle: string;
+  /** Whether each group has its name as a heading. */
+  namesGroups?: boolean;
 }
 
 interface Block {
+  namesGroups?: boolean;
   columns: readonly PlacedColumn[];
   axisTitle: string;
   labelPx: number;
@@ -46,7 +49,7 @@ const AXIS = { color: '$line' };
 
 /** Columns that have no room continue below, with the rows that have runs in them. Tables with the same `labelPx` line up. */
 export function trialTable(table: TrialTable, width: number, labelPx = trialLabelPx(table, width)): Strip[] {
-  const { headings, rows, axisTitle } = table;
+  const { headings, rows, axisTitle, namesGroups } = table;
   const contents = headings.map((heading, index) => columnContent(heading, index, rows));
   const blocks = placeColumns(contents, labelPx + LABEL_GAP_PX, width);
   return blocks.flatMap((columns, i) => {
@@ -54,7 +57,7 @@ export function trialTable(table: TrialTable, width: number, labelPx = trialLabe
     const blockRows = rows
       .filter((row) => appearsIn(row, columns))
       .map((row) => (appearsIn(row, earlierColumns) ? { ...row, details: [] } : row));
-    return drawBlock(blockRows, { columns, axisTitle, labelPx, width });
+    return drawBlock(blockRows, { columns, axisTitle, labelPx, width, namesGroups });
   });
 }
 
@@ -94,13 +97,17 @@ function drawBlock(rows: readonly TrialRow[], block: Block): Strip[] {
   const parts = [headings];
   let top = bottomOf(headings) + ROW_PADDING_PX;
   for (const [i, row] of rows.entries()) {
-    const drawn = drawRow(row, block, top + ROW_PADDING_PX);
+    const startsGroup = row.group !== rows[i - 1]?.group;
+    const title = startsGroup && block.namesGroups ? boldLinesOf(row.group, block.width) : [];
+    const paddingPx = Math.max(0, ...row.cells.map((cell) => cell.paddingPx ?? 0));
+    const rowTop = top + ROW_PADDING_PX + title.length * LINE_PX + paddingPx;
+    const drawn = drawRow(row, block, rowTop);
+    drawn.texts.unshift(...textLines(title, top + ROW_PADDING_PX, { bold: true }));
     if (i > 0 && bottomOf(drawn) > MAX_STRIP_PX)
       return [stripOf([...parts, drawAxes(block, top)], block.width), ...drawBlock(rows.slice(i), block)];
-    if (row.group !== rows[i - 1]?.group)
-      drawn.shapes.push(rule(SEPARATOR, { x: 0, x2: block.width, y: top, y2: top }));
+    if (startsGroup) drawn.shapes.push(rule(SEPARATOR, { x: 0, x2: block.width, y: top, y2: top }));
     parts.push(drawn);
-    top = bottomOf(drawn) + ROW_PADDING_PX;
+    top = Math.max(bottomOf(drawn), rowTop + LINE_PX + paddingPx) + ROW_PADDING_PX;
   }
   return [stripOf([...parts, drawAxes(block, top)], block.width)];
 }
@@ -168,7 +175,8 @@ function stripOf(parts: readonly Drawn[], width: number): Strip {
 
 function layersOf(shapes: readonly Shape[], type: Shape['type']): Marks[] {
   const ofType = shapes.filter((shape) => shape.type === type);
-  return [...groupBy(ofType, ({ style }) => style)].map(([style, ofStyle]) => {
+  return [...groupBy(ofType, ({ style }) => JSON.stringify(style)).values()].map((ofStyle) => {
+    const style = ofStyle[0]?.style;
     const positions = ofStyle.map(({ position }) => position);
     if (type === 'point') return dots(positions, style);
     // the shape and size are those of the symbol in the legend

@@ -32,7 +32,7 @@ const PALETTE = {
   $fail: { light: '#b34710', dark: '#e87b3c' },
   $unknown: { light: '#b87a00', dark: '#ffdd33' },
   $ended: { light: '#c9c9c9', dark: '#6a727c' },
-  $second: { light: '#d9822b', dark: '#a15411' },
+  $second: { light: '#d9822b', dark: '#ffbf80' },
   $third: { light: '#2e7d5b', dark: '#49eb9f' },
   $better: { light: '#9ccbea', dark: '#2f6d9f' },
   $neutral: { light: '#f4f4f4', dark: '#2b3138' },

@@ -65,18 +65,21 @@ export async function assertMarksAreMeans(
       all.filter((mean) => mean.workers === workers),
     );
     for (const [i, { axis, rows }] of barsIn(spec).entries()) {
-      const column = axis.title?.includes('/s') ? 'per_s' : axis.title?.includes('99') ? 'p99_ms' : 'mean_ms';
+      const { title = '' } = axis;
+      const column = columnOf(title);
+      const kind = KINDS[levelPanelsIn(spec).length + i];
       const roles = ['none', name.startsWith('follower') ? 'follower' : 'leader'];
       const candidates = all.filter(
-        (mean) => mean.kind === KINDS[i] && mean.workers === workers && roles.includes(mean.target_role),
+        (mean) => mean.kind === kind && mean.workers === workers && roles.includes(mean.target_role),
       );
       const truthOf = (label: string) =>
         candidates.find((mean) =>
           commaList(mean.fault_label, severityWords(mean)).endsWith(label.replace(' (whole host)', '')),
         )?.[column] ?? Number.NaN;
+      const unit = title.startsWith('Relative') ? truthOf('No fault') / 100 : 1;
       for (const { label, value, text } of rows) {
         if (value === undefined) continue;
-        assertNear(value, truthOf(label), `${name}, ${label}`);
+        assertNear(value * unit, truthOf(label), `${name}, ${label}`);
         assert.ok(
           isRounded(text, truthOf(label) / (label === 'No fault' ? 1 : truthOf('No fault'))),
           `${name}, ${label}: ${text}`,
@@ -86,6 +89,11 @@ export async function assertMarksAreMeans(
     }
   }
   return marks;
+}
+
+function columnOf(axisTitle: string): 'per_s' | 'p99_ms' | 'mean_ms' {
+  if (/throughput/i.test(axisTitle)) return 'per_s';
+  return axisTitle.includes('99') ? 'p99_ms' : 'mean_ms';
 }
 
 /** For the curves of `cpu-levels` and `memory-levels`. Returns the number of marks, with the line of the baseline. */
