@@ -11,15 +11,15 @@ const ONLY = `${ALL} --only leader-throughput`;
 const PAPER = '--paper paper.yml';
 const LIST = '.figure-cache.json';
 const PDF = 'leader-throughput.pdf';
-const LEVELS_OF_TWO_PAGES = 30;
+const FAULTS_OF_TWO_PAGES = 30;
 
 function workspace(context: TestContext) {
   const cwd = temporaryFolder(context);
   const at = (file: string) => join(cwd, 'out', file);
-  const measure = (throughput: number, levels = 1) => {
+  const measure = (throughput: number, faults = 1) => {
     const rows = ['read', 'write'].flatMap((kind) => [
       `none,,,${kind},4000`,
-      ...Array.from({ length: levels }, (_, i) => `network-delay,leader,${i + 1},${kind},${throughput}`),
+      ...Array.from({ length: faults }, (_, i) => `fault-${i + 1},leader,,${kind},${throughput}`),
     ]);
     writeFileSync(join(cwd, 'runs.csv'), `fault,role,severity,kind,throughput\n${rows.join('\n')}\n`);
   };
@@ -80,7 +80,7 @@ test('in a folder of an earlier release, only edited files and tables are backed
 
 test('an outdated second page is removed, even if the list lacks it', async (context) => {
   const { at, measure, figures, filesWith } = workspace(context);
-  measure(3000, LEVELS_OF_TWO_PAGES);
+  measure(3000, FAULTS_OF_TWO_PAGES);
   await figures(PAPER);
   assert.equal(filesWith('part2').length, 4);
   writeFileSync(at('leader-throughput-part2.svg'), 'edited');
