@@ -40,6 +40,12 @@ test('a cell may begin with await before a parenthesis', async () => {
   assert.deepEqual(printed, [7]);
 });
 
+test('a shorthand property takes a variable of an earlier cell, unless a parameter hides it', async () => {
+  await runs('const load = 8;');
+  await runs('JSON.stringify([{ load }, ((load: number) => ({ load }))(1)])');
+  assert.deepEqual(printed, ['[{"load":8},{"load":1}]']);
+});
+
 test('rows or a frame in the last expression are shown as a table', async () => {
   await runs('[{ a: 1 }, { a: 2 }]');
   assert.match(String(shown[0]!['text/html']), /<th[^>]*>a</);

@@ -7,6 +7,7 @@ import { declareQueries, mergeDeclarations, restoreUnassigned } from './declarat
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
 import { isFrame, isGroups } from './rows.js';
 import { shortDiagnostics, shortError } from './short-error.js';
+import { expandShorthands } from './shorthands.js';
 import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from './show.js';
 
 // our error messages show the cell's failing line, which is looked up in the stack trace. The default of 10 frames may not reach it
@@ -62,6 +63,7 @@ export function createCellExecutor(
         let converted = node.convert(nodeTypes + queryTypes + knownTypes, source);
         if (converted.diagnostics.length > 0 && !nodeTypes)
           converted = node.convert(withNodeTypes() + queryTypes, source);
+        converted.output &&= expandShorthands(converted.output, executor.locals);
         [script, newTypes] = [converted.output ?? '', converted.declOutput];
         // tslab misses an `await` before a parenthesis. If that is inside a function, it does no harm to run the cell asynchronously
         return /\bawait \(/.test(script) ? { ...converted, hasToplevelAwait: true } : converted;
