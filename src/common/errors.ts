@@ -20,8 +20,12 @@ export function closestName(word: string, knownNames: readonly string[]): string
 const MAX_LISTED_NAMES = 60;
 const SIMILAR_NAMES = 5;
 
-export function unknownName(kind: string, name: string, knownNames: readonly string[]): UserError {
-  const suggestion = closestName(name, knownNames);
+export function unknownName(
+  kind: string,
+  name: string,
+  knownNames: readonly string[],
+  suggestion = closestName(name, knownNames),
+): UserError {
   const hint = suggestion ? ` (did you mean ${suggestion}?)` : '';
   const names =
     knownNames.length <= MAX_LISTED_NAMES

@@ -8,6 +8,7 @@ const TITLES = new Map([
   ['fault_label', 'Fault'],
   ['target_role', 'Fault on'],
   ['setting', 'Configuration'],
+  ['trial', 'Trial'],
   ['workers', 'Workers'],
   ['latency_ms', 'Latency (ms)'],
   ['database', 'Database'],

@@ -10,7 +10,7 @@ import type { DataRow } from './rows.js';
 export interface PlotChannel
   extends Pick<
     Exclude<Channel<DataRow>, string>,
-    'scale' | 'zero' | 'aggregate' | 'domain' | 'reference' | 'ticks' | 'format'
+    'scale' | 'zero' | 'aggregate' | 'domain' | 'reference' | 'ticks' | 'format' | 'interval'
   > {
   readonly field: string;
   readonly title: string | null;
@@ -19,6 +19,8 @@ export interface PlotChannel
   readonly names?: readonly unknown[];
   /** Set for ratios and fractions: 1 is shown as 100% or as 1×. */
   readonly ratioUnit?: RatioUnit;
+  /** Whether each facet has its own scale. */
+  readonly isIndependent?: boolean;
 }
 
 /** Returns the names of the columns that hold the interval of an aggregate, and the list of its single values. */
@@ -158,7 +160,7 @@ function axisOfNames({ field, names }: PlotChannel, values: DataRow[]) {
 const MIN_LOG_BAR = 1.5;
 
 /** The length in px of the shortest bar on an axis that does not begin at 0. */
-const MIN_BAR_PX = 12;
+export const MIN_BAR_PX = 12;
 
 /** Encodes the axis along which bars, areas or rules grow. If it has no 0, it begins below the least value, which would have no length. */
 export function encodeLength(channel: PlotChannel, values: DataRow[], isStacked: boolean): object {

@@ -81,7 +81,7 @@ test('a line follows its rows or a column, and can bend back', async () => {
 });
 
 test('a bar of 0 has an outline, and an area of one row has a point', async () => {
-  assert.match(await svgOf([{ ...rows[0], ms: 0 }], bars), /"bar"[^>]* stroke="#0b5c94"/);
+  assert.match(await svgOf([{ ...rows[0], ms: 0 }], bars), /"bar"[^>]* stroke="#f0a35e"/);
   assert.match(await svgOf([rows[0]!], { mark: 'area', x: 'workers', y: 'ms' }), /roledescription="point"/);
 });
 

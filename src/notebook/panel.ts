@@ -10,6 +10,7 @@ import {
   vegaName,
 } from './encoding.js';
 import { withAxis, withLegend } from './plot-axes.js';
+import { withoutSharedDomains } from './plot-facets.js';
 import { withGaps } from './plot-gaps.js';
 import { withLayers } from './plot-layers.js';
 import { coveredNote, coveredRows, equalIn } from './plot-notes.js';
@@ -79,7 +80,8 @@ export function panelOf(
   };
   const notes = isStacked ? [] : overlapNotes(options, rows, valueAxis && rows[placeAxis]);
   const hasDots = options.mark === 'line' || mark === 'point';
-  const encoding = withAxis('x', rows, withAxis('y', rows, main.encoding, hasDots), hasDots);
+  const withAxes = withAxis('x', rows, withAxis('y', rows, main.encoding, hasDots), hasDots);
+  const encoding = withoutSharedDomains(withAxes, rows);
   // a shade that ends before the axis does would tell that the fault was lifted
   if (options.shade)
     encoding['x'] = { ...encoding['x'], scale: { ...Object(encoding['x']?.['scale']), nice: false } };
@@ -104,7 +106,8 @@ export function valueAxisOf({ values, x, y }: DrawnRows): 'x' | 'y' | undefined 
   const rank = (channel: PlotChannel) => {
     const type = typeOf(channel, values);
     if (channel.bins || type === 'nominal') return 0;
-    return channel.aggregate ? 3 : type === 'quantitative' ? 2 : 1;
+    if (channel.aggregate || channel.interval) return 3;
+    return type === 'quantitative' ? 2 : 1;
   };
   const [across, up] = [rank(x), rank(y)];
   if (across === 0 && up === 0) return undefined;

@@ -71,6 +71,6 @@ function gridSpec(sources: readonly PlotSource[], columns: number, theme?: Theme
 
 /** Vega-Lite puts the name of a plot before those of its own scales, so expressions that read them must follow. */
 function named(spec: object, name: string, scales: readonly string[]): object {
-  const reading = new RegExp(`\\b(range|bandwidth|scale)\\('(${scales.join('|')})'`, 'g');
+  const reading = new RegExp(`\\b(range|bandwidth|scale)\\('(child_[xy]|${scales.join('|')})'`, 'g');
   return { ...JSON.parse(JSON.stringify(spec).replace(reading, `$1('${name}_$2'`)), name };
 }

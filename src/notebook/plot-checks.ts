@@ -2,10 +2,15 @@
 import { inspect } from 'node:util';
 import { UserError, unknownName } from '../common/errors.js';
 import { parseWidth } from '../figures/render/width.js';
+import { nearestColumn } from './nearest-column.js';
+import { combinesRows } from './plot-intervals.js';
 import {
   AGGREGATES,
+  AXES,
   channelOptions,
   facetsOf,
+  hasIntervalColumns,
+  INDEPENDENT,
   LEGENDS,
   MARKS,
   type PlotOptions,
@@ -61,6 +66,7 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
   order: { ...COLUMN, expected: "the name of a column, or 'rows'" },
   facet: { ...CHANNEL, expected: 'the name of a column, or { row: …, column: … }' },
   columns: { expected: 'a whole number above 0', accepts: isCount },
+  independent: INDEPENDENT,
   title: TITLE,
   width: {
     expected: "'full', 'column', 'slide', a length such as '84mm', or a number of px",
@@ -82,6 +88,10 @@ const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
     accepts: (value) => typeof value === 'boolean' || isCount(value),
   },
   aggregate: AGGREGATES,
+  interval: {
+    expected: "two columns, such as ['ci_low', 'ci_high']",
+    accepts: (value) => isListOf(value, isText) && value.length === 2,
+  },
   domain: {
     expected: 'two numbers, the smaller first, such as [0, 100]',
     accepts: (value) =>
@@ -157,6 +167,33 @@ export function checkOptions(options: PlotOptions<DataRow>): void {
     throw new UserError(`only bars and areas can be stacked: leave out "stack", or use mark: 'area'`);
   if (order !== undefined && mark !== 'line')
     throw new UserError('only a line has an "order": to order the names on an axis, give it "sort"');
+  checkIntervalColumns(options);
+  checkIndependent(options);
+}
+
+function checkIntervalColumns(options: PlotOptions<DataRow>): void {
+  if (channelOptions(options.color).interval)
+    throw new UserError('color has no "interval": give it to x or y');
+  if (!hasIntervalColumns(options)) return;
+  if (!MARKS_OF_MEANS.includes(options.mark))
+    throw new UserError(
+      `the mark ${options.mark} has no "interval"\nMarks with this option: ${MARKS_OF_MEANS.join(', ')}`,
+    );
+  if (combinesRows(options))
+    throw new UserError(
+      'the columns in "interval" describe single rows: leave out "aggregate", "bin", "baseline" and "points"',
+    );
+}
+
+function checkIndependent(options: PlotOptions<DataRow>): void {
+  const axes = AXES.filter((axis) => options.independent === axis || options.independent === 'both');
+  if (axes.length > 0 && !options.facet)
+    throw new UserError('"independent" needs "facet": add it, or leave out "independent"');
+  const fixed = axes.find((axis) => channelOptions(options[axis]).domain);
+  if (fixed)
+    throw new UserError(
+      `the "domain" of ${fixed} applies to all panels: leave out "domain" or "independent"`,
+    );
 }
 
 function checkRules(options: object, rules: Record<string, Rule>, prefix: string): void {
@@ -181,11 +218,12 @@ export function checkColumns(options: PlotOptions<DataRow>, columns: Columns): v
   const { x, y, color, order, mark, labels, shade } = options;
   const names = [...columns.keys()];
   const checkName = (name: string) => {
-    if (!columns.has(name)) throw unknownName('column', name, names);
+    if (!columns.has(name)) throw unknownName('column', name, names, nearestColumn(name, names));
   };
   for (const [name, channel] of Object.entries({ x, y, color })) {
     if (channel === undefined || (name === 'y' && mark === 'ecdf')) continue;
-    const { field, aggregate } = channelOptions(channel);
+    const { field, aggregate, interval } = channelOptions(channel);
+    interval?.forEach(checkName);
     if (field !== undefined) checkName(field);
     else if (aggregate !== 'count')
       throw new UserError(`${name} has no column\nThere are: ${names.join(', ')}`);

@@ -65,16 +65,22 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
     const offsets = { dx: { expr: `datum['${DX}']` }, dy: { expr: `datum['${DY}']` } };
     return result(offsets, {}, hidden > 0 ? [`No room for ${hidden} of ${values.length} labels.`] : []);
   }
+  const scales = measured.isIndependent ? equalIn(values, facetsOf(options)) : [values];
+  for (const rowsOnScale of scales) placeAtEnds(options, measured, rowsOnScale);
+  const style = valueAxis === 'x' ? { align: 'left', dx: 7 } : { baseline: 'bottom', dy: -4 };
+  return result(style, { [valueAxis]: { ...centre[valueAxis], field: END } });
+}
+
+function placeAtEnds({ mark, points }: Options, measured: PlotChannel, values: DataRow[]): void {
+  const isLength = mark === 'bar' || mark === 'rule';
   const [min, max] = measured.domain ?? [isLength ? 0 : -Infinity, Infinity];
   const endOf = (numbers: readonly number[]) => numbers.reduce((a, b) => Math.max(a, b), min);
   // beside the last dot of its bar, a label would be taken for the value of that dot
-  const commonEnd = isLength && options.points ? endOf(numbersOn(measured, values)) : undefined;
+  const commonEnd = isLength && points ? endOf(numbersOn(measured, values)) : undefined;
   for (const row of values) {
     const numbers = drawnNumbers(measured, row);
     row[END] = numbers.length > 0 ? Math.min(max, commonEnd ?? endOf(numbers)) : null;
   }
-  const style = valueAxis === 'x' ? { align: 'left', dx: 7 } : { baseline: 'bottom', dy: -4 };
-  return result(style, { [valueAxis]: { ...centre[valueAxis], field: END } });
 }
 
 const HEAT_MAP_PX = { character: 6.5, max: 2000 };
@@ -127,7 +133,7 @@ function textOf(value: unknown): string {
 /** Gives each row the offset of its label. Returns the number of labels that had no room, and were removed. */
 function placeBesidePoints(options: Options, { values, x, y }: DrawnRows): number {
   const [width, height] = [panelWidth(options, values), options.height ?? USUAL_HEIGHT_PX];
-  const [across, up] = [shareOfAxis(x, values), shareOfAxis(y, values)];
+  const [across, up] = [shareInPanel(options, x, values), shareInPanel(options, y, values)];
   const drawn = values.filter((row) => Number.isFinite(across(row) + up(row)));
   const positionOf = (row: DataRow) => [width * across(row), height * (1 - up(row))] as const;
   const errorBar = (row: DataRow, { field }: PlotChannel) => {
@@ -152,6 +158,15 @@ function placeBesidePoints(options: Options, { values, x, y }: DrawnRows): numbe
     }
   }
   return hidden;
+}
+
+function shareInPanel(options: Options, channel: PlotChannel, values: DataRow[]): (row: DataRow) => number {
+  if (!channel.isIndependent) return shareOfAxis(channel, values);
+  const facets = facetsOf(options);
+  return (row) => {
+    const panel = values.filter((other) => facets.every((field) => other[field] === row[field]));
+    return shareOfAxis(channel, panel)(row);
+  };
 }
 
 /** Estimates how far along its axis a row lies, from 0 to 1. Vega rounds the ends of a linear axis a little outwards. */

@@ -1,24 +1,21 @@
 /** What a plot draws behind and over its marks: a shaded range, intervals, single values, reference lines and labels. */
 import { UserError } from '../common/errors.js';
 import type { DrawnRows } from './drawn-rows.js';
-import { spreadFields, vegaName } from './encoding.js';
+import { logEnds, numbersOn, spreadFields, vegaName } from './encoding.js';
 import type { Encoding } from './plot-axes.js';
 import { labelled } from './plot-labels.js';
-import { type PlotOptions, referenceAt } from './plot-options.js';
+import { AXES, type Axis, type PlotOptions, referenceAt } from './plot-options.js';
 import { shadeLayers } from './plot-shade.js';
 import type { DataRow } from './rows.js';
 import { MIDDLE } from './side-by-side.js';
 
 type Options = PlotOptions<DataRow>;
-type Axis = 'x' | 'y';
 
 interface Layer {
   transform?: object[];
   mark: object;
   encoding: Encoding;
 }
-
-const AXES = ['x', 'y'] as const;
 
 export function withLayers(main: Layer, options: Options, rows: DrawnRows, valueAxis?: Axis) {
   const centre = centreOf(main.encoding, rows, valueAxis);
@@ -30,9 +27,9 @@ export function withLayers(main: Layer, options: Options, rows: DrawnRows, value
   const aggregated = AXES.filter((axis) => rows[axis].aggregate);
   const hasInterval = (axis: Axis) =>
     rows.values.some((row) => row[spreadFields(rows[axis].field).low] != null);
-  const intervals = aggregated
-    .filter(hasInterval)
-    .map((axis) => intervalLayer(axis, main, coloured, options, rows));
+  const intervals = AXES.filter(hasInterval).map((axis) =>
+    intervalLayer(axis, main, coloured, options, rows),
+  );
   const labels = options.labels ? labelled(options, rows, centre, valueAxis) : undefined;
   const layers: Layer[] = [
     ...shadeLayers(options, centre['x'] ?? {}),
@@ -63,13 +60,13 @@ function centreOf(main: Encoding, rows: DrawnRows, valueAxis?: Axis): Encoding {
 
 function intervalLayer(axis: Axis, main: Layer, centre: Encoding, options: Options, rows: DrawnRows): Layer {
   const { mark, order, interval } = options;
-  const hasTwoMeans = AXES.every((one) => rows[one].aggregate);
+  const hasTwoMeans = AXES.every((name) => rows[name].aggregate || rows[name].interval);
   const runsAlongAxis = (mark === 'line' || mark === 'area') && order === undefined && !hasTwoMeans;
   if (interval === 'band' && !runsAlongAxis)
     throw new UserError(`only a line along an axis has a band: use interval: 'bars'`);
   const { low, high } = spreadFields(vegaName(rows[axis].field));
   // an interval may reach 0, which a logarithmic axis does not have
-  const start = rows[axis].scale === 'log' ? Object(main.encoding[axis]?.['scale']).domain[0] : undefined;
+  const start = rows[axis].scale === 'log' ? logStart(axis, main, rows) : undefined;
   const raised = { calculate: `isValid(datum['${low}']) ? max(datum['${low}'], ${start}) : null`, as: low };
   const band = { type: 'area', opacity: 0.2, orient: axis === 'x' ? 'horizontal' : 'vertical' };
   const bars = { type: 'rule', strokeWidth: 1.2, opacity: hasTwoMeans ? 0.35 : 1 };
@@ -78,6 +75,11 @@ function intervalLayer(axis: Axis, main: Layer, centre: Encoding, options: Optio
     mark: runsAlongAxis && interval !== 'bars' ? band : bars,
     encoding: { ...centre, [axis]: { ...centre[axis], field: low }, [`${axis}2`]: { field: high } },
   };
+}
+
+function logStart(axis: Axis, main: Layer, rows: DrawnRows): number {
+  const { domain = logEnds(numbersOn(rows[axis], rows.values)) } = Object(main.encoding[axis]?.['scale']);
+  return domain[0];
 }
 
 /** A box plot has no aggregated axes: its rows are the single values. */

@@ -10,14 +10,13 @@ import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { numberOf, spreadFields } from './encoding.js';
 import { valueAxisOf } from './panel.js';
 import { outOf } from './plot-notes.js';
-import { channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
+import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions } from './plot-options.js';
 import type { Columns, DataRow } from './rows.js';
 
 type Options = PlotOptions<DataRow>;
 
-const AXES = ['x', 'y'] as const;
-
-const needsMean = ({ interval, baseline }: Options) => Boolean(interval) || baseline !== undefined;
+const needsMean = (options: Options) =>
+  (Boolean(options.interval) && !hasIntervalColumns(options)) || options.baseline !== undefined;
 const needsAggregate = (options: Options) =>
   needsMean(options) || (options.points && options.mark !== 'boxplot');
 
@@ -162,7 +161,7 @@ export function meanNotes({ groups }: DrawnRows, columns: Columns, options: Opti
   if (!needsMean(options)) return gaps;
   const differs = (field: string) =>
     groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
-  const mixed = ['setting', 'kind'].filter(differs);
+  const mixed = ['setting', 'kind', 'metric'].filter(differs);
   const averaged = AXES.map((axis) => channelOptions(options[axis])).filter(({ aggregate }) => aggregate);
   const isSingle = (rows: readonly number[]) =>
     averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, rows)).length === 1);

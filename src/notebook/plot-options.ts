@@ -16,16 +16,23 @@ export const LEGENDS = [
   'none',
 ] as const;
 export const SORTS = ['ascending', 'descending', 'x', '-x', 'y', '-y'] as const;
+export const AXES = ['x', 'y'] as const;
+export const INDEPENDENT = [...AXES, 'both', 'none'] as const;
+
+export type Axis = (typeof AXES)[number];
+
+/** Editors complete the names of the columns. Any other name compiles too, because `plot` explains it better than the compiler does. */
+type Column<R> = (keyof R & string) | (string & {});
 
 /** A value that names a bar, a colour or a panel. */
 export type Name = string | number | boolean;
 
 /** What x, y or the colour shows: the name of a column, or a column with options. */
 export type Channel<R> =
-  | (keyof R & string)
+  | Column<R>
   | {
       /** The name of the column. It may be left out if `aggregate` is `count`. */
-      readonly field?: keyof R & string;
+      readonly field?: Column<R>;
       readonly title?: string | null;
       /**
        * Default: `linear` for numbers, `time` (in UTC) for dates, otherwise `nominal`, which keeps the order of the rows.
@@ -38,6 +45,8 @@ export type Channel<R> =
       readonly bin?: boolean | number;
       /** Combines all rows that are equal in the other channels into one value. */
       readonly aggregate?: (typeof AGGREGATES)[number];
+      /** The two columns that hold the ends of each row's error bar, such as `['ci_low', 'ci_high']`. */
+      readonly interval?: readonly [Column<R>, Column<R>];
       /** The two ends of an axis of numbers. Marks beyond them are cut off. */
       readonly domain?: readonly [number, number];
       /** The numbers that are written along an axis, or along a legend of numbers. */
@@ -75,11 +84,11 @@ export interface PlotOptions<R> {
    */
   readonly baseline?: Name;
   /** Writes its value at each bar or point, or that of a column. */
-  readonly labels?: boolean | (keyof R & string);
+  readonly labels?: boolean | Column<R>;
   /** Shades a range of x, such as the time of a fault. Its ends are numbers or columns. Without `to`, it lasts to the end. */
   readonly shade?: {
-    readonly from: number | (keyof R & string);
-    readonly to?: number | (keyof R & string);
+    readonly from: number | Column<R>;
+    readonly to?: number | Column<R>;
     readonly label?: string;
   };
   /** Joins a line across missing rows. Default: where its points are evenly spaced, it breaks at a missing one. */
@@ -90,13 +99,13 @@ export interface PlotOptions<R> {
    */
   readonly stack?: boolean;
   /** The order in which a line joins its points, for a curve that bends back: that of a column, or of the `rows`. Default: along the axis. */
-  readonly order?: (keyof R & string) | 'rows';
+  readonly order?: Column<R> | 'rows';
   /** Draws a small plot for each value of a column. `row` and `column` make a grid, with a small plot for each pair of values. */
-  readonly facet?:
-    | (keyof R & string)
-    | { readonly row?: keyof R & string; readonly column?: keyof R & string };
+  readonly facet?: Column<R> | { readonly row?: Column<R>; readonly column?: Column<R> };
   /** If `facet` is the name of a column: how many small plots are side by side. Default: 3. */
   readonly columns?: number;
+  /** The axes on which each small plot has its own scale. Default: a linear axis of absolute values if `facet` is `kind` or `metric`. */
+  readonly independent?: (typeof INDEPENDENT)[number];
   readonly title?: string;
   /** The width of the whole picture: `full` (a page, the default), `column` (a text column of a paper), `slide`, `84mm`, or px. */
   readonly width?: Width | number | (string & {});
@@ -122,4 +131,8 @@ export function facetsOf({ facet }: PlotOptions<DataRow>): string[] {
     : facet
       ? [facet]
       : [];
+}
+
+export function hasIntervalColumns(options: PlotOptions<DataRow>): boolean {
+  return AXES.some((axis) => channelOptions(options[axis]).interval);
 }

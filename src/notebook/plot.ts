@@ -4,27 +4,28 @@ import type { Spec } from '../figures/parts/figure.js';
 import type { Theme } from '../figures/render/theme.js';
 import { isMissing } from '../frames/values.js';
 import { withinBinnedDomains } from './binned-domain.js';
-import { columnTitle } from './column-titles.js';
 import { type Drawing, type PendingDrawing, pendingDrawing } from './drawing.js';
-import { drawnRows } from './drawn-rows.js';
-import { distinctValues, numberOf, vegaName } from './encoding.js';
+import { type DrawnRows, drawnRows } from './drawn-rows.js';
+import { numberOf, vegaName } from './encoding.js';
 import { plotTooltips } from './interactive/meanings.js';
 import type { Tooltips } from './interactive/tooltips.js';
-import { panelOf } from './panel.js';
+import { panelOf, valueAxisOf } from './panel.js';
 import { checkColumns, checkOptions } from './plot-checks.js';
 import { plotCsv } from './plot-csv.js';
 import { cumulativeRows } from './plot-cumulative.js';
+import { withFacets, withIndependentAxes } from './plot-facets.js';
+import { impliedIntervals, intervalNotes, withIntervalColumns } from './plot-intervals.js';
 import { widthForCellLabels } from './plot-labels.js';
 import { impliedMean, meanNotes, withSpread } from './plot-means.js';
 import { renamed, sorted } from './plot-names.js';
 import { cutOffNotes, missingNotes } from './plot-notes.js';
 import { channelOptions, type PlotOptions, plotWidth } from './plot-options.js';
+import { withRoleColours } from './plot-roles.js';
 import { withShadeEnds } from './plot-shade.js';
-import { columnsByAnyName, type DataRow, type RowOfTable, type TableLike } from './rows.js';
+import { withPairedSources } from './plot-sources.js';
+import { withTrialsAsCategories } from './plot-trials.js';
+import { type Columns, columnsByAnyName, type DataRow, type RowOfTable, type TableLike } from './rows.js';
 import { drawPlotSpec, emptyPlot } from './vega-lite.js';
-
-/** The gap in px below the title of each panel in a faceted plot. Our style puts the title of the y axis above a panel, into this gap. */
-const FACET_LABEL_PADDING_PX = 18;
 
 /** What `panels` needs to draw a plot again. */
 export interface PlotSource {
@@ -60,25 +61,19 @@ async function drawPlot<T extends TableLike>(
   checkOptions(asked);
   const { title = '' } = options;
   if ([...given.values()].every(({ length }) => length === 0)) return emptyPlot(title);
-  checkColumns(asked, given);
-  const within = withinBinnedDomains(given, asked);
-  const { columns, options: named } = renamed(within.columns, asked);
-  const untyped = await impliedMean(columns, named);
+  const paired = withPairedSources(given, asked);
+  checkColumns(asked, paired);
+  const within = withinBinnedDomains(paired, asked);
+  const { columns, options: named } = renamed(within.columns, withTrialsAsCategories(paired, asked));
+  const implied = await impliedMean(columns, impliedIntervals(columns, named));
   for (const name of ['x', 'y', 'color'] as const) {
-    const { field, scale, aggregate } = channelOptions(untyped[name] ?? {});
+    const { field, scale, aggregate } = channelOptions(implied[name]);
     const column = field === undefined ? undefined : columns.get(field);
     if (field === undefined || !column) continue;
     if (name !== 'color' && column.every(isMissing)) return emptyPlot(title, `no value in ${field}`);
-    if (scale === 'log' && (!aggregate || untyped.points)) requireLogValues(field, column);
+    if (scale === 'log' && (!aggregate || implied.points)) requireLogValues(field, column);
   }
-  const combined =
-    untyped.mark === 'ecdf' ? cumulativeRows(columns, untyped) : await drawnRows(columns, untyped);
-  const rows = sorted(withSpread(combined, columns, untyped), untyped);
-  for (const channel of [rows.x, rows.y, rows.color]) {
-    if (channel?.scale !== 'log' || !channel.aggregate) continue;
-    const aggregates = rows.values.map((row) => row[channel.field]);
-    requireLogValues(channel.field, aggregates);
-  }
+  const { rows, options: untyped } = withRoleColours(await rowsToDraw(columns, implied), implied);
   const shaded = withShadeEnds(rows, columns, untyped);
   const inColour = panelOf(untyped, shaded, false);
   const specFor = (theme?: Theme) => {
@@ -86,11 +81,12 @@ async function drawPlot<T extends TableLike>(
     const vegaRows = values.map((row) =>
       Object.fromEntries(Object.entries(row).map(([name, value]) => [vegaName(name), value])),
     );
-    return { ...withFacets(panel, untyped, values), data: { values: vegaRows } };
+    return { ...withFacets(panel, untyped, { ...rows, values }), data: { values: vegaRows } };
   };
   const allNotes = [
     ...missingNotes(columns, untyped, rows),
     ...meanNotes(rows, columns, untyped),
+    ...intervalNotes(rows),
     ...within.notes,
     ...cutOffNotes(rows, untyped),
     ...inColour.notes,
@@ -100,29 +96,24 @@ async function drawPlot<T extends TableLike>(
   const drawing = await drawPlotSpec(
     (theme) => ({ ...specFor(theme), ...(notes.length > 0 && { title: noteBelow(notes) }) }) as Spec,
     { width: plotWidth(asked) ?? widthForCellLabels(untyped, rows), title },
-    { tooltips, zooms: true },
+    { tooltips, zooms: !rows.x.isIndependent },
     () => plotCsv(rows),
   );
   plotSources.set(drawing, { options: untyped, specFor, notes, tooltips });
   return drawing;
 }
 
-function withFacets(
-  panel: object,
-  { facet, columns = 3, labels }: PlotOptions<DataRow>,
-  values: DataRow[],
-): object {
-  if (!facet) return panel;
-  const facetBy = (field: string) => {
-    const title = columnTitle(field) ?? field;
-    return { field: vegaName(field), title, type: 'nominal', sort: distinctValues(field, values) };
-  };
-  // labels raise the title of the y axis
-  const header = { labelPadding: FACET_LABEL_PADDING_PX * (labels ? 1.6 : 1) };
-  if (typeof facet === 'string') return { facet: { ...facetBy(facet), header }, columns, spec: panel };
-  const { row, column } = facet;
-  const grid = { row: row && facetBy(row), column: column && { ...facetBy(column), header } };
-  return { facet: grid, spec: panel };
+async function rowsToDraw(columns: Columns, options: PlotOptions<DataRow>): Promise<DrawnRows> {
+  const combined =
+    options.mark === 'ecdf' ? cumulativeRows(columns, options) : await drawnRows(columns, options);
+  const withIntervals = withIntervalColumns(withSpread(combined, columns, options), columns, options);
+  const rows = sorted(withIntervals, options);
+  for (const channel of [rows.x, rows.y, rows.color]) {
+    if (channel?.scale !== 'log' || !channel.aggregate) continue;
+    const aggregates = rows.values.map((row) => row[channel.field]);
+    requireLogValues(channel.field, aggregates);
+  }
+  return withIndependentAxes(rows, options, valueAxisOf(rows));
 }
 
 function requireLogValues(field: string, column: readonly unknown[]): void {

@@ -8,11 +8,11 @@ import type { Meaning, Tooltips } from './tooltips.js';
 export function plotTooltips(rows: DrawnRows, { interval, labels, order }: PlotOptions<DataRow>): Tooltips {
   const meaningOf = (drawn: string, [axis]: string): Meaning | undefined => {
     if (axis !== 'x' && axis !== 'y') return undefined;
-    const { aggregate, bins } = rows[axis];
+    const { aggregate, bins, interval: intervalColumns } = rows[axis];
     const field = vegaName(rows[axis].field);
     const { low, high, singles } = spreadFields(field);
     if (drawn === singles) return { fields: [singles], remark: 'single value' };
-    if (interval && aggregate && [field, low].includes(drawn))
+    if (interval && (aggregate || intervalColumns) && [field, low].includes(drawn))
       return { fields: [field], interval: { low, high } };
     const isMovedAside = ['(from)', '(middle)', '(to)'].includes(drawn);
     if (isMovedAside) return { fields: [field], remark: bins && 'middle of the bin' };
