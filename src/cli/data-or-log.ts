@@ -1,14 +1,12 @@
-import { readdirSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '../common/errors.js';
-import { scratchFolder } from '../common/files.js';
-import { refuseArchive } from '../dataset/archives.js';
-import { isDataset } from '../dataset/places.js';
+import { isLog } from '../dataset/places.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
 import { DATABASE_OPTION } from './options.js';
 import { printAside } from './terminal.js';
+
+export { isLog };
 
 export const FILE_HEADING = 'If --data is a results file:';
 
@@ -40,15 +38,6 @@ export interface ChosenData extends Disposable {
   answers?: string;
 }
 
-/** Whether `--data` names what has to be ingested: a file, or a folder with files that is no dataset. @throws UserError if it names an archive */
-export function isLog(data: string | undefined): data is string {
-  if (data !== undefined) refuseArchive(data);
-  if (data === undefined) return false;
-  const stats = statSync(data, { throwIfNoEntry: false });
-  if (!stats?.isDirectory()) return stats?.isFile() === true;
-  return !isDataset(data) && readdirSync(data).length > 0;
-}
-
 /** Returns the dataset that `--data` names. Of a log, it makes one that lasts until it is disposed of, and has the name of the file. */
 export async function chooseData(options: DataOptions): Promise<ChosenData> {
   const given = logOptions().filter((option) => Reflect.get(options, option.attributeName()) !== undefined);
@@ -61,24 +50,20 @@ export async function chooseData(options: DataOptions): Promise<ChosenData> {
     );
   }
   const { interruptible } = await import('../common/interrupt.js');
-  const { ingest } = await import('../ingest/ingest.js');
+  const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
   const { withDataset } = await import('../compat/open.js');
   const { answersOfRuns } = await import('../answers/answers-of-runs.js');
-  const { path: folder, [Symbol.dispose]: remove } = await scratchFolder();
-  const paths = [options.data];
-  const out = join(folder, basename(resolve(options.data)).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
+  const path = options.data;
   const told = Object.fromEntries(
     given.map((one) => [one.attributeName(), Reflect.get(options, one.attributeName())]),
   );
+  const { folder, notes, remove } = await interruptible((signal) => temporaryDataset(path, told, signal));
+  for (const note of notes) printAside(`note: ${note}\n`);
   try {
-    const { notes, runs } = await interruptible((signal) => ingest({ ...told, paths, out, signal }));
-    for (const { about, note } of notes) printAside(`note: ${about}: ${note}\n`);
-    for (const { run_id, status_reason } of runs.filter(({ status }) => status === 'failed'))
-      printAside(`note: ${run_id}: failed: ${status_reason}\n`);
     return {
-      data: out,
+      data: folder,
       database: undefined,
-      answers: await withDataset(out, answersOfRuns),
+      answers: await withDataset(folder, answersOfRuns),
       [Symbol.dispose]: remove,
     };
   } catch (error) {

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, normalize, posix, relative, resolve, sep } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { isCheckout, packagePath, packageRoot } from '../common/paths.js';
@@ -20,6 +20,15 @@ export function figuresFolder(data: string): string {
 export function isDataset(folder: string): boolean {
   restoreIfHidden(folder);
   return existsSync(join(folder, PACKAGE_FILE));
+}
+
+/** Whether a path names what has to be ingested: a file, or a folder with files that is no dataset. @throws UserError if it names an archive */
+export function isLog(data: string | undefined): data is string {
+  if (data !== undefined) refuseArchive(data);
+  if (data === undefined) return false;
+  const stats = statSync(data, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats?.isFile() === true;
+  return !isDataset(data) && readdirSync(data).length > 0;
 }
 
 export function findDataset(folder: string): string | undefined {

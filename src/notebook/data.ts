@@ -1,13 +1,14 @@
-import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { closestName, UserError, unknownName } from '../common/errors.js';
-import { openDataset as open, withDataset } from '../compat/open.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { withDataset } from '../compat/open.js';
 import { QUERY_TABLES } from '../compat/tables.js';
 import type { Dataset, QueryParameters } from '../dataset/open.js';
-import { EXAMPLE, findDataset, listDatasets, REFERENCE, refuseLeftOutOfPackage } from '../dataset/places.js';
+import { EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
 import { type FigureName, figures, figuresOf } from '../figures/index.js';
+import type { ResultsOptions } from '../ingest/temporary-dataset.js';
 import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
+import { type Defaults, defaultsOf } from '../results/performance/defaults.js';
 import type { Rows } from './declarations.js';
 import {
   type Drawing,
@@ -17,6 +18,8 @@ import {
   pendingDrawing,
 } from './drawing.js';
 import type { Frame } from './frame.js';
+import { nearestColumn } from './nearest-column.js';
+import { openData } from './open-data.js';
 
 /** `sql` and `query` refuse queries with more rows than this. A million rows take about a gigabyte. */
 const MAX_ROWS = 1_000_000;
@@ -40,6 +43,9 @@ export interface Data extends Omit<Dataset, 'frame'> {
     parameters?: QueryParameters,
   ): Promise<Frame<R>>;
 
+  /** Returns the operation type and load with the most configurations, so that a notebook can run on any data. */
+  defaults(): Promise<Defaults>;
+
   /** Draws a figure from this dataset. `show` displays it. @throws UserError if there is no such figure */
   figure(name: FigureName | (string & {}), options?: DrawingOptions): PendingDrawing;
 }
@@ -52,16 +58,18 @@ export function defaultDataset(fallback = REFERENCE): string {
 }
 
 /**
- * Opens a dataset for queries, frames and figures.
- * @param folder a path, relative to the notebook or to a folder above it. Default: the environment variable DATASET, else data/reference,
+ * Opens a dataset, or a file or folder of results, for queries, frames and figures.
+ * @param path relative to the notebook or to a folder above it. Default: the environment variable DATASET, else data/reference,
  *   else the example that comes with the package
- * @throws UserError if there is no dataset
+ * @param resultsOptions as for `ingest`. A dataset takes only `database`, which keeps the runs of that system
+ * @throws UserError if there is no such data, or if it cannot be read
  */
-export async function openDataset(folder?: string): Promise<Data> {
-  // even beside a small dataset, a cell may query large files
-  const dataset = await open(resolveDataset(folder ?? announcedDefault()), {
-    threads: String(availableParallelism()),
-  });
+export function openDataset(path: string | undefined, resultsOptions: ResultsOptions): Promise<Data>;
+/** Opens a dataset, or a file or folder of results. The path is relative to the notebook, or to a folder above it. */
+export function openDataset(path?: string): Promise<Data>;
+// the second signature lets `paths.map(openDataset)` compile
+export async function openDataset(path?: string, resultsOptions: ResultsOptions = {}): Promise<Data> {
+  const dataset = await openData(path ?? announcedDefault(), resultsOptions);
   openDatasets.add(dataset);
   let hasWarned = false;
   const answer = async <A>(result: Promise<A>, text: string, parameters?: QueryParameters): Promise<A> => {
@@ -83,6 +91,7 @@ export async function openDataset(folder?: string): Promise<Data> {
     ...dataset,
     query: query as Data['query'],
     sql: query as Data['sql'],
+    defaults: () => defaultsOf(dataset),
     close: () => {
       openDatasets.delete(dataset);
       dataset.close();
@@ -115,16 +124,6 @@ async function drawByName(dataset: Dataset, name: string, options: DrawingOption
   return options.database === undefined ? draw(dataset) : withDataset(dataset.folder, draw, options.database);
 }
 
-/** Finds a dataset in the current folder or in one above it. @throws UserError if there is none */
-export function resolveDataset(folder: string): string {
-  const path = findDataset(folder);
-  if (path) return path;
-  refuseLeftOutOfPackage(folder);
-  throw new UserError(
-    `no dataset in ${resolve(folder)}, nor in ${folder} relative to any parent folder\nExpected: a folder that "npm run ingest" made\nThere are: ${listDatasets().join(', ')}`,
-  );
-}
-
 /** Replaces the error of a failed query by a short `UserError` that does not repeat the query. */
 function explainErrors<A>(result: Promise<A>, text: string, parameters: object = {}): Promise<A> {
   return result.catch((cause: unknown) => {
@@ -150,8 +149,7 @@ const UNKNOWN_COLUMN = /(?:Referenced column|a column named) "(\w+)".*(?:\nCandi
 function columnHint(column: string, candidates: readonly string[]): string {
   const owners = QUERY_TABLES.filter(({ columns }) => columns.some(({ name }) => name === column));
   if (owners.length > 0) return ` (it is in ${owners.map(({ name }) => name).join(', ')})`;
-  const suggestion =
-    candidates.find((name) => name.startsWith(`${column}_`)) ?? closestName(column, candidates);
+  const suggestion = nearestColumn(column, candidates);
   return suggestion ? ` (did you mean ${suggestion}?)` : '';
 }
 

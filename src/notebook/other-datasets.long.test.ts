@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
@@ -16,6 +18,23 @@ test('every notebook runs on single trials, which have no intervals', async (con
 
 test('every notebook runs on a campaign with the client', async (context) => {
   await runOn((await openClientDataset(context)).folder);
+});
+
+test('a table of totals is drawn by every notebook that needs no requests', async (context) => {
+  const path = join(temporaryFolder(context), 'results.csv');
+  const lines = [
+    'fault,role,threads,ops_per_sec,avg_latency_us',
+    'none,,1,900,1100',
+    'none,,8,4400,1800',
+    'crash,leader,8,2300,3400',
+    'crash,follower,8,4000,2000',
+  ];
+  writeFileSync(path, `${lines.join('\n')}\n`);
+  const withPlots = (await runOn(path)).filter(({ text }) => text.includes('image/png'));
+  assert.deepEqual(
+    withPlots.map(({ name }) => name.slice(0, 2)),
+    ['00', '01', '02', '03', '04', '06'],
+  );
 });
 
 test('a section without data says so', async (context) => {

@@ -1,10 +1,11 @@
-import { cpSync, existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { execa } from 'execa';
 import { unknownName } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import { say } from '../common/say.js';
+import { copyNotebooks } from './copy-notebooks.js';
 import type { ExecutionResult } from './execute.js';
 import { type Cell, type Notebook, readNotebook, sourceOf, withOutputs, writeNotebook } from './ipynb.js';
 import { MODULE_PATHS, NODE_FLAGS } from './module-resolution.js';
@@ -32,7 +33,7 @@ export interface RunOptions {
 export function ensureNotebooksFolder(): string {
   const folder = resolve('notebooks');
   if (!existsSync(folder)) {
-    cpSync(packagePath('notebooks'), folder, { recursive: true });
+    copyNotebooks(folder);
     say(`copied the notebooks of dqlite-reliability to ${folder}`);
   }
   return folder;

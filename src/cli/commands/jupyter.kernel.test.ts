@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { test, vi } from 'vitest';
 import { freePorts } from '../../../collect/runtimes/parts/free-ports.js';
@@ -6,7 +8,7 @@ import { packagePath } from '../../common/paths.js';
 import { KERNEL } from '../../notebook/kernel-spec.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 
-test('a new notebook gets the project’s kernel, and Ctrl-C stops Jupyter with its kernels', async (context) => {
+test('Jupyter serves the project’s kernel and the linked manual, until Ctrl-C stops it with its kernels', async (context) => {
   const cwd = temporaryFolder(context);
   const [port] = await freePorts('127.0.0.1', 1);
   const args = [packagePath('dist/src/cli/main.js'), 'jupyter', '--no-browser', `--port=${port}`];
@@ -17,6 +19,11 @@ test('a new notebook gets the project’s kernel, and Ctrl-C stops Jupyter with 
   const answer = await vi.waitFor(start, { timeout: 120_000, interval: 200 });
   const kernel = (await answer.json()) as { id: string; name: string };
   assert.equal(kernel.name, KERNEL);
+
+  const notebook = readFileSync(join(cwd, 'notebooks/01-tour.ipynb'), 'utf8');
+  const [, link] = /\[data dictionary\]\(([^)#]+)/.exec(notebook) ?? [];
+  const page = await fetch(`http://127.0.0.1:${port}/api/contents/notebooks/${link}?token=test`);
+  assert.match(await page.text(), /performance_summary/);
 
   // as a terminal does, to the whole group
   process.kill(-command.pid!, 'SIGINT');

@@ -1,19 +1,24 @@
+import { basename, dirname } from 'node:path';
+import { type DataOptions, FILE_HEADING } from '../data-or-log.js';
 import { examples } from '../examples.js';
+import { addLogOptions } from '../log-options.js';
 import type { DefineCommand } from '../options.js';
 import { Exit, printAside } from '../terminal.js';
-import { notebookDataset } from './notebooks.js';
+import { NOTEBOOK_DATA_HELP, notebookData } from './notebooks.js';
 
 const STOP_WITHIN_MS = 30_000;
 
 export const jupyter: DefineCommand = (program) => {
-  program
+  const command = program
     .command('jupyter')
     .description('explore the data in Jupyter, which is installed if it is missing')
-    .option('--data <dir>', 'dataset to use; default: $DATASET if set, else each notebook’s own default')
+    .option('--data <dir>', NOTEBOOK_DATA_HELP)
     .option('--port <number>', 'port for Jupyter')
     .option('--no-browser', 'only print the address, to connect from VS Code or another machine')
-    .configureHelp(examples('npm run jupyter -- --data data/reference'))
-    .action(async (options: { data?: string; port?: string; browser: boolean }) => {
+    .configureHelp(
+      examples('npm run jupyter -- --data data/reference', 'npm run jupyter -- --data results.csv'),
+    )
+    .action(async (options: DataOptions & { port?: string; browser: boolean }) => {
       const { execa } = await import('execa');
       const { interruptible } = await import('../../common/interrupt.js');
       const { installLocalKernel, KERNEL } = await import('../../notebook/kernel-spec.js');
@@ -21,24 +26,27 @@ export const jupyter: DefineCommand = (program) => {
       const { thisHost } = await import('../../setup/host.js');
       const { jupyterCommand } = await import('../../setup/jupyter.js');
       const { setUp } = await import('../../setup/setup.js');
-      const dataset = await notebookDataset(options.data);
+      using chosen = await notebookData(options);
       await setUp('jupyter');
       const environment = await installLocalKernel();
       const { program, path } = jupyterCommand(thisHost());
+      const folder = ensureNotebooksFolder();
       const args = [
-        `--notebook-dir=${ensureNotebooksFolder()}`,
+        // Jupyter opens no link that leaves its root, and the notebooks link to the manual
+        `--notebook-dir=${dirname(folder)}`,
+        ...startPageOptions(program, basename(folder)),
         `--MultiKernelManager.default_kernel_name=${KERNEL}`,
         ...(options.browser ? [] : ['--no-browser']),
         ...(options.port ? [`--port=${options.port}`] : []),
         ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
       ];
       printAside(
-        `the notebooks use ${dataset ?? 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
+        `the notebooks use ${options.data || process.env['DATASET'] || 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
       );
       // in a session of its own, Jupyter gets a single signal. A second one would end it before it has stopped its kernels
       const { exitCode = 1 } = await interruptible((cancelSignal) =>
         execa(program, args, {
-          env: { ...environment, DATASET: dataset, PATH: path },
+          env: { ...environment, DATASET: chosen?.data, PATH: path },
           stdio: ['ignore', 'inherit', 'inherit'],
           // Windows would open a second console, and has no signal that lets a process clean up. There, Jupyter gets Ctrl-C itself
           ...(process.platform !== 'win32' && { detached: true, cancelSignal }),
@@ -48,4 +56,11 @@ export const jupyter: DefineCommand = (program) => {
       );
       throw new Exit(exitCode);
     });
+  addLogOptions(command, FILE_HEADING);
 };
+
+function startPageOptions(program: string, folder: string): string[] {
+  if (basename(program).startsWith('jupyter-lab')) return [`--LabApp.default_url=/lab/tree/${folder}`];
+  // Notebook 6 and 7 have different names
+  return ['NotebookApp', 'JupyterNotebookApp'].map((app) => `--${app}.default_url=/tree/${folder}`);
+}

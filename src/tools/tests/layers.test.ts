@@ -66,6 +66,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/compat/tables.ts',
     'src/figures/',
     'src/dataset/places.ts',
+    'src/ingest/temporary-dataset.ts',
     'type src/dataset/',
   ],
   'src/pages/': [

@@ -1,0 +1,28 @@
+import type { Queryable } from '../core/query.js';
+
+/** Values of `performance` with which an analysis of a dataset can start. */
+export interface Defaults {
+  /** The operation type: read, write or request. */
+  kind: string;
+  /** Null if the data does not state it. */
+  workers: number | null;
+  workload: string;
+  /** Throughput, or a latency if the data has no throughput. */
+  metric: string;
+}
+
+const WITHOUT_ROWS: Defaults = { kind: 'read', workers: null, workload: '', metric: 'throughput_per_s' };
+
+/** Chooses the load with the most configurations. Reads are preferred, if they cover more than half as many. */
+export async function defaultsOf(data: Queryable): Promise<Defaults> {
+  const [defaults] = await data.query<Defaults>(`
+    SELECT kind, workers, workload,
+      CASE WHEN count(throughput_per_s) > 0 THEN 'throughput_per_s'
+        WHEN count(mean_ms) > 0 THEN 'mean_ms'
+        WHEN count(p99_ms) > 0 THEN 'p99_ms'
+        ELSE 'p50_ms' END AS metric
+    FROM performance GROUP BY kind, workers, workload
+    QUALIFY 2 * count(DISTINCT setting) > max(count(DISTINCT setting)) OVER ()
+    ORDER BY kind <> 'read', count(DISTINCT setting) DESC, workers DESC, kind, workload`);
+  return defaults ?? WITHOUT_ROWS;
+}
