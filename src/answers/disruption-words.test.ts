@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { impacts } from '../results/derived/impacts.js';
 import { afterFile } from '../tools/testing/after-file.js';
-import { joinedTables } from '../tools/testing/joined-tables.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { outageTable } from './answers-of-configurations.js';
@@ -114,9 +113,9 @@ test('the answers of a run lead with the phrase, and name the most common error'
 
 test('the table of failover tells a run that was down before, and unreadable writes with their error', async () => {
   const table = await failoverTables(data);
-  assert.match(joinedTables(table), /^host failure +already down before the fault +not measured /m);
+  assert.match(table, /^host failure +already down before the fault +not measured /m);
   assert.match(table, /^In dead, requests failed even before the fault/m);
-  assert.match(joinedTables(table), /^cut off from its peers .* 111 unreadable +789 /m);
+  assert.match(table, /^cut off from its peers .* 111 unreadable +789 /m);
   assert.match(table, /unread: 111 .* unreadable.*read: timeout/);
 });
 

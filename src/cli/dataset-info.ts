@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { fitRows, TABLE_FORMATS, TERMINAL_COLUMNS, wrapColumns } from '../answers/tables/formats.js';
+import { fitRows, TABLE_FORMATS, wrapColumns } from '../answers/tables/formats.js';
 import { settingTable } from '../answers/tables/setting.js';
 import { cellText, type FindingsRow, filledColumns } from '../answers/tables/table.js';
 import { adaptCommands } from '../common/adapt-commands.js';
-import { textTable } from '../common/table.js';
+import { TERMINAL_COLUMNS, textTable } from '../common/table.js';
 import { withDataset } from '../compat/open.js';
 import { readDataPackage, type StudyEntry } from '../dataset/datapackage.js';
 import { licenceWords } from '../dataset/licence.js';

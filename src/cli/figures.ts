@@ -4,9 +4,8 @@ import { setFlagsFromString } from 'node:v8';
 import { wrapColumns } from '../answers/tables/formats.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
-import { output } from '../common/output.js';
 import { isCheckout, packagePath } from '../common/paths.js';
-import { TERMINAL_COLUMNS } from '../common/table.js';
+import { rowWidth } from '../common/split-table.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
@@ -275,8 +274,7 @@ async function selectFigures(
 
 function listFigures(): void {
   const indent = ' '.repeat(NAME_WIDTH + 2);
-  // a program that reads the list expects one figure on each line
-  const width = output().stdout.isTTY ? TERMINAL_COLUMNS - indent.length : Infinity;
+  const width = rowWidth() - indent.length;
   for (const { name, question, drawnAs } of figures) {
     const lines = wrapColumns(drawnAs ? `draws ${drawnAs}` : question, width);
     print(`${name.padEnd(indent.length)}${lines.join(`\n${indent}`)}\n`);

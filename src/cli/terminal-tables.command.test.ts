@@ -28,8 +28,12 @@ test('the summary of reproduce fits 100 columns with three systems', async () =>
   assert.doesNotMatch(await withDataset(packagePath('data/shipped/three-systems'), summarise), LONG_LINE);
 });
 
-test('the tables of failover and check continue their columns below, within 100 columns', () =>
+test('the tables of failover and check fit a terminal, and keep their rows whole in a pipe', (context) =>
   withDataset(packagePath('data/shipped/failover'), async (data) => {
+    assert.match(await failoverTables(data), /^crash +down for 7\.2 s .* 0 of 3,320 +3,320 +10$/m);
+    const { isTTY } = process.stdout;
+    context.onTestFinished(() => void Object.assign(process.stdout, { isTTY }));
+    process.stdout.isTTY = true;
     const tables = await failoverTables(data);
     assert.match(tables, /^crash +down for 7\.2 s \(6\.9 to 7\.6\) /m);
     assert.match(tables, /^crash +0 of 3,320 +3,320 +10$/m);

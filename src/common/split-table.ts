@@ -1,3 +1,4 @@
+import { output } from './output.js';
 import { TERMINAL_COLUMNS, textTable } from './table.js';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -8,8 +9,9 @@ const MIN_WRAP_WIDTH = 20;
 export function splitTable(
   columns: readonly string[],
   rows: readonly Row[],
-  { width = TERMINAL_COLUMNS, keyCount = 1 } = {},
+  { width = rowWidth(), keyCount = 1 } = {},
 ): string {
+  if (width === Infinity) return textTable(columns, rows);
   const groups = [columns.slice(0, keyCount + 1)];
   for (const column of columns.slice(keyCount + 1)) {
     const last = groups.at(-1);
@@ -17,6 +19,11 @@ export function splitTable(
     else groups.push([...columns.slice(0, keyCount), column]);
   }
   return groups.map((group) => withLastColumnWrapped(group, rows, width)).join('\n');
+}
+
+/** A program that reads the output expects each row on one line, so only a terminal has a limit. */
+export function rowWidth(): number {
+  return output().stdout.isTTY ? TERMINAL_COLUMNS : Infinity;
 }
 
 function tableWidth(columns: readonly string[], rows: readonly Row[]): number {

@@ -1,7 +1,6 @@
 import { counted } from '../common/counted.js';
 import { indent } from '../common/say.js';
-import { splitTable } from '../common/split-table.js';
-import { TERMINAL_COLUMNS } from '../common/table.js';
+import { rowWidth, splitTable } from '../common/split-table.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import type { CheckedRun } from './check-dataset.js';
 import type { RunVerdict, WitnessOperation } from './judge.js';
@@ -30,7 +29,7 @@ function witnessTable(witness: readonly WitnessOperation[]): string {
     done_ms: one.done_ns === null ? null : one.done_ns / 1e6,
   }));
   const requestColumns = ['operation', 'client', 'node', 'op', 'key', 'argument'] as const;
-  const indentedWidth = TERMINAL_COLUMNS - 4;
+  const indentedWidth = rowWidth() - 4;
   return splitTable([...requestColumns, 'result', 'outcome', 'sent_ms', 'done_ms'], rows, {
     width: indentedWidth,
   });

@@ -1,7 +1,7 @@
 // One table for the terminal, for Markdown and for LaTeX.
 
 import { escapeLatex, footnoteMarks } from '../../common/latex.js';
-import { textTable } from '../../common/table.js';
+import { TERMINAL_COLUMNS, textTable } from '../../common/table.js';
 import { sumOf } from '../../results/core/interval.js';
 import { escapeMarkdown, markdownTable } from './markdown.js';
 import { cellText, type FindingsRow, filledColumns } from './table.js';
@@ -24,7 +24,6 @@ export const TABLE_FORMATS = {
 };
 export type TableFormat = keyof typeof TABLE_FORMATS;
 
-export const TERMINAL_COLUMNS = 100;
 /** What fits across both columns of a paper, and on one page, in `\footnotesize`. */
 const [LATEX_COLUMNS, LATEX_LINES] = [110, 45];
 

@@ -119,10 +119,9 @@ test('a loss that the database allows is told, and the limits make a gate of it'
   const plain = await check('--data', folder);
   assert.equal(plain.exitCode, 0);
   assert.match(plain.stdout, /^lossy .* valid, expected serializability, 50 writes LOST$/m);
-  assert.match(plain.stdout, / serializability( +\d){5}$/m);
   assert.match(
-    plain.stdout.replace(/\n +/g, ' '),
-    / 50 lost writes in 1 run, which the documentation of PostgreSQL allows$/m,
+    plain.stdout,
+    / serializability( +\d){5} +50 lost writes in 1 run, which the documentation of PostgreSQL allows$/m,
   );
   const within = await check('--data', folder, '--max-downtime', '4s', '--max-lost', '50');
   assert.deepEqual(

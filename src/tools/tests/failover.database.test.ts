@@ -10,7 +10,6 @@ import { checkedWritesSql } from '../../dataset/checked-writes.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { setupFingerprintOf } from '../../workflows/fingerprint.js';
 import { runInstalled } from '../testing/installed.js';
-import { joinedTables } from '../testing/joined-tables.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 /** The keys that the trial of the driver, and the wait for a healthy second, write before the load. */
@@ -28,8 +27,7 @@ test('a copy of Valkey’s example loses writes, and Valkey itself has the other
   const { exitCode, stdout, all } = await runInstalled(installation, 'failover', 'valkey.ts', ...options);
 
   assert.match(stdout, /^Valkey with Sentinel, through ioredis 6\.2\.0\n/, all);
-  const [, ...cells] =
-    /^cut off from its peers .* s +([\d,]+) of ([\d,]+) /m.exec(joinedTables(stdout)) ?? [];
+  const [, ...cells] = /^cut off from its peers .* s +([\d,]+) of ([\d,]+) /m.exec(stdout) ?? [];
   const [lost = 0, acknowledged = 0] = cells.map((cell) => Number(cell.replaceAll(',', '')));
   assert.ok(lost > 100, all);
   assert.match(stdout, new RegExp(`Not within the limits:\n.*: ${cells[0]} lost writes, expected at most 0`));

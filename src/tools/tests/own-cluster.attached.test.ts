@@ -5,7 +5,6 @@ import { execaNode } from 'execa';
 import { test } from 'vitest';
 import { withDataset } from '../../compat/open.js';
 import { assertFailoversAgree, assertKeysAgree } from '../testing/agreement.js';
-import { joinedTables } from '../testing/joined-tables.js';
 import { writeOutputFiles } from '../testing/made-up-runs.js';
 import { ownCluster } from '../testing/own-cluster.js';
 
@@ -62,7 +61,7 @@ test('of three processes: the failover times are those of their log, and they ha
 
   const gate = '--max-disruption 4s --max-lost 0';
   const { stdout, all, exitCode } = await cluster.run(`failover db.ts --hit staging --trials 2 ${gate}`);
-  assert.match(joinedTables(stdout), /^leader frozen +down for [12]\.\d s .* 0 of \d+/m, all);
+  assert.match(stdout, /^leader frozen +down for [12]\.\d s .* 0 of \d+/m, all);
   assert.equal(exitCode, 0, all);
   const out = join(cluster.folder, 'failover/db');
   for (const file of ['report.html', 'figures/every-request.png'])
@@ -101,7 +100,7 @@ test('a queue is only written to: its outage is whole, and its lost messages are
     `connect: async () => ({ write }), ${survivors}, faults: { drops: { inject: ${inject}, confirm: async () => isDown() } }`,
   );
   const { stdout, all, exitCode } = await run('failover db.ts --hit staging --trials 1');
-  assert.match(joinedTables(stdout), /^drops +down for .* 10 of \d+/m, all);
+  assert.match(stdout, /^drops +down for .* 10 of \d+/m, all);
   assert.equal(exitCode, 1);
   const [impact] = await withDataset(join(folder, 'failover/db/dataset'), (data) =>
     data.query<{ downtime_s: number }>('SELECT downtime_s FROM impact'),

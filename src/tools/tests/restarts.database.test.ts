@@ -9,7 +9,6 @@ import { withDataset } from '../../compat/open.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { runInstalled } from '../testing/installed.js';
-import { joinedTables } from '../testing/joined-tables.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 vi.setConfig({ testTimeout: 10 * 60_000 });
@@ -42,9 +41,9 @@ test.concurrent('a store that syncs loses none, and comes back by itself from al
   const faults = 'power-cut,all-killed,rolling-restart';
   const { exitCode, all, out } = await failover(t, 'none', '--faults', faults, '--jobs', '3');
   assert.equal(exitCode, 0, all);
-  assert.match(joinedTables(all), /^power cut +down for [\d.]+ s.* after [\d.]+ s +0 of \d+ /m);
-  assert.match(joinedTables(all), /^all killed +down for [\d.]+ s.* after [\d.]+ s +0 of \d+ /m);
-  assert.match(joinedTables(all), /^rolling restart .* 0 of \d+ /m);
+  assert.match(all, /^power cut +down for [\d.]+ s.* after [\d.]+ s +0 of \d+ /m);
+  assert.match(all, /^all killed +down for [\d.]+ s.* after [\d.]+ s +0 of \d+ /m);
+  assert.match(all, /^rolling restart .* 0 of \d+ /m);
   assert.match(all, /the rolling restart waited for the cluster to answer/);
   const [restart] = await withDataset(join(out, 'dataset'), (data) =>
     data.query<{ after_s: number }>(
@@ -62,5 +61,5 @@ test.concurrent('a file that no disk can hold is named, and passes no gate', asy
 
 test.concurrent('a store that does not start by itself is rescued, so that its writes can be counted', async (t) => {
   const { all } = await failover(t, 'stale-lock', '--faults', 'all-killed');
-  assert.match(joinedTables(all), /^all killed +not recovered.* needed a rescue +0 of (\d+) +\1$/m);
+  assert.match(all, /^all killed +not recovered.* needed a rescue +0 of (\d+) +\1$/m);
 });

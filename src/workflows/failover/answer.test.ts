@@ -25,8 +25,9 @@ const tableOf = async (context: TestContext, loads: Record<string, MadeUpLoad>) 
 const cellsOf = (table: string, loss: string) =>
   table
     .split('\n')
-    .filter((line) => line.startsWith(`${loss}  `))
-    .flatMap((line) => line.split(/ {2,}/).slice(1));
+    .find((line) => line.startsWith(`${loss}  `))!
+    .split(/ {2,}/)
+    .slice(1);
 
 test('the table names the system, its client and its promise, and has a row for each loss', async (context) => {
   assert.equal(
