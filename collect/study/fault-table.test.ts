@@ -6,6 +6,8 @@ import { onRoles, parseFaultLevel } from './fault-table.js';
 
 test.for([
   ['network-delay:100', { kind: 'network-delay', amount: 100 }],
+  ['network-delay:50ms', { kind: 'network-delay', amount: 50 }],
+  ['memory-limit:40 MB', { kind: 'memory-limit', amount: 40 }],
   ['memory-limit:25%', { kind: 'memory-limit', share: 0.25 }],
   ['network-loss:2%', { kind: 'network-loss', amount: 2 }],
   ['cpu-limit', { kind: 'cpu-limit', amount: 0.1 }],
@@ -18,6 +20,7 @@ test.for([
   ['crash:2', /has no level/],
   ['network-delay:', /positive number of ms/],
   ['network-delay:5%', /positive number of ms/],
+  ['network-delay:2s', /number of ms .* without another unit/],
   ['memory-limit:150%', /percentage of normal use/],
 ] as const)('--faults %s is refused', ([text, message]) => {
   assert.throws(() => parseFaultLevel(text), message);

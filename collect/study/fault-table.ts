@@ -62,13 +62,14 @@ export function parseFaultLevel(text: string): FaultLevel {
   const [{ usual, shareOf }, { unit }] = [STUDY_FAULTS[kind], FAULTS[kind]];
   if (level === undefined) return { kind, ...usual };
   if (!unit) throw new UserError(`${text}: ${kind} has no level, so write ${kind}`);
-  const value = Number(shareOf || unit === 'percent' ? level.replace(/%$/, '') : level);
+  const bare = level.toLowerCase().endsWith(unit.toLowerCase()) ? level.slice(0, -unit.length) : level;
+  const value = Number(shareOf || unit === 'percent' ? bare.replace(/%$/, '') : bare);
   const isShare = shareOf !== undefined && level.endsWith('%');
   const { min = 0, max, isInteger = false } = isShare ? { max: 100 } : SEVERITY_LIMITS[unit];
   if (value > 0 && value >= min && value <= max && (!isInteger || Number.isInteger(value)))
     return isShare ? { kind, share: value / 100 } : { kind, amount: value };
   throw new UserError(
-    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}${shareOf ? ', or a percentage of normal use such as 50%' : ''}`,
+    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}, without another unit${shareOf ? ', or a percentage of normal use such as 50%' : ''}`,
   );
 }
 
