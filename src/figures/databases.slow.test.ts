@@ -157,8 +157,8 @@ test('five databases get the width of a page unless a width is chosen, and four 
 test('the caption tells the worst fault, the crash, who lost writes, and where service did not come back', () => {
   const caption = databases.caption(FIVE);
   for (const facts of [
-    /^Outage after a fault on the leader\..* 2 trials.* After network cut.* peers, results range from Valkey with failoverDetector \(down for 2\.5\ss\) to PostgreSQL \(10 writes lost in 1 run, down for 17\ss\)/,
-    /crash.* from Valkey with failoverDetector \(down for 1\.7\ss\) to Valkey with Sentinel \(down for 6\.0\ss\)/,
+    /^Outage after a fault on the leader\..* Network cut.* peers\. PostgreSQL: 10 writes lost in 1 run, down for 17 s; Valkey with failoverDetector: down for 2\.5 s.* 2 trials/,
+    /Crash.* Valkey with Sentinel: down for 6\.0 s; Valkey with failoverDetector: down for 1\.7 s/,
     /1 of 5 systems lost.* PostgreSQL/,
     /2 of 30 .*before service recovered/,
   ])

@@ -162,7 +162,7 @@ function outageNotes({ faults, timeline }: Overview): string[] {
 /** The caveats of four plots together would not fit. `withoutNotes` asks for them all the same. */
 function shortCaption(overview: Overview): CaptionParts {
   const parts = caption(overview);
-  return parts.choices.withoutNotes ? parts : { ...parts, notes: outageNotes(overview) };
+  return parts.choices.withoutNotes ? parts : { ...parts, notes: [] };
 }
 
 function spec(overview: Overview, widthPx = COLUMN_PX): Spec {

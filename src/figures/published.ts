@@ -114,8 +114,12 @@ function loadPanel(answer: Beside2022): CurvePanel {
   const [panel] = loadPanels([{ label, points: answer.curve }], THROUGHPUT, 'mean_ms', {});
   const pointsOf = (curve: ReturnType<typeof publishedCurve>) =>
     curve.map(({ reads_per_s, read_mean_ms }) => ({ x: exactly(reads_per_s), y: exactly(read_mean_ms) }));
+  // beside the higher curves of 2022, the middle loads lie too close together for a label each
+  const ownPoints = (panel?.curves[0]?.points ?? []).map((point, i, { length }) =>
+    i === 0 || i === length - 1 ? point : { ...point, text: '' },
+  );
   const curves: Curve[] = [
-    { label, style: STYLES.ours, points: panel?.curves[0]?.points ?? [] },
+    { label, style: STYLES.ours, points: ownPoints },
     { label: '2022, published', style: STYLES.published, points: pointsOf(publishedCurve()) },
     {
       label: '2022, recomputed',

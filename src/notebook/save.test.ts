@@ -6,6 +6,7 @@ import { afterEach, beforeEach, test, vi } from 'vitest';
 import { EXAMPLE } from '../dataset/places.js';
 import { smallestFontPx, svgSize } from '../figures/render/svg.js';
 import { danfojs } from '../frames/danfo.js';
+import { layoutAt } from '../tools/testing/text-boxes.js';
 import { openDataset } from './data.js';
 import type { Savable } from './drawing.js';
 import { plot } from './plot.js';
@@ -181,4 +182,16 @@ test('a plot is not saved over a file that a frame or a query has read, unless i
   const own = await saved(bars(), 'own.csv');
   await danfojs().readCSV(join(folder, 'own.csv'));
   assert.equal(await saved(bars(), 'own.csv'), own);
+});
+
+test('tick labels keep a gap at any width', async () => {
+  const x = { field: 'ms', type: 'quantitative', title: null, axis: { tickCount: 5 } } as const;
+  for (let width = 90; width <= 130; width += 4) {
+    const { texts } = await layoutAt(
+      { data: { values: [{ ms: 500 }] }, mark: 'point', encoding: { x } },
+      width,
+    );
+    const gaps = texts.slice(1).map(({ left }, i) => left - (texts[i]?.right ?? 0));
+    assert.ok(gaps.length > 0 && Math.min(...gaps) >= 2, `${width} px: ${gaps}`);
+  }
 });

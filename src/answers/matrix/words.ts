@@ -1,4 +1,4 @@
-import { capitalize, uncapitalize } from '../../common/capitalize.js';
+import { capitalize } from '../../common/capitalize.js';
 import { isNotBack, lostWrites, worstFirst } from '../../results/derived/impacts.js';
 import { faultDescription } from '../../vocabulary/faults.js';
 import { isHandover, lossPosition } from '../../vocabulary/node-losses.js';
@@ -102,15 +102,11 @@ function faultSentence(matrix: Matrix, cell: Cell): string {
     .filter(({ heading }) => heading === cell.heading)
     .sort(worstFirst);
   const [worst, best] = [sameFault[0]!, sameFault.at(-1)!];
-  const words = (told: Cell) =>
-    `${told.system} (${commaList(told.target_role !== worst.target_role && onRole(told.target_role), meanOutcomeWords(told))})`;
+  const words = (one: Cell) =>
+    `${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}: ${meanOutcomeWords(one)}`;
   const fault = commaList(faultOnRole(worst), worst.setting);
-  const cells = cellsOf(matrix);
-  if (worst === best) {
-    const system = cells.some((other) => other.system !== worst.system) && worst.system;
-    return `${commaList(fault, system)}: ${meanOutcomeWords(worst)}${meanTrialsWords([worst])}.`;
-  }
-  const trialsDiffer = cells.some(({ runs }) => runs.length !== worst.runs.length);
-  const trials = trialsDiffer ? meanTrialsWords([best, worst]) : '';
-  return `After ${uncapitalize(fault)}${trials}, results range from ${words(best)} to ${words(worst)}.`;
+  const told = [...new Set([worst, best])];
+  const hasOneSystem = cellsOf(matrix).every(({ system }) => system === worst.system);
+  const outcomes = hasOneSystem ? `: ${meanOutcomeWords(worst)}` : `. ${told.map(words).join('; ')}`;
+  return `${fault}${outcomes}${meanTrialsWords(told)}.`;
 }

@@ -26,6 +26,7 @@ const MIN_WIDE_PX = 500;
 const MAX_STACKED_ROWS = 2;
 const MAX_ROWS_BELOW_HEADINGS = 6;
 const HEIGHTS_PX = [64, 56, 48, 40, 34, 30];
+const SINGLE_ROW_PX = 90;
 const SPACING_PX = 8;
 /** What the title and the notes leave of a page. */
 const ROOM_PX = PAGE_HEIGHT_PX - 70;
@@ -50,6 +51,7 @@ export function timelineStrips(
       ...legendStrips(layout),
     ];
   };
+  if (rowCount === 1) return stripsAt(SINGLE_ROW_PX, false);
   for (const height of HEIGHTS_PX.filter((px) => rowCount * (px + SPACING_PX) < ROOM_PX)) {
     const strips = stripsAt(height, false);
     if (strips.reduce((sum, strip) => sum + strip.height + SPACING_PX, 0) <= ROOM_PX) return strips;
