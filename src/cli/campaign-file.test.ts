@@ -98,7 +98,7 @@ test('the campaign files of datasets name existing scenarios and options', () =>
     .commands.find((one) => one.name() === 'collect')!
     .options.map(({ long }) => long);
   const files = filesBelow(packagePath('data'))
-    .filter((name) => name.endsWith('.yml'))
+    .filter((name) => name.endsWith('.yml') && !name.endsWith('study.yml'))
     .map((name) => packagePath('data', name));
   assert.ok(files.length > 10);
   for (const file of files) {

@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { TERMINAL_COLUMNS } from './table.js';
 
 export interface Stream {
   write(text: string): unknown;
@@ -22,4 +23,9 @@ export function withOutput<T>(output: Output, work: () => T): T {
 /** Returns the output of the current command. A program that uses the library has none, and gets that of its process. */
 export function output(): Output {
   return passedIn.getStore() ?? process;
+}
+
+/** A program that reads the output expects each row on one line, so only a terminal has a limit. */
+export function rowWidth(): number {
+  return output().stdout.isTTY ? TERMINAL_COLUMNS : Infinity;
 }

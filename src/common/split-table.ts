@@ -1,5 +1,5 @@
-import { output } from './output.js';
-import { TERMINAL_COLUMNS, textTable } from './table.js';
+import { rowWidth } from './output.js';
+import { textTable } from './table.js';
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -19,11 +19,6 @@ export function splitTable(
     else groups.push([...columns.slice(0, keyCount), column]);
   }
   return groups.map((group) => withLastColumnWrapped(group, rows, width)).join('\n');
-}
-
-/** A program that reads the output expects each row on one line, so only a terminal has a limit. */
-export function rowWidth(): number {
-  return output().stdout.isTTY ? TERMINAL_COLUMNS : Infinity;
 }
 
 function tableWidth(columns: readonly string[], rows: readonly Row[]): number {

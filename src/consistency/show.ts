@@ -1,6 +1,7 @@
 import { counted } from '../common/counted.js';
+import { rowWidth } from '../common/output.js';
 import { indent } from '../common/say.js';
-import { rowWidth, splitTable } from '../common/split-table.js';
+import { splitTable } from '../common/split-table.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import type { CheckedRun } from './check-dataset.js';
 import type { RunVerdict, WitnessOperation } from './judge.js';

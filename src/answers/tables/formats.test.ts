@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { type CaptionedTable, TABLE_FORMATS } from './formats.js';
+import { type CaptionedTable, TABLE_FORMATS, wrapColumns } from './formats.js';
 
 const table = (rows: CaptionedTable['rows']) => ({
   name: 'rates',
@@ -42,4 +42,8 @@ test('footnote marks are raised letters in LaTeX, and other brackets stay', () =
   const text = TABLE_FORMATS.latex.table({ ...table(rows), notes: ['[1] noisy', '[2] short'] });
   assert.ok(text.includes(String.raw`disk [7]\textsuperscript{a,b} & 2`), text);
   assert.ok(text.includes(String.raw`\textsuperscript{a}\,noisy; \textsuperscript{b}\,short`), text);
+});
+
+test('a long name breaks after its hyphen', () => {
+  assert.deepEqual(wrapColumns('healthy-control', 13, '  '), ['healthy-', '  control']);
 });

@@ -132,11 +132,12 @@ export function fitRows(
   });
 }
 
-/** Breaks after a comma if there is one in the second half of the line, and otherwise at a space. */
+/** Breaks after a comma if there is one in the second half of the line, and otherwise at a space or after a hyphen. */
 export function wrapColumns(text: string, width: number, indent = ''): string[] {
   if (text.length <= width) return [text];
   const afterComma = text.lastIndexOf(', ', width - 1) + 1;
   const space = indent && afterComma > width / 2 ? afterComma : text.lastIndexOf(' ', width);
-  const end = space > indent.length ? space : Math.max(width, indent.length + 1);
+  const afterHyphen = /^.*\p{L}-/u.exec(text.slice(0, width))?.[0].length;
+  const end = space > indent.length ? space : (afterHyphen ?? Math.max(width, indent.length + 1));
   return [text.slice(0, end), ...wrapColumns(indent + text.slice(end).trimStart(), width, indent)];
 }

@@ -32,7 +32,7 @@ export const meansTable: FindingsTable = {
 
 export const sharesTable: FindingsTable = {
   title: 'What each fault costs while it lasts',
-  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault was also measured with its injector set to do nothing, that is its baseline. ${LATENCY_NOTE} The loss of a leader under load is an outage, and is not in this table.`,
+  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault was also measured with its injector set to do nothing, that is its baseline. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
   rows: async (data) => {
     const all = (await configurationSummaries(data)).filter(hasShares).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);

@@ -121,11 +121,12 @@ function formatSpeed({ baselines, judgements }: Replication): string {
     const median = jstat.median(ratios.map(({ value }) => value));
     return `${kind}s ${formatRatio({ value: median }, '%')}`;
   });
-  const worse = judgements.filter(({ verdict }) => verdict === 'worse').length;
+  const count = (wanted: Judgement['verdict']) =>
+    judgements.filter(({ verdict }) => verdict === wanted).length;
   const lines = [
     speeds.length > 0 &&
       `Absolute throughput without a fault, B / A (median of the loads): ${speeds.join(', ')}.`,
-    `--all-rows lists all ${judgements.length} rows, with latency and absolute speed. B is worse in ${worse} of them.`,
+    `--all-rows lists all ${judgements.length} rows, with latency and absolute speed. B is worse in ${count('worse')}, better in ${count('better')}.`,
   ];
   return lines.flatMap((line) => (line ? paragraph(line) : [])).join('');
 }

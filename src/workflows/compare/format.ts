@@ -69,7 +69,7 @@ const isDecidedDespiteInterval = (ratio: JudgedRatio): boolean =>
 
 export function outageSection(judgements: Rows): string {
   const rows = outageTable(judgements.filter(({ question }) => question === 'outage'));
-  const caption = 'Outages, B / A. These runs may have another number of trials.';
+  const caption = 'Outages, B / A, with 95% confidence intervals.';
   return rows.length > 0 ? TABLE_FORMATS.table.table({ name: 'outage', caption, rows, notes: [] }) : '';
 }
 
