@@ -83,7 +83,7 @@ const styleOf = ({ style }: Curve) => seriesStyle(style);
 
 export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
   const { x, y, heading = '', height = 120 } = panel;
-  const yTicks = verticalTicks(y);
+  const yTicks = verticalTicks(y, height);
   const marginPx = Math.ceil(
     Math.max(panel.marginPx ?? GAP_PX + 1, ...yTicks.map(([, label]) => textPx(label, FONT_PX) + 7)),
   );

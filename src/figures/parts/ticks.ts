@@ -64,8 +64,12 @@ function labelled(axis: Axis, values: readonly number[]): [number, string][] {
   return values.map((value) => [value, tickLabel(axis, value)]);
 }
 
-export function verticalTicks(axis: Axis): NonNullable<Axis['ticks']> {
-  const sets = tickSets(axis);
+export function verticalTicks(axis: Axis, heightPx = Infinity): NonNullable<Axis['ticks']> {
+  const fits = (values: readonly number[]) =>
+    pairsOf(values).every(
+      ([lower = 0, upper = 0]) => heightPx * (placeOn(axis, upper) - placeOn(axis, lower)) > FONT_PX,
+    );
+  const sets = tickSets(axis).filter(fits);
   return axis.ticks ?? labelled(axis, withBaselineTick(axis, sets)[0] ?? sets[0] ?? axis.domain);
 }
 
@@ -92,8 +96,15 @@ export function horizontalTicks(axis: Axis, widthPx: number): NonNullable<Axis['
   const fitting = (candidates: readonly number[][], gapPx: number) =>
     candidates.map((values) => labelled(axis, values)).find((ticks) => fits(ticks, gapPx));
   const all = [...sets, ...triples, ...pairs];
-  const withBaseline = fitting(withBaselineTick(axis, sets), 12) ?? fitting(withBaselineTick(axis, all), 3);
+  const baselineSets = withBaselineTick(axis, axis.isLog ? all : sets);
+  const shortened = baselineSets.map((values) => withOneSuffix(axis, values)).find((ticks) => fits(ticks, 3));
+  const withBaseline = fitting(withBaselineTick(axis, sets), 12) ?? fitting(baselineSets, 3) ?? shortened;
   return axis.ticks ?? withBaseline ?? fitting(sets, 12) ?? fitting(all, 3) ?? [];
+}
+
+/** Returns the labels 0, 50 and 100%, for a narrow axis. */
+function withOneSuffix(axis: Axis, values: readonly number[]): [number, string][] {
+  return [...labelled({ ...axis, suffix: '' }, values.slice(0, -1)), ...labelled(axis, values.slice(-1))];
 }
 
 /** The widest pair comes first. */

@@ -165,9 +165,7 @@ function axisEndOf(row: TimelineRow): number {
 
 function throughputAxis(top: number, height: number): Axis {
   const axis: Axis = { domain: [0, top], isLog: false };
-  const ticks = verticalTicks(axis);
-  const stride = Math.ceil((LINE_PX * top) / (height * (ticks[1]?.[0] ?? top)));
-  return { ...axis, ticks: ticks.filter((_, i) => i % stride === 0) };
+  return { ...axis, ticks: verticalTicks(axis, height) };
 }
 
 function peakWords(row: TimelineRow, top: number): string {
