@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { adaptCommands } from '../common/adapt-commands.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
@@ -75,4 +76,13 @@ export function refuseDifferences(differences: readonly string[]): void {
     throw new UserError(
       `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
     );
+}
+
+/** The paths of the pictures to look at first, for a file of results. */
+export function describePictures(drawn: readonly FigureOutcome[], folder: string): string {
+  const [main, ...others] = drawn.flatMap(({ files }) => files).filter((file) => file.endsWith('.png'));
+  if (!main) return '';
+  const requests = others.find((file) => file.startsWith('every-request'));
+  const requestsLine = requests ? `Single requests: ${join(folder, requests)}\n` : '';
+  return `${requestsLine}Main figure: ${join(folder, main)}\n`;
 }

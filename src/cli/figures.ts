@@ -29,6 +29,7 @@ import {
   describeLeftOut,
   describeOthers,
   describeOutcome,
+  describePictures,
   describeUnchanged,
   hasOwnLine,
   NAME_WIDTH,
@@ -235,8 +236,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
       print(
         `The five plots, in one picture: ${join(out, 'overview.pdf')}. All figures: ${join(out, 'index.html')}\n`,
       );
-    const picture = drawn.flatMap((one) => one.files).find((file) => file.endsWith('.png'));
-    if (answers !== undefined) print(`\n${answers}${picture ? `Main figure: ${join(out, picture)}\n` : ''}`);
+    if (answers !== undefined) print(`\n${answers}${describePictures(drawn, out)}`);
     reportBroken(broken);
   } finally {
     printAside((await warning).join(''));

@@ -91,7 +91,7 @@ test('one command goes from a file to its answer and its picture', async (contex
     stdout,
     /Not measured: downtime .*--columns due=NAME\), failover time, lost writes, consistency\./,
   );
-  assert.match(stdout, /Main figure: figures\/results\/timeline\.png$/);
+  assert.match(stdout, /every-request\.png\nMain figure: figures\/results\/timeline\.png$/);
   assert.ok(existsSync(join(folder, 'figures/results/timeline.png')));
   const svg = readFileSync(join(folder, 'figures/results/every-request.svg'), 'utf8');
   assert.match(svg, /the fault, as stated/);
