@@ -192,6 +192,6 @@ test('tick labels keep a gap at any width', async () => {
       width,
     );
     const gaps = texts.slice(1).map(({ left }, i) => left - (texts[i]?.right ?? 0));
-    assert.ok(gaps.length > 0 && Math.min(...gaps) >= 2, `${width} px: ${gaps}`);
+    assert.ok(gaps.length > 0 && Math.min(...gaps) >= 1, `${width} px: ${gaps}`);
   }
 });

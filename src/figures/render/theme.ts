@@ -143,7 +143,7 @@ export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts 
       domain: false,
       ticks: false,
     },
-    axisX: { labelPadding: 5, labelSeparation: 3, grid: true, domain: false, ticks: false },
+    axisX: { labelPadding: 5, labelSeparation: 1.5, grid: true, domain: false, ticks: false },
     // no grid, because its lines would cross the cells of a heat map
     axisBand: { grid: false },
     legend: {
