@@ -1,11 +1,20 @@
 import { orEmpty, type Queryable } from '../results/core/query.js';
 import { type Impact, impacts } from '../results/derived/impacts.js';
+import { hasOnlyTotals } from '../results/performance/only-totals.js';
+import { seriesByRun } from '../results/runs/series-summary.js';
 import { meanDisruptionWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { faultAndRoleLabel, faultLabels } from './labels.js';
 import { headingOf, NOT_MEASURED } from './measures.js';
+import { SERIES_NOTE } from './series-words.js';
 
-export const TOTALS_NOTE = `The dataset has only totals, so outages and lost writes are ${NOT_MEASURED}.`;
+const TOTALS_NOTE = `The dataset has only totals, so outages and lost writes are ${NOT_MEASURED}.`;
+
+/** Says what is not measured for lack of single requests. */
+export async function unmeasuredNotes(data: Queryable): Promise<string[]> {
+  if ((await seriesByRun(data)).size > 0) return [SERIES_NOTE];
+  return (await hasOnlyTotals(data)) ? [TOTALS_NOTE] : [];
+}
 
 /** The outage and the lost writes of each configuration. It has no rows if the dataset has only totals. */
 export async function outageTable(data: Queryable, isShown: (impact: Impact) => boolean = () => true) {

@@ -5,6 +5,7 @@ import { hasTotals } from '../results/core/setting.js';
 import { faultWindows } from '../results/derived/fault-windows.js';
 import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
+import { seriesByRun } from '../results/runs/series-summary.js';
 import { commonestErrorWords } from './causes.js';
 import {
   runDisruptionWords,
@@ -17,15 +18,23 @@ import { returnWords, slowerWords, stillWorseWords, whyNotShownBack } from './en
 import { lostWritesWords } from './impact-words.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
+import { SERIES_NOTE, seriesSentences } from './series-words.js';
 import { commaList } from './words.js';
 
 /** Tells for each run how long its clients were without service, and what its requests cannot show. For the terminal. */
 export async function answersOfRuns(data: Queryable): Promise<string> {
   const impacts = await impactByRun(data);
   const windows = await faultWindows(data);
+  const series = await seriesByRun(data);
   const answers: string[] = [];
   for (const run of await allRuns(data)) {
     const impact = impacts.get(run.run_id);
+    const summary = series.get(run.run_id);
+    if (summary)
+      answers.push(
+        `${run.run_id}${faultTimeWords(run)}:\n`,
+        ...seriesSentences(summary).map((line) => `  ${line}\n`),
+      );
     if (!impact) continue;
     const since = run.inject_at_s === null ? '' : `, after the fault at ${run.inject_at_s} s (as stated)`;
     const [whole, ...others] = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
@@ -40,12 +49,16 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
     ];
     answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
   }
-  if (await hasTotals(data))
+  if (series.size > 0) answers.push(`${SERIES_NOTE}\n`);
+  else if (await hasTotals(data))
     answers.push(
       `${capitalize(NOT_MEASURED)}, because only totals are known: outage, failover time, lost writes, consistency.\n`,
     );
   return answers.join('');
 }
+
+const faultTimeWords = ({ inject_at_s }: Row<'runs'>): string =>
+  inject_at_s === null ? '' : `, with the fault at ${inject_at_s} s (as stated)`;
 
 const isTold = (name: MeasureName) => !MEASURES[name].isDetail;
 

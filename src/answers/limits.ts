@@ -3,6 +3,7 @@ import type { Queryable } from '../results/core/query.js';
 import { type FaultWindow, faultWindows } from '../results/derived/fault-windows.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
 import { type OutageInterval, outageIntervals } from '../results/derived/outage-intervals.js';
+import { type SeriesSummary, seriesByRun } from '../results/runs/series-summary.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { runDisruptionWords, windowWords } from './disruption-words.js';
 import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './doubts.js';
@@ -10,6 +11,7 @@ import { returnWords, stillWorseWords } from './ending-words.js';
 import { intervalWords, shortBaselineWords } from './interval-words.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { labelledText, type Reading, runReading } from './readings.js';
+import { gapWords } from './series-words.js';
 import { withUnit } from './units.js';
 
 export interface Limits {
@@ -58,6 +60,7 @@ export interface LimitsVerdict {
 export async function judgeLimits(data: Queryable, limits: Limits, run?: string): Promise<LimitsVerdict> {
   if (!hasLimits(limits)) return { passed: true, problems: [], text: '' };
   const windows = await faultWindows(data);
+  const series = await seriesByRun(data);
   const problems: string[] = [];
   const lines: string[] = [];
   for (const judged of await limitedRuns(data, run)) {
@@ -65,9 +68,11 @@ export async function judgeLimits(data: Queryable, limits: Limits, run?: string)
     const mayFail =
       Math.max(disruption_s ?? 0, downtime_s ?? 0) > shortestLimitS(limits) || ending === 'worse';
     const intervals = (mayFail && (await outageIntervals(data)).get(run_id)) || [];
-    const found = [...problemsOf(judged, limits, windows.get(run_id), intervals)].map(
-      (problem) => `${run_id}: ${problem}`,
-    );
+    const summary = series.get(run_id);
+    const ofRun = summary
+      ? problemsOfSeries(summary, limits)
+      : problemsOf(judged, limits, windows.get(run_id), intervals);
+    const found = [...ofRun].map((problem) => `${run_id}: ${problem}`);
     problems.push(...found);
     lines.push(
       ...found,
@@ -125,6 +130,16 @@ function* problemsOf(
   yield* listOf(stillWorseWords(run));
   yield* problemsOfReturn(run, limits);
   yield* doubts.map(cannotTell);
+}
+
+/** A time at zero proves an outage. Throughput above zero does not disprove one, so a series never passes. */
+function* problemsOfSeries(summary: SeriesSummary, limits: Limits): Generator<string> {
+  const limitS = shortestLimitS(limits);
+  if ((summary.longest_gap_s ?? 0) > limitS)
+    yield `${gapWords(summary, limitS)}; expected at most ${limitS} s`;
+  else if (Number.isFinite(limitS))
+    yield cannotTell(`a time series does not show which requests failed or were slow; ${gapWords(summary)}`);
+  if (limits.maxLost !== undefined) yield cannotTell('a time series does not show lost writes');
 }
 
 /** The return of a node has each limit of time to itself, and service must be back after it. */

@@ -18,6 +18,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
     TABLES.sources,
     TABLES.run_totals,
     TABLES.slices,
+    TABLES.series,
   ])
     await defineTable(duck, folder, table);
   await defineTable(duck, folder, RUNS_1, 'runs_1');

@@ -21,7 +21,11 @@ const oneOf =
 
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
-  '0.5.0': { columns: { performance: ['block_id'] }, values: { 'service_levels.served': oneOf('') } },
+  '0.5.0': {
+    tables: ['series'],
+    columns: { performance: ['block_id'] },
+    values: { 'service_levels.served': oneOf('') },
+  },
   '0.4.0': {
     tables: ['run_totals', 'slices'],
     columns: {

@@ -40,12 +40,15 @@ export function describeRuns(
 export function descriptionWithTotals(
   runs: readonly Row<'runs'>[],
   totals: readonly Row<'run_totals'>[],
+  seriesCount: number,
 ): Partial<DatasetMetadata> {
   if (totals.length === 0) return {};
   const ids = new Set(totals.map(({ run_id }) => run_id));
   const others = runs.filter(({ run_id, status }) => !ids.has(run_id) && status !== 'failed');
   const cluster = describeCluster(runs.filter(({ run_id }) => ids.has(run_id)));
-  const ofTotals = `The totals of ${counted(ids.size, 'run')} on ${cluster}, without their single requests.`;
+  const ofSeries =
+    seriesCount > 0 ? ` Throughput over time is stored for ${counted(seriesCount, 'run')}.` : '';
+  const ofTotals = `The totals of ${counted(ids.size, 'run')} on ${cluster}, without their single requests.${ofSeries}`;
   return { description: others.length > 0 ? `${describeRuns(others).description} ${ofTotals}` : ofTotals };
 }
 

@@ -33,13 +33,14 @@ import { findSettings, type Mapping, pathSuffixes, readMapping } from './mapping
 import { checkParts } from './parts.js';
 import { readRequests } from './read-requests.js';
 import type { RunToIngest } from './run.js';
+import { completeSeriesRuns } from './series/write.js';
 import { readSlices } from './slices.js';
 import { thinSamples } from './thin-samples.js';
 import { type RunOptions, settingsOfOptions } from './told-run.js';
 import { describeTotals, totalsRows, totalsSources } from './totals/describe.js';
 
 export interface IngestOptions extends LogOptions, RunOptions {
-  /** Folders with runs, logs of requests, tables with a row for each run, summaries of load tools, and Jepsen histories. */
+  /** Folders with runs, logs of requests, tables with a row for each run, time series, summaries of load tools, and Jepsen histories. */
   paths: readonly string[];
   out: string;
   /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder or file. */
@@ -63,6 +64,8 @@ export interface IngestReport {
   sources: Row<'sources'>[];
   /** The runs of which only totals are known, if there are any. */
   onlyTotals?: string[];
+  /** Those among them that also have a time series, if there are any. */
+  withSeries?: string[];
   /** Files that belong to no run. */
   ignored: string[];
   /** Remarks, each with the run, campaign, folder or file that it is about. */
@@ -94,7 +97,8 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   return createDataset(options.out, async (folder) => {
     using duck = await openDuck({ ...settingsFor(files), temp_directory: join(folder, 'spilled') });
     const { sources, notes: requestNotes } = await readRequests(duck, runs, folder, options.signal);
-    notes.push(...requestNotes);
+    notes.push(...requestNotes, ...(await completeSeriesRuns(duck, runs, folder)));
+    const withSeries = runs.flatMap(({ series, row }) => (series ? row.run_id : []));
     const { slices, sources: ofSlices, quantiles } = await readSlices(duck, runs, options.signal);
     numberTrials(runs);
     // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
@@ -132,7 +136,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
       folder,
       {
         ...describeRuns(rows, { title, contributors }),
-        ...descriptionWithTotals(rows, totals),
+        ...descriptionWithTotals(rows, totals, withSeries.length),
         licenses,
         ...kept,
         studies: await writeStudyFiles(folder, studyFiles, wouldReplaceUserFile),
@@ -142,7 +146,14 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     await copyUserFiles(options.out, folder, ALL_TABLES);
     if (!kept) await removeLicenceFromReadme(folder);
     const onlyTotals = runs.flatMap((run) => (run.totals && !run.isSliced ? run.row.run_id : []));
-    return { runs: rows, sources, ignored, notes, ...(onlyTotals.length > 0 && { onlyTotals }) };
+    return {
+      runs: rows,
+      sources,
+      ignored,
+      notes,
+      ...(onlyTotals.length > 0 && { onlyTotals }),
+      ...(withSeries.length > 0 && { withSeries }),
+    };
   });
 }
 
@@ -218,7 +229,8 @@ function requireUseOfOptions(
       locations.some(({ kind }) => kind === 'log' || kind === 'totals'),
       'logs of requests',
     ],
-    [['oneRun', 'split', 'timeZone'], locations.some(({ kind }) => kind === 'log'), 'logs of requests'],
+    [['oneRun', 'split'], locations.some(({ kind }) => kind === 'log'), 'logs of requests'],
+    [['timeZone'], locations.some(hasClock), 'logs of requests'],
     [['database', 'duration', 'workers'], imported.length > 0, 'runs without a capture'],
     [
       ['scenario', 'fault', 'role', 'injectAt', 'liftAt'],
@@ -230,6 +242,10 @@ function requireUseOfOptions(
     const name = names.find((one) => options[one])?.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`);
     if (name && !isUsed) throw new UserError(`--${name} is for ${what}, but there are none: leave it out`);
   }
+}
+
+function hasClock(location: RunLocation): boolean {
+  return location.kind === 'log' || (location.kind === 'totals' && 'series' in location.run);
 }
 
 /** Marks runs with problems as partial, unless they failed. @throws UserError if a run is partial and `allowsPartial` is false */

@@ -3,7 +3,7 @@ import { hasFlag, MAX_LOAD_LAG_MS } from '../vocabulary/flags.js';
 import type { IngestReport } from './ingest.js';
 
 export function describeIngest(
-  { runs, sources, ignored, notes, onlyTotals = [] }: IngestReport,
+  { runs, sources, ignored, notes, onlyTotals = [], withSeries = [] }: IngestReport,
   out: string,
 ): string {
   const sum = (column: 'lines' | 'lines_kept' | 'lines_layout' | 'lines_cut' | 'lines_refused'): number =>
@@ -30,9 +30,13 @@ export function describeIngest(
   lines.push(
     `${counted(runs.length, 'run')}: ${format(count('complete'))} complete, ${format(count('partial'))} partial, ${format(count('failed'))} failed`,
   );
-  if (totalsCount > 0)
+  if (withSeries.length > 0)
     lines.push(
-      `only the totals of ${counted(totalsCount, 'run')} are known, so outage and lost writes are not measured`,
+      `${counted(withSeries.length, 'run has', 'runs have')} a time series but no single requests, so lost writes are not measured`,
+    );
+  if (totalsCount > withSeries.length)
+    lines.push(
+      `only the totals of ${counted(totalsCount - withSeries.length, 'run')} are known, so outage and lost writes are not measured`,
     );
   if (totalsCount < runs.length)
     lines.push(

@@ -4,6 +4,7 @@ import { UserError } from '../common/errors.js';
 import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
 import type { BenchmarkFile } from './find-runs.js';
 import type { Log } from './logs/log.js';
+import type { Series } from './series/run.js';
 import type { StatedTimes } from './stated-time.js';
 import type { RunSettings } from './told-run.js';
 import type { Total } from './totals/run.js';
@@ -21,6 +22,8 @@ export interface RunToIngest {
   /** Only for a run without single requests: its totals, and all that its file and the user tell about it. */
   totals?: Total[];
   told?: RunSettings;
+  /** Its throughput over time, if it was imported as that. */
+  series?: Series;
   /** Whether the run took turns with others. Its totals then come from the requests in its capture. */
   isSliced?: true;
   /** When the fault came and went, if the user told. */

@@ -12,6 +12,7 @@ export async function datasetContents(dataset: Dataset, description: DataPackage
     `select count(*) as n, 'runs' as what from runs union all select count(*), 'operations of dqlite-benchmark' from operations
        union all select count(*), 'attempts of the client' from attempts where run_id not in (${OWN_RUNS})
        union all select count(*), 'requests of an own load' from attempts where run_id in (${OWN_RUNS})
+       union all select count(*), 'intervals of time series' from series
        union all select count(*), 'events' from events union all select count(*), 'samples' from samples`,
   );
   // counts the requests that were made but are not stored. Despite its name, the dataset's table `errors` counts successful requests too

@@ -5,11 +5,12 @@ import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
 import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
 import { PERFORMANCE } from '../results/performance/table.js';
+import { SERIES_SUMMARY } from '../results/series/summary-table.js';
 import { CURRENT_TABLES } from '../results/store/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
 export function dictionary(
-  tables: readonly TableDef[] = [PERFORMANCE, PERFORMANCE_SUMMARY, ...CURRENT_TABLES],
+  tables: readonly TableDef[] = [PERFORMANCE, PERFORMANCE_SUMMARY, SERIES_SUMMARY, ...CURRENT_TABLES],
 ): string {
   const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');

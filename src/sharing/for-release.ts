@@ -32,8 +32,9 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
   const unknown = unknownTo(release);
   const { resources } = await readDataPackage(folder);
   const advice = 'pack without --for, and ask the receiver to upgrade';
-  if (resources.some(({ name }) => unknown.table(name)))
-    throw new UserError(`${release} cannot read runs that have only totals or slices: ${advice}`);
+  const unknownTables = resources.map(({ name }) => name).filter(unknown.table);
+  const content = unknownTables.includes('series') ? 'time series' : 'runs that have only totals or slices';
+  if (unknownTables.length > 0) throw new UserError(`${release} cannot read ${content}: ${advice}`);
   for (const { name, path } of resources.filter(({ name }) => name === 'runs' || name === 'events'))
     for (const row of parseRows(await readFile(join(folder, path), 'utf8'))) {
       const [column, value] = Object.entries(row).find((cell) => unknown.value(name, ...cell)) ?? [];

@@ -12,6 +12,7 @@ import { commaList, faultVariantWords, faultWords, percent, severityWords } from
 import { claimsTable } from './claims.js';
 import { impactTable } from './impact.js';
 import { meansTable, sharesTable } from './performance.js';
+import { seriesTable } from './series.js';
 import { settingTable } from './setting.js';
 import type { FindingsTable } from './table.js';
 
@@ -21,6 +22,7 @@ export const FINDINGS_TABLES = {
   faults: sharesTable,
   performance: meansTable,
   recovery: impactTable, // pages have this name in their markers
+  series: seriesTable,
   severities: {
     title: 'How hard a fault must be to hurt',
     about:

@@ -6,11 +6,10 @@ import { copiedRuns } from '../../results/core/copies.js';
 import type { Queryable } from '../../results/core/query.js';
 import { countExcluded, type ExclusionCause } from '../../results/performance/excluded-runs.js';
 import { configurationSummaries, isMeasured, type Mean } from '../../results/performance/means.js';
-import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { LATENCY_STATISTICS, type Metric } from '../../results/performance/table.js';
 import { allRuns } from '../../results/runs/run.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
-import { outageTable, TOTALS_NOTE } from '../answers-of-configurations.js';
+import { outageTable, unmeasuredNotes } from '../answers-of-configurations.js';
 import { formatNoTrials } from '../failed-runs.js';
 import { plusMinus } from '../format-mean.js';
 import { formatRatio, ratioUnitOf } from '../format-ratio.js';
@@ -18,13 +17,20 @@ import { configurationLabel } from '../labels.js';
 import { commaList } from '../words.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
 import { byRoleAndFault, failedWords, hasShares } from './performance.js';
+import { seriesTables } from './series.js';
 import type { FindingsRow } from './table.js';
 
 /** Returns the tables of `summary`: outages, throughput, latency and failed runs, and then the runs that are in no mean. */
 export async function performanceText(data: Queryable, format: TableFormat = 'table'): Promise<string> {
   const all = (await configurationSummaries(data)).toSorted(byRoleAndFault);
-  const tables = [await outageTable(data), throughputTable(all), latencyTable(all), failureTable(all)];
-  const remarks = [...((await hasOnlyTotals(data)) ? [TOTALS_NOTE] : []), ...(await leftOutLines(data, all))];
+  const tables = [
+    await outageTable(data),
+    ...(await seriesTables(data)),
+    throughputTable(all),
+    latencyTable(all),
+    failureTable(all),
+  ];
+  const remarks = [...(await unmeasuredNotes(data)), ...(await leftOutLines(data, all))];
   const { table, remark } = TABLE_FORMATS[format];
   return [...tables.filter(({ rows }) => rows.length > 0).map(table), ...remarks.map(remark)].join('\n');
 }

@@ -137,9 +137,10 @@ See docs/reference/check.md for how runs are judged.`,
           'nothing could be checked. For such runs, give a limit, such as --max-disruption 15s',
         );
       const hasTotals = existsSync(join(options.data, TABLES.run_totals.file));
+      const seriesRuns = await printSeriesRuns(options);
       if (hasTotals && checkedRuns.length === 0 && !hasLimits)
         throw new UserError(
-          'nothing could be checked: totals show neither consistency nor lost writes. Record a row for each request',
+          `nothing could be checked: ${seriesRuns.length > 0 ? 'time series' : 'totals'} show neither consistency nor lost writes. Record a row for each request`,
         );
       if (checkedRuns.length + keyless.length === 0 && !hasTotals)
         printAside('note: nothing was checked, because this dataset has no requests\n');
@@ -163,6 +164,18 @@ interface CheckOptions extends LimitOptions {
   build?: Record<string, string>;
   network?: string;
   export?: 'elle' | 'porcupine';
+}
+
+/** Names the runs that have a time series, which get no verdict, and returns them. */
+async function printSeriesRuns({ data, run }: CheckOptions): Promise<string[]> {
+  const { TABLES } = await import('../../dataset/schema.js');
+  if (!existsSync(join(data, TABLES.series.file))) return [];
+  const { withDataset } = await import('../../compat/open.js');
+  const { seriesByRun } = await import('../../results/runs/series-summary.js');
+  const series = await withDataset(data, seriesByRun);
+  const names = [...series.keys()].filter((name) => name === (run ?? name));
+  for (const name of names) print(`${name}  consistency and lost writes not measured: it is a time series\n`);
+  return names;
 }
 
 async function checkLimits(options: CheckOptions): Promise<boolean> {

@@ -57,6 +57,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
   const runs = tableWithMarks(await runTable(data), await footnotesOf(data));
   const sections: Section[] = [
     await tableSection(data, 'recovery'),
+    await tableSection(data, 'series'),
     { id: 'figures', title: 'Throughput and latency', figures: main },
     await tableSection(data, 'faults'),
     await tableSection(data, 'consistency'),

@@ -65,7 +65,11 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
     ? usualTitle
     : dataPackage.title;
   const results = await resultsHtml(data, comparison && matrixTable(comparison), opensWithMatrix, parts);
-  const tables = [await tableSection(data, 'recovery'), await tableSection(data, 'setting')];
+  const tables = [
+    await tableSection(data, 'recovery'),
+    await tableSection(data, 'series'),
+    await tableSection(data, 'setting'),
+  ];
   // escaped, so that no text in the data can end the script element
   const json = new Html(JSON.stringify(index).replaceAll('<', '\\u003c'));
   const body = html`<header>

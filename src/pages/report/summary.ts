@@ -1,4 +1,4 @@
-import { TOTALS_NOTE } from '../../answers/answers-of-configurations.js';
+import { unmeasuredNotes } from '../../answers/answers-of-configurations.js';
 import { lostWritesWords } from '../../answers/impact-words.js';
 import { isDisturbed } from '../../answers/tables/setting.js';
 import { capitalize } from '../../common/capitalize.js';
@@ -8,7 +8,6 @@ import type { Row } from '../../dataset/schema.js';
 import { sumOf } from '../../results/core/interval.js';
 import { impactByRun, type RunImpact } from '../../results/derived/impacts.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';
-import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { allRuns } from '../../results/runs/run.js';
 import { isStack } from '../../vocabulary/databases.js';
 import { hasFlag } from '../../vocabulary/flags.js';
@@ -18,9 +17,7 @@ export async function summaryOfDataset(data: Dataset): Promise<string> {
   const runs = await allRuns(data);
   const writes = summaryOfWrites([...(await impactByRun(data)).values()]);
   const verdicts = summaryOfVerdicts(runs);
-  return [summaryOfRuns(runs), (await hasOnlyTotals(data)) && TOTALS_NOTE, writes, verdicts]
-    .filter(Boolean)
-    .join(' ');
+  return [summaryOfRuns(runs), ...(await unmeasuredNotes(data)), writes, verdicts].filter(Boolean).join(' ');
 }
 
 function summaryOfWrites(impacts: readonly RunImpact[]): string {

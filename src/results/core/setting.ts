@@ -31,7 +31,7 @@ export const NOT_REPLACED = 'repeated IS NOT TRUE';
 /** SQL that excludes calibration runs. They only measure the highest throughput, so that other runs can be given a share of it as load. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
-/** SQL for whether only the totals of a run are known. Such a run is in `performance`, and in no other result. */
+/** SQL for whether a run has totals, and perhaps a time series, in place of requests. It is in `performance`, but in no result of requests. */
 export const ONLY_TOTALS = '(run_id IN (SELECT run_id FROM run_totals))';
 
 export const hasTotals = cached(async (data) => (await data.query('FROM run_totals LIMIT 1')).length > 0);

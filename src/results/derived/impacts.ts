@@ -2,6 +2,7 @@ import { groupBy } from '../../common/group.js';
 import type { RowOf } from '../../dataset/schema.js';
 import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
+import { ONLY_TOTALS } from '../core/setting.js';
 import { isAroundLift } from '../disruption/rules.js';
 import type { impact } from '../impact.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
@@ -28,8 +29,11 @@ export interface Impact extends Configuration {
   rows: EstimateRow[];
 }
 
+/** The runs with requests. For time series, see `seriesByRun`. */
 export const impactByRun = cached(async (data): Promise<ReadonlyMap<string, RunImpact>> => {
-  const rows = await data.query<RunImpact>('FROM impact SEMI JOIN runs USING (run_id) ORDER BY run_id');
+  const rows = await data.query<RunImpact>(
+    `FROM impact SEMI JOIN runs USING (run_id) WHERE NOT ${ONLY_TOTALS} ORDER BY run_id`,
+  );
   return new Map(rows.map((row) => [row.run_id, row]));
 });
 

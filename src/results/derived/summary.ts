@@ -50,10 +50,18 @@ export const SUMMARY_SQL = `
   FROM totals LEFT JOIN percentile_lists USING (run_id, kind) JOIN runs USING (run_id)
   ORDER BY run_id, op`;
 
+/** The totals of a time series may cover only its fault. */
+const WHOLE_RUN_TOTALS_SQL = `
+  SELECT totals.* REPLACE (
+    coalesce(whole.throughput_per_s, totals.throughput_per_s) AS throughput_per_s, coalesce(whole.mean_ms, totals.mean_ms) AS mean_ms
+  )
+  FROM run_totals totals LEFT JOIN series_summary whole ON whole.run_id = totals.run_id AND whole.kind = totals.kind
+    AND fault_s IS NOT NULL AND (totals.throughput_per_s IS NULL OR totals.seconds < whole.seconds - step_s / 2)`;
+
 /** Also has the runs of which only totals are known. Their counts are null. */
 export const SUMMARY_WITH_TOTALS_SQL = `
   (${SUMMARY_SQL}) UNION ALL BY NAME
-  SELECT run_id, scenario, ${OP}, throughput_per_s, mean_ms, p50_ms, p99_ms FROM run_totals JOIN runs USING (run_id)
+  SELECT run_id, scenario, ${OP}, throughput_per_s, mean_ms, p50_ms, p99_ms FROM (${WHOLE_RUN_TOTALS_SQL}) JOIN runs USING (run_id)
   ORDER BY run_id, op`;
 
 /** Summarises the reads and the writes of each whole run, in the order of run_id. Failed runs are left out. */

@@ -5,6 +5,7 @@ import { NOTES } from '../../vocabulary/notes.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
+import type { SeriesSummary } from '../runs/series-summary.js';
 import type { Measured } from './measured.js';
 import { isBelowLimit } from './settings.js';
 
@@ -18,7 +19,7 @@ export function hasOutage(
   return causesLeaderLoss(one) && !isBeforeLoad;
 }
 
-export function notesOfRun(run: Trial, row: Measured): string[] {
+export function notesOfRun(run: Trial, row: Measured, series?: SeriesSummary): string[] {
   return [
     isBelowLimit(run) && NOTES.belowLimit,
     run.target_role === 'follower' && onlyReads(run) && NOTES.idle,
@@ -26,7 +27,14 @@ export function notesOfRun(run: Trial, row: Measured): string[] {
     !hasOutage(run) && (row.late ?? 0) > MAX_LATE && NOTES.late,
     hasFlag(row, 'other_cpu') && NOTES.disturbed,
     hasFlag(row, 'load_behind') && NOTES.behind,
+    lacksRows(row, series) && NOTES.missingRows,
   ].filter((note) => note !== false);
+}
+
+/** The totals that a load tool printed also cover the time for which its series has no rows. */
+function lacksRows(row: Measured, series: SeriesSummary | undefined): boolean {
+  const ofKind = series?.kinds.find(({ kind }) => kind === row.kind);
+  return ofKind !== undefined && ofKind.missing_s > 0 && (row.seconds ?? Infinity) <= ofKind.seconds;
 }
 
 function onlyReads({ workload, reads_per_s, writes_per_s }: Trial): boolean {

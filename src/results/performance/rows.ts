@@ -3,6 +3,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
+import { seriesByRun } from '../runs/series-summary.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import { measuredByRun } from './measured.js';
 import { settingNames } from './names.js';
@@ -15,6 +16,7 @@ import { trendFinder } from './trend.js';
 export async function makePerformance(data: Queryable): Promise<PerformanceRow[]> {
   const measured = await measuredByRun(data);
   const trendOf = await trendFinder(data);
+  const series = await seriesByRun(data);
   const all = (await settings(data)).filter(({ trials }) =>
     trials.some(({ run_id }) => measured.has(run_id)),
   );
@@ -27,7 +29,7 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
     const names = { ...namesOf(setting), baseline: baseline ? namesOf(baseline).setting : null };
     return setting.trials.flatMap((run) =>
       (measured.get(run.run_id) ?? []).map((row): PerformanceRow => {
-        const notes = notesOfRun(run, row);
+        const notes = notesOfRun(run, row, series.get(run.run_id));
         const trend = hasOutage(run) ? undefined : trendOf(setting.trials, row.kind);
         if (trend !== undefined) notes.push(trendNote(trend));
         if (baseline && baseline.session !== setting.session) notes.push(NOTES.otherSession);

@@ -6,6 +6,7 @@ import { KINDS, type Kind, serviceLevelFinder } from '../derived/find-service-le
 import { impactByRun } from '../derived/impacts.js';
 import { leaderLosses, losesLeaderOrPeer } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
+import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { configurationSummaries, countUnbounded, type Mean } from './means.js';
 import { hasOutage } from './notes.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
@@ -27,6 +28,8 @@ export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   lost_writes: number | null;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
   censored: readonly TimeMeasure[];
+  /** For a time series: the precision of its gap. */
+  step_s?: number | undefined;
   /** Set if the run failed. It then has no values. */
   failure?: 'system' | 'toolkit';
 }
@@ -53,6 +56,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
   const recoveries = (await orEmpty(leaderLosses(data))).flatMap((loss) => loss.recovered);
   const recoveryByRun = new Map(recoveries.map((recovery) => [recovery.run, recovery]));
   const impacts = await impactByRun(data);
+  const seriesOfRuns = await seriesByRun(data);
 
   const measureRun = (configuration: Mean, trial: Trial, row: PerformanceRow): MeasuredValues | [] => {
     const { kind, run_id } = row;
@@ -66,13 +70,15 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
     const outage = (time: number | null | undefined) =>
       time == null ? null : { time, censored: impact?.recovered === false };
     const mayHaveOutage = firstWrite || isOwn || losesLeaderOrPeer(configuration);
+    const series = seriesOfRuns.get(run_id);
+    const gapOfRequests = isOwn && !isOpen ? outage(impact?.longest_gap_s) : null;
     const times: Record<TimeMeasure, Time> = {
       mean_ms: latency(configuration, row, 'mean_ms'),
       median_ms: latency(configuration, row, 'p50_ms'),
       p99_ms: latency(configuration, row, 'p99_ms'),
       disruption_s: mayHaveOutage ? outage(impact?.disruption_s) : null,
       downtime_s: mayHaveOutage ? outage(impact?.downtime_s) : null,
-      longest_gap_s: isOwn && !isOpen ? outage(impact?.longest_gap_s) : null,
+      longest_gap_s: gapOfSeries(series, kind) ?? gapOfRequests,
       first_write_s: firstWrite,
       back_s: back,
     };
@@ -84,6 +90,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       block: trial.in_block,
       kind,
       ...(values as Record<TimeMeasure, number | null>),
+      step_s: series?.step_s,
       served: row.throughput_per_s,
       onTime: level && isOpen ? (level.within_1s ?? 0) / (level.offered || 1) : null,
       // that none was lost is not known of writes that could not be read
@@ -97,6 +104,12 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
     ...failedRuns(mean),
   ]);
 });
+
+function gapOfSeries(series: SeriesSummary | undefined, kind: Kind): Time {
+  if (!series || (kind === 'read' && series.kinds.at(-1)?.kind !== 'read')) return null;
+  const mayBeInMissingRows = series.is_lower_bound && !series.ends_at_zero;
+  return mayBeInMissingRows ? null : { time: series.longest_gap_s, censored: series.ends_at_zero };
+}
 
 function failedRuns(configuration: Mean): MeasuredValues[] {
   return configuration.excluded.flatMap(({ run, kind, cause }) =>

@@ -10,6 +10,7 @@ import { type Lateness, lateAfterNsOf, USUAL_LATENESS } from '../core/lateness.j
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
 import { OUTAGE_INTERVALS } from '../disruption/disruption.js';
 import { EACH_FAULT } from '../disruption/each-fault.js';
+import { createSeriesSummary, SERIES_SUMMARY } from '../series/summary-table.js';
 import { RESULT_TABLES } from './tables.js';
 
 const DIGESTS: readonly Digest<object>[] = [...new Set(RESULT_TABLES.flatMap(({ digests = [] }) => digests))];
@@ -20,6 +21,7 @@ export function declareDigests(catalog: Catalog, lateness = USUAL_LATENESS): voi
   for (const { name } of DIGESTS) catalog.declareHelper(name, createAll);
   for (const digest of [EACH_FAULT, OUTAGE_INTERVALS])
     catalog.declareHelper(digest.name, () => createDigests(catalog, [digest], lateness));
+  catalog.declare(SERIES_SUMMARY.name, createSeriesSummary);
   catalog.declareHelper('digest_writes', createWriteCounts);
   catalog.declareHelper('digest_leaders', (earlier) =>
     earlier.query(`CREATE TABLE digest_leaders AS ${LEADER_CHANGES_SQL}`),

@@ -31,6 +31,10 @@ interface GivenResults {
   quantiles?: readonly object[];
 }
 
+/** SQL for the runs whose results can be computed. `errors` has a row for every run with requests, even if all succeeded. */
+export const HAS_MEASUREMENTS =
+  'run_id IN (SELECT run_id FROM errors UNION SELECT run_id FROM series_summary)';
+
 const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
 
 /**
@@ -87,8 +91,7 @@ export async function makeResults(duck: Duck, folder: string): Promise<Catalog> 
   declareDigests(catalog);
   await withSettings(duck, SETTINGS, async () => {
     for (const result of RESULT_TABLES) {
-      // `errors` has a row for every run with requests
-      const filter = result.worksWithoutRequests ? 'WHERE run_id IN (SELECT run_id FROM errors)' : '';
+      const filter = result.worksWithoutRequests ? `WHERE ${HAS_MEASUREMENTS}` : '';
       await catalog.query(`CREATE TABLE ${result.name} AS ${rowsSql(result)} ${filter}`);
     }
   });

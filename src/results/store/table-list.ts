@@ -4,6 +4,7 @@ import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { REQUESTS } from '../../dataset/requests.js';
 import { PERFORMANCE_SUMMARY } from '../performance/summary-table.js';
 import { PERFORMANCE } from '../performance/table.js';
+import { SERIES_SUMMARY } from '../series/summary-table.js';
 import { CURRENT_TABLES } from './tables.js';
 
 const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
@@ -13,9 +14,14 @@ const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
  * or former names, and can still be queried. DuckDB itself lists all that has been created so far.
  */
 export async function hideInternalTables(catalog: Catalog): Promise<(sql: string) => string> {
-  const documented = [PERFORMANCE, PERFORMANCE_SUMMARY, REQUESTS, FAULT_LABELS, ...CURRENT_TABLES].map(
-    ({ name }) => literal(name),
-  );
+  const documented = [
+    PERFORMANCE,
+    PERFORMANCE_SUMMARY,
+    SERIES_SUMMARY,
+    REQUESTS,
+    FAULT_LABELS,
+    ...CURRENT_TABLES,
+  ].map(({ name }) => literal(name));
   const created = await runSql<{ name: string }>(catalog.duck, 'SHOW TABLES');
   const ours = [...created.map(({ name }) => name), ...catalog.names()].map(literal);
   const list = `FROM (SHOW TABLES) WHERE name NOT IN (${ours.join(', ')}) UNION SELECT unnest([${documented.join(', ')}]) ORDER BY name`;

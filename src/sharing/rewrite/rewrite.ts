@@ -40,6 +40,7 @@ interface ChosenRun {
   oldCampaign: string;
   dataset: Dataset;
   hasRequests: boolean;
+  hasSeries: boolean;
   /** Whether the run made requests that the new dataset does not store. */
   isTrimmed: boolean;
 }
@@ -87,11 +88,13 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       throw new UserError('no run matches all options, so the dataset would be empty: use fewer options');
     await createDataset(out, async (folder) => {
       const withRequests = chosen.filter(({ hasRequests }) => hasRequests);
+      const withSeries = chosen.filter(({ hasSeries }) => hasSeries);
       using duck = await openDuck(settingsForDatasets(...folders));
       await withSettings(duck, SAME_BYTES, async () => {
         await writeParquet(duck, folder, TABLES.operations, withRequests, datasets);
         await writeParquet(duck, folder, TABLES.attempts, withRequests, datasets);
         await writeParquet(duck, folder, TABLES.samples, chosen, datasets);
+        if (withSeries.length > 0) await writeParquet(duck, folder, TABLES.series, withSeries, datasets);
       });
       const runs = chosen.map(({ run }) => run);
       const writeRuns = () => writeFile(join(folder, TABLES.runs.file), toCsv('runs', runs));
@@ -107,7 +110,10 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       await storeResults(duck, folder, createEstimates, { keptRuns: copiedResults });
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
-      const description = { ...describe(sources, runs), ...descriptionWithTotals(runs, totals) };
+      const description = {
+        ...describe(sources, runs),
+        ...descriptionWithTotals(runs, totals, withSeries.length),
+      };
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
@@ -135,12 +141,13 @@ async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions)
       const runs = choose(await dataset.query<Row<'runs'>>('select * from runs order by run_id'));
       const stored = await runIdsIn(dataset, '(from operations union all by name from attempts)');
       const madeRequests = await runIdsIn(dataset, 'errors'); // has a row for every run with requests, even if all succeeded
-      return { folder: dataset.folder, dataset, runs, stored, madeRequests };
+      const withSeries = await runIdsIn(dataset, 'series');
+      return { folder: dataset.folder, dataset, runs, stored, madeRequests, withSeries };
     }),
   );
   const renamed = withUniqueRunIds(sources.map((source, i) => withName(source, names?.[i])));
   if (!campaign) notePooledCampaigns(renamed);
-  const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests }, i) =>
+  const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests, withSeries }, i) =>
     renamed[i]!.map((renamedRun, j): ChosenRun => {
       const run = { ...renamedRun, campaign: campaign || renamedRun.campaign };
       const { run_id: was, campaign: oldCampaign } = runs[j]!;
@@ -151,6 +158,7 @@ async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions)
         oldCampaign,
         dataset,
         hasRequests,
+        hasSeries: withSeries.has(was),
         isTrimmed: !hasRequests && madeRequests.has(was),
       };
     }),

@@ -8,7 +8,7 @@ import { openDuck } from '../../dataset/duck.js';
 import { defineTable } from '../../dataset/views.js';
 import { isCurrentSql, type Result } from '../../results/core/result.js';
 import { RESULTS } from '../../results/index.js';
-import { makeResults } from '../../results/store/store.js';
+import { HAS_MEASUREMENTS, makeResults } from '../../results/store/store.js';
 import { RESULT_TABLES } from '../../results/store/tables.js';
 import type { Problem } from './problem.js';
 
@@ -32,8 +32,7 @@ export async function checkResults(folder: string): Promise<Problem[]> {
     if (isOutdated || (isTranslated && from !== 'samples')) continue;
     const keySql = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
     const columnList = columns.map((column) => `"${column.name}"`).join(', ');
-    // Only runs with stored requests can be computed again. `errors` serves as their list, because it also has runs without any error
-    const runFilter = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
+    const runFilter = from === 'samples' ? '' : `WHERE ${HAS_MEASUREMENTS}`;
     // a result with `minVersion` has changed for some runs only, and their stored rows may be from before
     const changedRuns = `SELECT run_id FROM (SELECT run_id, max(definition) AS definition FROM ${name} GROUP BY ALL) computed
       JOIN (SELECT run_id, max(definition) AS definition FROM stored_${name} GROUP BY ALL) kept USING (run_id) WHERE kept.definition < computed.definition`;

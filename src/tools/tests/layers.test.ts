@@ -36,6 +36,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/evaluation-2022/',
     'src/results/store/',
     'src/results/latencies.ts',
+    'src/results/series/phases.ts',
     'src/consistency/',
     'collect/capture/',
   ],

@@ -38,7 +38,7 @@ const QUESTIONS = { speed: SPEED_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_
 export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
-export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block' | 'failure'> {
+export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block' | 'failure' | 'step_s'> {
   side: 'A' | 'B';
   censored?: MeasuredValues['censored'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
@@ -138,21 +138,28 @@ function pValueWithStalls(
   return toSpeed(ratio) < 1 ? winsorizedPValue(b, a) : winsorizedPValue(a, b);
 }
 
+/** A time series does not resolve a gap that is shorter than its step. */
+function coarsestStepS(points: readonly Point[], measure: Measure): number {
+  return measure === 'longest_gap_s' ? Math.max(...points.map(({ step_s }) => step_s ?? 0)) : 0;
+}
+
 /** Undefined if A or B has no value. */
 function compareSides(
   points: readonly Point[],
   question: Question,
   measure: Measure,
 ): Omit<JudgedRatio, 'verdict'> | undefined {
+  const stepS = coarsestStepS(points, measure);
   const valuesOf = (side: Point['side'], isBaseline = false): BlockValue[] =>
     points
       .filter((point) => point.side === side && Boolean(point.isBaseline) === isBaseline)
       .flatMap(({ block, [measure]: value }) =>
-        value == null ? [] : { block, value: Math.max(value, MEASURES[measure].floor) },
+        value == null ? [] : { block, value: Math.max(value, MEASURES[measure].floor, stepS) },
       );
   const [a, b] = [valuesOf('A'), valuesOf('B')];
   if (a.length === 0 || b.length === 0) return undefined;
   if (measure === 'lost_writes' && [...a, ...b].every(({ value }) => value < 1)) return undefined;
+  if ([...a, ...b].every(({ value }) => value <= stepS)) return undefined;
   const bounds = points.filter((point) => point.censored?.some((name) => name === measure));
   const censored = (['A', 'B'] as const).filter((side) =>
     bounds.some((point) => point.side === side && !point.isBaseline),

@@ -1,0 +1,36 @@
+import { type Estimate, meanEstimate } from '../core/interval.js';
+import { cached } from '../core/query.js';
+import { seriesByRun } from '../runs/series-summary.js';
+import { type Mean, performanceMeans } from './means.js';
+
+export interface SeriesMean {
+  configuration: Mean;
+  trials: number;
+  before: Estimate | null;
+  during: Estimate | null;
+  /** The longest time at zero, over the trials in which it is no lower bound. */
+  gap: Estimate | null;
+}
+
+/** The means of each configuration and operation type that has several time series. */
+export const seriesMeans = cached(async (data): Promise<SeriesMean[]> => {
+  const byRun = await seriesByRun(data);
+  return (await performanceMeans(data)).flatMap((configuration) => {
+    const trials = configuration.rows
+      .flatMap(({ run_id }) => byRun.get(run_id)?.kinds ?? [])
+      .filter(({ kind }) => kind === configuration.kind);
+    if (trials.length < 2) return [];
+    return {
+      configuration,
+      trials: trials.length,
+      before: meanOfKnown(trials.map(({ before_per_s }) => before_per_s)),
+      during: meanOfKnown(trials.map(({ during_per_s }) => during_per_s)),
+      gap: meanOfKnown(trials.map((trial) => (trial.is_lower_bound ? null : trial.longest_gap_s))),
+    };
+  });
+});
+
+function meanOfKnown(values: readonly (number | null)[]): Estimate | null {
+  const known = values.filter((value) => value !== null);
+  return known.length > 0 ? meanEstimate(known) : null;
+}
