@@ -1,3 +1,5 @@
+import type { GnuplotFormat } from './gnuplot-rows.js';
+
 export const UNIT_NS = { s: 1e9, ms: 1e6, us: 1e3, ns: 1 } as const;
 export type Unit = keyof typeof UNIT_NS;
 
@@ -10,6 +12,8 @@ export type Source =
       width: number;
       hasHeader: boolean /** Columns that only hold numbers, and are not a field by themselves. */;
       types?: Readonly<Record<string, string>>;
+      /** If set, the other fields describe the lines that `rowConverter` makes of the file. */
+      gnuplot?: GnuplotFormat;
     }
   | { format: 'json'; types: Readonly<Record<string, string>> }
   | { format: 'parquet' };

@@ -238,7 +238,7 @@ function isNoFillerSql(layout: Layout): string {
 }
 
 export function isHeaderSql({ source, fields }: Layout): string {
-  if (source.format !== 'csv' || !source.hasHeader) return 'false';
+  if (source.format !== 'csv' || !source.hasHeader || source.gnuplot) return 'false';
   const { sql, label } = (fields.due ?? fields.start ?? fields.end)!;
   return `coalesce(starts_with(trim(${sql}, ' \ufeff'), ${literal(label)}), false)`;
 }

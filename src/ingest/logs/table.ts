@@ -3,6 +3,7 @@ import { findColumn, findVagueTime, isSameName, plainName, unitIn } from './colu
 import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from './dates.js';
 import { errorColumnsAmong, errorFieldOf } from './error-columns.js';
 import { isDecimalComma } from './formats.js';
+import { convertedLog, DATA_BLOCK } from './gnuplot-rows.js';
 import {
   type Fields,
   KEY_ROLES,
@@ -40,10 +41,25 @@ type Chosen = Partial<Record<Role, Column>>;
 
 /** Describes a plain table of requests. @throws UserError if the table has requests, but a unit or the meaning of its time is unclear */
 export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
+  const { path, source, columns } = table;
+  if (source.format !== 'csv' || !source.gnuplot) return layoutOfColumns(table, told);
+  const { gnuplot, width } = source;
+  const block = { name: DATA_BLOCK, sql: `c${width}`, examples: ['block'] };
+  const layout = layoutOfColumns(
+    { ...table, source: { ...source, width: width + 1 }, columns: [...columns, block] },
+    told,
+  );
+  return 'refusal' in layout
+    ? layout
+    : { ...layout, convert: (chunks) => convertedLog(chunks, path, gnuplot) };
+}
+
+function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   const names = table.columns.map(({ name }) => name);
   const has = `Its columns are: ${table.columns
     .filter(({ examples }) => examples.length > 0 || table.source.format !== 'json')
     .map(({ name }) => name)
+    .filter((name) => name !== DATA_BLOCK)
     .join(', ')
     .slice(0, 300)}`;
   const chosen = chooseColumns(table, told);
@@ -104,10 +120,9 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     roleNotes.push(...notes);
     unused = [chosen.error, ...free].filter((column) => !errors.includes(column));
   }
+  const unusedNames = unused.map(({ name }) => name).filter((name) => name !== DATA_BLOCK);
   const notes =
-    unused.length > 0 && !chosen.run
-      ? [`columns that are not used: ${unused.map(({ name }) => name).join(', ')}`]
-      : [];
+    unusedNames.length > 0 && !chosen.run ? [`columns that are not used: ${unusedNames.join(', ')}`] : [];
   notes.push(...roleNotes);
   if (!fields.outcome && !fields.error)
     notes.push(

@@ -1,5 +1,6 @@
 import { parse } from 'csv-parse/sync';
 import { openDuck, runSql } from '../../dataset/duck.js';
+import { gnuplotTable, isSpacedHeader } from './gnuplot.js';
 import { EXAMPLE_ROWS, type Head, objectIn } from './head.js';
 import { quoteName } from './layout.js';
 import { sourceSql } from './source-sql.js';
@@ -9,11 +10,15 @@ const MAX_TITLE_LINES = 20;
 const SEPARATORS = [',', ';', '\t', '|', ' '];
 
 /** Yields the ways to read a text as a table: with each of its first lines as the header, and each separator in that line. */
-export function* csvTables({ path, lines }: Head): Generator<Table> {
+export function* csvTables(head: Head): Generator<Table> {
+  const aligned = gnuplotTable(head, true);
+  yield* aligned ? [aligned] : delimitedTables(head);
+}
+
+function* delimitedTables({ path, lines }: Head): Generator<Table> {
   for (const [titleLines, line] of lines.slice(0, MAX_TITLE_LINES).entries()) {
     for (const separator of SEPARATORS.filter((one) => line.trim().includes(one))) {
-      // blanks only separate names that look like a program's, or else any sentence would be a header
-      if (separator === ' ' && !/^\w+( \w+)+$|^"[^"]+"( "[^"]+")+$/.test(line)) continue;
+      if (separator === ' ' && !isSpacedHeader(line)) continue;
       const [names = []] = cellsIn(line, separator);
       if (!names.some((name) => /^\P{N}*\p{L}/u.test(name))) continue;
       const rows = cellsIn(lines.slice(titleLines + 1, titleLines + 1 + EXAMPLE_ROWS).join('\n'), separator);
@@ -41,7 +46,10 @@ export function cellsIn(text: string, separator: string): string[][] {
 }
 
 /** Reads a text whose first line is a row. Without `names`, its columns are called 1, 2 and so on. */
-export function headerlessTable({ path, lines }: Head, names: readonly string[] = []): Table | undefined {
+export function headerlessTable(head: Head, names: readonly string[] = []): Table | undefined {
+  const aligned = names.length === 0 ? gnuplotTable(head, false) : undefined;
+  if (aligned) return aligned;
+  const { path, lines } = head;
   const filled = lines.filter((line) => line.trim()).slice(0, EXAMPLE_ROWS);
   // a comma comes last but for blanks, because it may be a decimal one
   const separator =

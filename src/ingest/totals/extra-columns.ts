@@ -2,8 +2,10 @@
 
 import { UserError } from '../../common/errors.js';
 import { plainName } from '../logs/column-names.js';
+import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
 import type { Told } from '../logs/options.js';
 import type { Columns } from './columns.js';
+import { areBlocksConfigurations } from './data-blocks.js';
 import { withoutTrial } from './fault-words.js';
 import type { Grid } from './grid.js';
 import { type Description, headingNamed } from './headings.js';
@@ -44,10 +46,15 @@ export function withParameters(
     };
   });
   const varying = others.filter(({ name }) => new Set(rows.map(({ values }) => values[name])).size > 1);
-  const { parameters, ambiguous } = classifyColumns(rows, varying);
+  const { parameters, ambiguous } = classifyColumns(
+    rows,
+    varying.filter(({ name }) => name !== DATA_BLOCK),
+  );
   const [first] = grid.rows;
   if (first && ambiguous.length > 0)
     throw askForParameters(grid.path, { parameters, ambiguous }, unitPairs(first, measures, 'ms'));
+  if (areBlocksConfigurations(grid, rows, parameters, first ? unitPairs(first, measures, 'ms') : []))
+    parameters.push(DATA_BLOCK);
   const used = measures.filter(({ heading }) => !parameters.includes(heading));
   const extra = others.filter(({ name }) => !used.some(({ heading }) => heading === name));
   // in a long table, other metrics may have rows of their own

@@ -7,6 +7,7 @@ import { UserError } from '../../common/errors.js';
 import { normalizeText, type TableRow } from '../../common/read-table.js';
 import { readText } from '../../common/read-text.js';
 import { trueText } from '../../dataset/csv-file.js';
+import { DATA_BLOCK, rowConverter } from '../logs/gnuplot-rows.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
 import { isResult } from './headings.js';
@@ -24,6 +25,8 @@ export interface Grid {
   headings: string[];
   /** Their fields are named by the headings. A missing value is empty. */
   rows: GridRow[];
+  /** Whether it was written for gnuplot, where blocks of rows are different curves. */
+  isForGnuplot?: boolean;
 }
 
 const MISSING = /^(n\/?a|#n\/a|nan|null|nil|\\n|:?[-–—]+:?)$/i;
@@ -32,13 +35,37 @@ const cleaned = (cell: string): string => normalizeText(stripVTControlCharacters
 const withoutGap = (cell: string): string => (MISSING.test(cell) ? '' : cell);
 
 /** @throws UserError if a row does not fit the header */
-export function readGrid({ path, source, titleLines, columns }: Table, told: Told): Grid {
+export function readGrid(table: Table, told: Told): Grid {
+  const { path, source, titleLines, columns } = table;
   if (source.format !== 'csv') return readJsonGrid(path, told);
-  const { separator, hasHeader, width } = source;
-  const skipped = titleLines + Number(hasHeader);
-  const text = readText(path).split('\n').slice(skipped).join('\n');
-  const records = recordsIn(text, separator, path).filter(({ record }) => record.some(Boolean));
+  const { gnuplot, width } = source;
+  const lines = readText(path).split('\n').slice(titleLines);
   const header = columns.slice(0, width).map(({ name }) => normalizeText(name));
+  if (!gnuplot) return gridOfLines({ ...table, ...source }, header, lines);
+  const converted = lines.map(rowConverter(path, gnuplot));
+  const grid = gridOfLines({ ...table, ...source }, [...header, DATA_BLOCK], converted);
+  return { ...withoutOnlyBlock(grid), isForGnuplot: !gnuplot.isPlain };
+}
+
+function withoutOnlyBlock(grid: Grid): Grid {
+  if (grid.rows[0]?.fields[DATA_BLOCK] !== grid.rows.at(-1)?.fields[DATA_BLOCK]) return grid;
+  return {
+    ...grid,
+    headings: grid.headings.filter((heading) => heading !== DATA_BLOCK),
+    rows: grid.rows.map(({ fields: { [DATA_BLOCK]: _, ...fields }, ...row }) => ({ ...row, fields })),
+  };
+}
+
+/** @param lines those below the title */
+function gridOfLines(
+  { path, titleLines, separator, hasHeader }: Table & { separator: string; hasHeader: boolean },
+  header: string[],
+  lines: readonly string[],
+): Grid {
+  const width = header.length;
+  const skipped = titleLines + Number(hasHeader);
+  const text = lines.slice(Number(hasHeader)).join('\n');
+  const records = recordsIn(text, separator, path).filter(({ record }) => record.some(Boolean));
   const firstCells = records.map(({ record: [first = ''] }) => first);
   // R's write.table has no heading above its row names
   const areRowNames =
