@@ -24,6 +24,7 @@ import { readStyle, type Style } from '../notebook/style.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
 import { type ChosenData, isLog } from './data-or-log.js';
 import { dataPool } from './figure-data.js';
+import { labelsWithBaseline } from './figure-labels.js';
 import {
   describeFolder,
   describeLeftOut,
@@ -180,6 +181,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
   const { only: _only, out: _out, palette: _palette, width: _width, ...drawOptions } = options;
   const job: FigureJob = {
     ...options,
+    labels: labelsWithBaseline(options),
     width: style.width,
     fonts: style.fonts,
     palette: style.palette,

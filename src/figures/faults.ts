@@ -9,6 +9,8 @@ import { bySystem } from '../results/derived/systems.js';
 import { isMeasured, type Mean } from '../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
+import { faultDescription } from '../vocabulary/faults.js';
+import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import {
   CHOICE_NAMES,
@@ -44,7 +46,7 @@ import {
   type Queryable,
 } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
-import { allNames } from './parts/names.js';
+import { allNames, NO_FAULT_NAMES } from './parts/names.js';
 import { controlSentence, type RolePlot, roleCurves, roleStrips } from './parts/role-curves.js';
 import { hasSeveralSeverityCurves, severityLevels } from './parts/severity-figure.js';
 import { type Measure, requireMeasured, statisticWords, THROUGHPUT } from './parts/statistic.js';
@@ -188,6 +190,12 @@ function roleCaption(plot: RolePlot, role: Role): CaptionParts {
 function subjectOf(plot: RolePlot, role: Role): string {
   const quantity = capitalize(statisticWords(plot.statistic)).replace('P99', 'p99');
   const curves = roleCurves(plot);
+  const reference = referenceName(plot);
+  if (reference)
+    return commaList(
+      curves ? `${quantity} against ${curves.against}` : quantity,
+      `compared with ${reference}`,
+    );
   if (curves)
     return commaList(
       `${quantity} against ${curves.against}`,
@@ -197,6 +205,14 @@ function subjectOf(plot: RolePlot, role: Role): string {
   const fault = `${plot.levelsOf ? 'at each level of one' : 'with a'} fault ${onRole(role)}`;
   if (faultCurves(plot).length > 0) return `${quantity} at each load, ${fault}`;
   return `${quantity} ${fault}, compared with no fault`;
+}
+
+/** The user's name for the baseline, if nothing says that the other rows are faults. They may be systems. */
+function referenceName({ means, choices, levelsOf }: RolePlot): string | undefined {
+  const hasFault = means.some(
+    ({ fault, target_role }) => faultDescription(fault) || target_role !== NOT_KNOWN,
+  );
+  return hasFault || levelsOf ? undefined : labelFor(choices, NO_FAULT_NAMES);
 }
 
 /** Returns `on the leader`, or `on the leader or a follower` if both have a curve. */
@@ -211,6 +227,12 @@ function targetWords(plot: RolePlot, role: Role): string {
 
 function plotHeadings(plot: RolePlot, role: Role): Names {
   const names = headingNames(plot, role);
+  const reference = referenceName(plot);
+  if (reference)
+    return [
+      `${plot.statistic === THROUGHPUT ? 'Throughput' : 'Latency'} compared with ${reference}`,
+      ...names,
+    ];
   return [names[0].replace(`${onRole(role)}:`, `${targetWords(plot, role)}:`), ...names];
 }
 

@@ -5,7 +5,7 @@ import { parseJson } from '../../common/parse-json.js';
 import { readText } from '../../common/read-text.js';
 import { STAND_INS } from '../parts/former-figures.js';
 import { type Drawing, drawFigures, fileStem } from './draw.js';
-import { type FigureJob, outcomeOf, requireAnyFigure, requireWholePaper } from './figures.js';
+import { type FigureJob, outcomeOf, requireWholePaper } from './figures.js';
 import {
   checksumOf,
   checksumOfFile,
@@ -16,6 +16,7 @@ import {
   SPEC_EXTENSION,
 } from './file-list.js';
 import { formerNamesOf } from './former-files.js';
+import { requireAnyFigure } from './nothing-drawn.js';
 import { captionsTex, entriesOf, type FigureOutcome } from './pages.js';
 
 const STALE = 'is out of date, or was edited';
@@ -39,7 +40,7 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
     differences.push(...check(job.out, list, name, drawn));
   }
   requireWholePaper(job, outcomes);
-  requireAnyFigure(outcomes);
+  await requireAnyFigure(job, outcomes);
   // links and captions follow from the figures, and would only repeat their differences
   if (differences.length > 0 || !job.hasAllFigures) return differences;
   return [...checkLinks(job.out, list, outcomes), ...checkCaptions(job, outcomes)];

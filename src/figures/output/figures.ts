@@ -7,6 +7,7 @@ import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js
 import { readFileList } from './file-list.js';
 import { OutputFolder } from './folder.js';
 import { formerNamesOf } from './former-files.js';
+import { requireAnyFigure } from './nothing-drawn.js';
 import {
   captionsTex,
   entriesOf,
@@ -55,7 +56,7 @@ export async function renderFigures(job: FigureJob): Promise<FigureOutcome[]> {
     outcomes.push(outcome);
     job.onOutcome?.(outcome);
   }
-  requireAnyFigure(outcomes);
+  await requireAnyFigure(job, outcomes);
   for (const { name, target } of linksOf(job, outcomes)) await folder.link(name, target);
   for (const [file, content] of Object.entries(pagesOfJob(job, outcomes)))
     await folder.writePage(file, content);
@@ -77,12 +78,6 @@ function linksOf(job: FigureJob, outcomes: readonly FigureOutcome[]) {
       target: fileStem(figure, job),
       files: files.map((file) => former + file.slice(figure.name.length)),
     }));
-}
-
-export function requireAnyFigure(outcomes: readonly FigureOutcome[]): void {
-  if (outcomes.some(({ missing }) => missing === undefined)) return;
-  const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
-  throw new UserError(`no figure could be rendered:\n${reasons.join('\n')}`);
 }
 
 export function requireWholePaper({ paperFile }: FigureJob, outcomes: readonly FigureOutcome[]): void {

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { writeFiles } from '../tools/testing/logs.js';
+import { runCli } from '../tools/testing/run-cli.js';
+
+const FIGURES = ['figures', '--data', 'runs.csv', '--out', 'out'];
+
+test.for([
+  ['none', /no run has a fault/],
+  ['pause', /no baseline/],
+] as const)(
+  'a table whose only fault is %s gets one reason for having no figure',
+  async ([fault, reason], t) => {
+    const cwd = writeFiles(t, { 'runs.csv': `fault,throughput\n${fault},1000\n${fault},1010\n` });
+    const { exitCode, all } = await runCli(FIGURES, { cwd });
+    const error = all.slice(all.indexOf('error:')).trim();
+    assert.equal(exitCode, 1);
+    assert.match(error, reason);
+    assert.equal(error.split('\n').length, 2);
+  },
+);
+
+test('a system that is the baseline keeps its name, and the others are not called faults', async (t) => {
+  const cwd = writeFiles(t, { 'runs.csv': 'system,throughput\nAlpha,1000\nBeta,500\n' });
+  await runCli([...FIGURES, '--values', 'baseline=Alpha'], { cwd });
+  const picture = readFileSync(join(cwd, 'out/node-throughput.svg'), 'utf8');
+  assert.match(picture, /Throughput compared with Alpha/);
+  assert.doesNotMatch(picture, /\bfault/i);
+});
