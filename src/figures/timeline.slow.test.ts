@@ -8,6 +8,7 @@ import { openDataset, withDataset } from '../compat/open.js';
 import { sumOf } from '../results/core/interval.js';
 import type { Queryable } from '../results/core/query.js';
 import { impacts } from '../results/derived/impacts.js';
+import { allRuns, runByName } from '../results/runs/run.js';
 import type { Timeline } from '../results/runs/timeline.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { areasIn, type Step, silenceIn } from '../tools/testing/drawn-steps.js';
@@ -18,6 +19,7 @@ import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import everyRequest from './every-request.js';
+import { faultWindowLayer } from './parts/run.js';
 import { PAGE_HEIGHT_PX, pagesOfSpec } from './render/fixed-layout.js';
 import timeline from './timeline.js';
 
@@ -130,6 +132,13 @@ test('repeated faults each have their marks and their failed requests', async (t
     'removal 25',
   ]);
   assert.equal(areaOf(areasIn(timeline.spec(drawn), 'failed')[0]), 120);
+  const [run] = await allRuns(data);
+  assert.deepEqual(faultWindowLayer(await runByName(data, run?.run_id ?? ''), {}).data, {
+    values: [
+      { from: 10, to: 15 },
+      { from: 30, to: 35 },
+    ],
+  });
 });
 
 test('a failover of 0.7 s in a closed loop of five minutes is visible, and named with the threshold', async (t) => {

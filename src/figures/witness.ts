@@ -1,4 +1,5 @@
 import { capitalize, roleAndFaultWords, round } from '../answers/words.js';
+import { faultPeriods } from '../results/runs/milestones.js';
 import { type Witness, witnessOf } from '../results/runs/witness.js';
 import { plotHeading } from './parts/axis.js';
 import { figure, type Spec } from './parts/figure.js';
@@ -33,11 +34,9 @@ function spec({ run, operations }: Witness): Spec {
     domain.map(toMs),
     `Time in ms, from ${startS.toFixed(3)} s after the start of the workload`,
   );
-  const { window } = run;
-  const faultWindow =
-    window && window.from_s < domain[1] && window.to_s > domain[0]
-      ? [{ from: toMs(Math.max(window.from_s, domain[0])), to: toMs(Math.min(window.to_s, domain[1])) }]
-      : [];
+  const faultWindow = faultPeriods(run, run.marks)
+    .filter(([fromS, toS]) => fromS < domain[1] && toS > domain[0])
+    .map(([fromS, toS]) => ({ from: toMs(Math.max(fromS, domain[0])), to: toMs(Math.min(toS, domain[1])) }));
   const leaderChanges = leadersIn(run).filter(({ time_s: s }) => s > Math.max(0, domain[0]) && s < domain[1]);
   return {
     title: plotHeading(roleAndFaultWords(run)),

@@ -1,4 +1,5 @@
 import { round } from '../../answers/words.js';
+import { faultPeriods } from '../../results/runs/milestones.js';
 import type { Mark, RunDetails } from '../../results/runs/run.js';
 import { LEADER_DETECTION_MS } from '../../vocabulary/events.js';
 import { MIN_FONT_PX } from '../render/theme.js';
@@ -17,10 +18,12 @@ export function secondsAxis(run: Pick<RunDetails, 'duration_s'>, atBottom: boole
 
 export const WINDOW_MARK = { name: 'while the fault lasts', shape: 'square', fill: '$window' };
 
-/** Shades the time of the fault. If the fault was never lifted, the shade ends with the run. */
-export function faultWindowLayer({ window }: RunDetails, x: object): Layer {
+/** Shades the time of each fault. If a fault was never lifted, the shade ends with the run. */
+export function faultWindowLayer(run: RunDetails, x: object): Layer {
   return {
-    data: { values: window ? [{ from: round(window.from_s), to: round(window.to_s) }] : [] },
+    data: {
+      values: faultPeriods(run, run.marks).map(([fromS, toS]) => ({ from: round(fromS), to: round(toS) })),
+    },
     mark: { type: 'rect', color: WINDOW_MARK.fill },
     encoding: { x: { ...x, field: 'from' }, x2: { field: 'to' } },
   } as Layer;
@@ -30,12 +33,18 @@ const CHAR_WIDTH_PX = 5.4;
 /** The width of a plot in a figure that fills one column of a page. */
 const PLOT_WIDTH_PX = 235;
 
-/** Draws a bar for the fault, and a bar for each leader. If a bar is too short for the name of its node, the name is left out. */
+/** Draws a bar for each fault, and a bar for each leader. If a bar is too short for the name of its node, the name is left out. */
 export function eventBars(run: RunDetails): Plot[] {
-  const { window, duration_s, target_node } = run;
+  const { duration_s, target_node } = run;
   const leaders = leadersIn(run);
   const bars = [
-    ...(window ? [{ row: 'Fault', ...window, text: target_node ?? '', colour: WINDOW_MARK.fill }] : []),
+    ...faultPeriods(run, run.marks).map(([from_s, to_s]) => ({
+      row: 'Fault',
+      from_s,
+      to_s,
+      text: target_node ?? '',
+      colour: WINDOW_MARK.fill,
+    })),
     ...leaders.map(({ node, time_s }, i) => ({
       row: 'Leader',
       from_s: time_s,
