@@ -11,20 +11,24 @@ import { allRuns, splitRunNames } from '../results/runs/run.js';
 import { type Timeline, type TimelineRow, timelineOf } from '../results/runs/timeline.js';
 import {
   configurationsOverTime,
+  seriesConfigurations,
   singleRuns,
   typicalConfigurations,
 } from '../results/runs/timeline-choice.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
-import { type Choices, choicesIn, type Offer, relabel } from './parts/choices.js';
+import { type Choices, choicesIn, type Names, type Offer, relabel } from './parts/choices.js';
 import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout.js';
 import { allNames, faultsNamed, settingSentence, systemLabel, systemNames } from './parts/names.js';
+import { rangeWords } from './parts/range-words.js';
+import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/series-numbers.js';
 import { type RowHeading, timelineStrips } from './parts/timeline-layout.js';
-import { metricsOf, timelineTitles } from './parts/timeline-panels.js';
+import { timelineTitles } from './parts/timeline-panels.js';
 import {
   faultHeading,
+  latencyNames,
   outcomeOf,
-  rangeWords,
+  parameterWords,
   timelineDetails,
   timelineNotes,
 } from './parts/timeline-words.js';
@@ -47,20 +51,26 @@ export default figure<TimelinePlot>({
   isWide: (plot) => bySystem(configurationsOf(plot)).length > 2 || plot.rows.length > 6,
   spec,
   offer,
+  numbers: (plot) => seriesNumbers(plot.rows.filter(isSeries), (row) => shortName(row, plot)),
+  tables: (plot) => seriesCsv(plot.rows.filter(isSeries), (row) => shortName(row, plot)),
   ...captionsFrom(caption),
 });
 
 async function query(data: Queryable, options: FigureOptions): Promise<TimelinePlot> {
-  const { run, faults = [], xRange } = options;
+  const { run, faults = [], xRange, kind, statistic } = options;
   const available = run
     ? await singleRuns(data, await splitRunNames(data, run))
     : await configurationsOverTime(data);
   const named = [...new Set(faults.flatMap((name) => faultsNamed(available, name)))];
-  const usual = run ? available : typicalConfigurations(available);
+  const series = await seriesConfigurations(data);
+  const others = available.filter((configuration) => !series.includes(configuration));
+  const usual = run ? available : [...typicalConfigurations(others), ...series];
   // faults or a range that match nothing here may be meant for another figure. `offer` refuses them if not
   const chosen = named.length > 0 ? named : usual;
-  const inRange = await timelineOf(data, chosen, xRange);
-  const timeline = inRange.rows.length > 0 ? inRange : await timelineOf(data, chosen);
+  const seriesChoice = { kind, statistic: statistic && (`${statistic}_ms` as const) };
+  const inRange = await timelineOf(data, chosen, xRange, seriesChoice);
+  const timeline =
+    inRange.rows.length > 0 ? inRange : await timelineOf(data, chosen, undefined, seriesChoice);
   const drawn = configurationsOf(timeline);
   if (drawn.length === 0) throw new MissingData('neither requests nor a time series of these runs');
   return {
@@ -68,7 +78,7 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
     choices: choicesIn(options),
     leftOut: available.filter((configuration) => !drawn.includes(configuration)),
     failures: await Promise.all(
-      drawn.map((configuration) => (run ? statusOf : failuresOf)(data, configuration)),
+      timeline.rows.map(({ configuration }) => (run ? statusOf : failuresOf)(data, configuration)),
     ),
   };
 }
@@ -91,8 +101,11 @@ function spec(plot: TimelinePlot, widthPx = COLUMN_PX): Spec {
   const title = rows.length > 1 ? fault : '';
   const namesFault = !fault || (!title && !choices.withoutTitle);
   const headingOf = (row: TimelineRow): RowHeading => {
-    const name = relabel(choices, rowName(row.configuration, plot, namesFault));
-    const outcome = commaList(outcomeOf(row.configuration), failures[rows.indexOf(row)]);
+    const name = labelOf(row, plot, namesFault);
+    const outcome = commaList(
+      row.series ? seriesOutcome(row.series) : outcomeOf(row.configuration),
+      failures[rows.indexOf(row)],
+    );
     return { name, outcome: name ? outcome : capitalize(outcome) };
   };
   const strips = timelineStrips(plot, headingOf, choices, contentWidth(widthPx));
@@ -101,14 +114,22 @@ function spec(plot: TimelinePlot, widthPx = COLUMN_PX): Spec {
 
 function offer(plot: TimelinePlot): Offer {
   const drawn = configurationsOf(plot);
-  const options = ['faults', 'labels', 'withoutTitle', 'withoutNotes'] as const;
+  const { xRange, kind, statistic } = plot.choices;
+  const series = plot.rows.flatMap((row) => row.series ?? []);
+  const options: (keyof Choices)[] = ['faults', 'labels', 'withoutTitle', 'withoutNotes'];
+  if (plot.range === xRange) options.push('xRange');
+  if (series.some((shown) => shown.kind === kind)) options.push('kind');
+  if (series.some((shown) => shown.statistic === `${statistic}_ms`)) options.push('statistic');
   return {
-    options: plot.range === plot.choices.xRange ? [...options, 'xRange'] : options,
+    options,
     faults: [...drawn, ...plot.leftOut].map(allNames),
     labels: [
       [commonFault(plot)],
       ...drawn.map(allNames),
       ...drawn.map(systemNames(drawn)),
+      ...plot.rows
+        .filter(isSeries)
+        .map((row): Names => [rowName(row.configuration, plot, !commonFault(plot))]),
       ...timelineTitles(plot),
     ],
   };
@@ -119,7 +140,9 @@ function caption(plot: TimelinePlot): CaptionParts {
   const drawn = configurationsOf(plot);
   const system = bySystem(drawn).length === 1 && drawn[0] && systemLabel(drawn[0], drawn, choices);
   const trials = trialsSentence(plot);
-  const findings = drawn
+  const latencies = latencyNames(plot).join(' or ');
+  const findings = plot.rows
+    .flatMap(({ configuration, series }) => (series ? [] : configuration))
     .filter(outcomeOf)
     .sort(worstFirst)
     .slice(0, 3)
@@ -128,10 +151,7 @@ function caption(plot: TimelinePlot): CaptionParts {
         `${rowName(row, plot, true)}: ${outcomeOf(row)}${row.runs.length > 1 ? meanTrialsWords([row]) : ''}.`,
     );
   return {
-    subject:
-      metricsOf(plot).length > 1
-        ? 'Throughput and maximum latency (log scale) over time.'
-        : 'Throughput over time.',
+    subject: latencies ? `Throughput and ${latencies} (log scale) over time.` : 'Throughput over time.',
     method: {
       full: sentences(
         bySystem(drawn).length <= 3 && settingSentence(drawn, choices),
@@ -141,15 +161,37 @@ function caption(plot: TimelinePlot): CaptionParts {
       brief: sentences(system && `${system}.`, trials),
       shorter: [trials],
     },
-    findings,
+    findings: [...findings, ...seriesFindings(plot)],
     notes: timelineNotes(plot),
     details: timelineDetails(plot),
     choices,
   };
 }
 
+/** The longest time at zero comes first. */
+function seriesFindings(plot: TimelinePlot): string[] {
+  const gapOf = ({ series }: TimelineRow) => series?.trials.at(-1)?.longest_gap_s ?? 0;
+  return plot.rows
+    .filter(isSeries)
+    .sort((a, b) => gapOf(b) - gapOf(a))
+    .map((row, i) => {
+      const fault = i === 0 && commonFault(plot);
+      return `${commaList(fault, labelOf(row, plot, !commonFault(plot)))}: ${seriesOutcome(row.series)}.`;
+    });
+}
+
+function labelOf({ configuration, series }: TimelineRow, plot: TimelinePlot, withFault: boolean): string {
+  const name = relabel(plot.choices, rowName(configuration, plot, withFault));
+  if (!series || series.kind === 'request') return name;
+  return name ? `${name}, ${series.kind}s` : `${capitalize(series.kind)}s`;
+}
+
+function shortName(row: TimelineRow, plot: TimelinePlot): string {
+  return labelOf(row, plot, !commonFault(plot)) || commonFault(plot);
+}
+
 function configurationsOf({ rows }: Timeline): Impact[] {
-  return rows.map(({ configuration }) => configuration);
+  return [...new Set(rows.map(({ configuration }) => configuration))];
 }
 
 /** Empty if the rows differ in their faults. A system without a leader lost another node, which its row says. */
@@ -166,11 +208,12 @@ function commonFault(plot: TimelinePlot): string {
 function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean): string {
   const drawn = configurationsOf(plot);
   const hasSystems = bySystem(drawn).length > 1;
+  const series = plot.rows.filter(isSeries).map((row) => row.configuration);
   const nameOf = (row: Impact) =>
     commaList(
       withFault && faultHeading(row, plot.choices),
       hasSystems && systemLabel(row, drawn, plot.choices),
-      !withFault && row.leaderless && 'no leader',
+      series.includes(row) ? parameterWords(row, series) : !withFault && row.leaderless && 'no leader',
     );
   const tied = drawn.filter((other) => nameOf(other) === nameOf(configuration));
   const settingsOf = faultLabels(tied, () => '');
@@ -184,9 +227,10 @@ function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean):
 function trialsSentence({ rows }: Timeline): string {
   const drawn = rangeWords(rows.map(({ others }) => others.length + 1));
   const measured = rangeWords(rows.map(({ configuration }) => configuration.trials.length));
-  const each = rows.length > 1 ? ' each' : '';
+  const each = new Set(rows.map(({ configuration }) => configuration)).size > 1 ? ' each' : '';
   if (measured === '1') return `One run${each}.`;
-  return `${drawn === measured ? drawn : `${drawn} of ${measured}`} trials${each}; outages are means.`;
+  const averaged = new Set(rows.map(({ series }) => (series ? 'rates' : 'outages')));
+  return `${drawn === measured ? drawn : `${drawn} of ${measured}`} trials${each}; ${[...averaged].join(' and ')} are means.`;
 }
 
 function leftOutSentence(plot: TimelinePlot): string {

@@ -7,6 +7,7 @@ import { beside, boldLinesOf, GAP_PX, LINE_PX, linesOf, type Strip, textLines, t
 import { legend } from './legend.js';
 import { margin } from './panel.js';
 import { type Frame, frameOf, metricsOf, timelineLegend, timelinePanel } from './timeline-panels.js';
+import { latencyNames } from './timeline-words.js';
 
 export interface RowHeading {
   name: string;
@@ -69,7 +70,7 @@ function rowStrips(row: TimelineRow, layout: Layout, repeatsTitles: boolean): St
   const panels = metrics.map((metric, i) =>
     timelinePanel(row, metric, frame, {
       heading: i === 0 ? boldLinesOf(text, width - frame.marginPx) : [],
-      hasTitle: repeatsTitles || isStacked || row === rows[0],
+      hasTitle: repeatsTitles || isStacked || latencyNames(frame.timeline).length > 1 || row === rows[0],
       hasTimeLabels: (repeatsTitles || row === rows.at(-1)) && (isPaired || metric === metrics.at(-1)),
       namesEvents: i === 0,
     }),

@@ -108,7 +108,7 @@ export const latenciesOf = (row: TimelineRow): number[] => binsOf(row).flatMap((
 /** Whether throughput leaves the axis with requests that had queued since earlier bins. A closed loop has no such queue. */
 export function hasBacklogPeak(row: TimelineRow): boolean {
   const [peak] = binsOf(row).sort((a, b) => throughputOf(b) - throughputOf(a));
-  if (!peak || row.configuration.arrivals !== 'open') return false;
+  if (!peak || row.series || row.configuration.arrivals !== 'open') return false;
   return throughputOf(peak) > axisEndOf(row) && (peak.maxMs ?? 0) / 1000 > peak.toS - peak.fromS;
 }
 
@@ -116,7 +116,8 @@ export function hasBacklogPeak(row: TimelineRow): boolean {
 function failuresIn(row: TimelineRow): { median: Bin[][]; others: Bin[][]; isolated: Bin[] } {
   const maxRate = ISOLATED.maxFraction * axisEndOf(row);
   const isCurve = (bins: readonly Bin[]) =>
-    bins.length > ISOLATED.maxBins || bins.some((bin) => failureRateOf(bin) > maxRate);
+    // a series reports rates, from which no number of requests follows exactly
+    bins.length > (row.series ? 0 : ISOLATED.maxBins) || bins.some((bin) => failureRateOf(bin) > maxRate);
   const trials = [row.median, ...row.others].map((bins) => bins.filter(({ failed }) => failed > 0));
   return {
     median: trials.slice(0, 1).filter(isCurve),

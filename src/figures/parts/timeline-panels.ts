@@ -1,13 +1,13 @@
 // The panels of a timeline, for `timeline` and `overview`.
 
-import { round } from '../../answers/words.js';
+import { capitalize, round } from '../../answers/words.js';
 import type { Timeline, TimelineRow } from '../../results/runs/timeline.js';
 import { TooNarrow } from '../render/render.js';
 import { type Choices, type Names, relabel } from './choices.js';
 import { beside, FONT_PX, GAP_PX, LINE_PX, linesOf, type Strip, type TextLine, textLines } from './layout.js';
 import type { LegendEntry } from './legend.js';
 import { type Marks, margin, marks, panel, textAbove } from './panel.js';
-import { type Axis, clamp, placeOn, type Scale, valueAt } from './ticks.js';
+import { type Axis, clamp, horizontalTicks, placeOn, type Scale, valueAt } from './ticks.js';
 import { canBeLabelled, eventLabels, eventLegend, eventLines, eventsWithin } from './timeline-events.js';
 import {
   binsOf,
@@ -17,10 +17,11 @@ import {
   latencyCurves,
   throughputCurves,
 } from './timeline-marks.js';
+import { latencyNames } from './timeline-words.js';
 import { textPx } from './wrap.js';
 
 export interface Metric {
-  title: string;
+  titleOf(row: TimelineRow, timeline: Timeline): string;
   curvesOf(row: TimelineRow, timeline: Timeline, height: number): Curves;
 }
 
@@ -43,8 +44,10 @@ interface PanelTexts {
   heading: readonly string[];
 }
 
-const THROUGHPUT: Metric = { title: 'Throughput (requests/s)', curvesOf: throughputCurves };
-const LATENCY: Metric = { title: 'Maximum latency', curvesOf: latencyCurves };
+const THROUGHPUT: Metric = { titleOf: () => 'Throughput (requests/s)', curvesOf: throughputCurves };
+const LATENCY: Metric = { titleOf: latencyTitle, curvesOf: latencyCurves };
+const HOUR_S = 3600;
+const MAX_AXIS_IN_SECONDS = 3 * HOUR_S;
 const MIN_WIDTH_PX = 40;
 /** In a lower panel, a second line of a warning would cross the curve. */
 const MIN_TWO_LINE_HEIGHT_PX = 64;
@@ -56,9 +59,10 @@ export function timelinePanel(row: TimelineRow, metric: Metric, frame: Frame, sh
   const labelLines = Math.min(1, labels.length);
   const inset = warningLines(warning, [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)], frame);
   const warnsAbove = inset.length === 0;
-  const title = [shown.hasTitle ? relabel(choices, metric.title) : '', warnsAbove ? warning : ''].flatMap(
-    (text) => linesOf(text, width),
-  );
+  const title = [
+    shown.hasTitle ? relabel(choices, metric.titleOf(row, timeline)) : '',
+    warnsAbove ? warning : '',
+  ].flatMap((text) => linesOf(text, width));
   const above = [...shown.heading, ...title].reverse();
   const texts = [
     ...labels,
@@ -84,17 +88,26 @@ export function frameOf(timeline: Timeline, choices: Choices, fullWidth: number,
   const width = Math.floor(fullWidth - marginPx);
   if (width < MIN_WIDTH_PX)
     throw new TooNarrow('it needs more width: give a larger width, or a smaller font size');
+  return { timeline, choices, marginPx, width, height, time: timeAxis(timeline, choices, width) };
+}
+
+function timeAxis(timeline: Timeline, choices: Choices, width: number): Axis {
   const [fromS, toS] = timeline.range;
-  const fitsTitle = textPx(timeTitle(timeline), FONT_PX) <= width;
-  const title = relabel(choices, fitsTitle ? timeTitle(timeline) : 'Time (s)', timeTitle(timeline));
-  return {
-    timeline,
-    choices,
-    marginPx,
-    width,
-    height,
-    time: { domain: [round(fromS), round(toS)], isLog: false, title },
-  };
+  const [full, short] = timeTitles(timeline);
+  const title = relabel(choices, textPx(full, FONT_PX) <= width ? full : short, full);
+  const axis: Axis = { domain: [round(fromS), round(toS)], isLog: false, title };
+  if (!isInHours(timeline)) return axis;
+  const ticks = horizontalTicks({ domain: [fromS / HOUR_S, toS / HOUR_S], isLog: false }, width);
+  return { ...axis, ticks: ticks.map(([hours, label]) => [round(hours * HOUR_S), label]) };
+}
+
+function isInHours({ rows, range: [fromS, toS] }: Timeline): boolean {
+  return rows.some(({ series }) => series) && toS - fromS > MAX_AXIS_IN_SECONDS;
+}
+
+function latencyTitle(row: TimelineRow, timeline: Timeline): string {
+  const [name = 'latency'] = [...latencyNames({ rows: [row] }), ...latencyNames(timeline)];
+  return /^p\d/.test(name) ? name : capitalize(name);
 }
 
 export function metricsOf({ rows }: Timeline): Metric[] {
@@ -111,13 +124,17 @@ export function timelineLegend(frame: Frame): LegendEntry[] {
 
 /** The titles that the option `labels` can replace. */
 export function timelineTitles(timeline: Timeline): Names[] {
-  return [[timeTitle(timeline), 'Time (s)'], ...metricsOf(timeline).map(({ title }): Names => [title])];
+  const titles = metricsOf(timeline).flatMap(({ titleOf }) =>
+    timeline.rows.map((row) => titleOf(row, timeline)),
+  );
+  return [timeTitles(timeline), ...titles.map((title): Names => [title])];
 }
 
-function timeTitle({ rows, startsAtFault }: Timeline): string {
-  if (!startsAtFault) return 'Time (s)';
-  const isRepeated = rows.some(({ faultPeriods }) => faultPeriods.length > 1);
-  return `Time since the ${isRepeated ? 'first ' : ''}fault (s)`;
+function timeTitles(timeline: Timeline): [full: string, short: string] {
+  const unit = isInHours(timeline) ? 'h' : 's';
+  const isRepeated = timeline.rows.some(({ faultPeriods }) => faultPeriods.length > 1);
+  const since = ` since the ${isRepeated ? 'first ' : ''}fault`;
+  return [`Time${timeline.startsAtFault ? since : ''} (${unit})`, `Time (${unit})`];
 }
 
 /** Stands at the top of the panel, as far right as it is free of lines. Empty if there is no such place. */

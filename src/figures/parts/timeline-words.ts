@@ -8,18 +8,34 @@ import {
   withThreshold,
 } from '../../answers/disruption-words.js';
 import { someLostWords } from '../../answers/impact-words.js';
-import { commaList, faultOnRole, number, onRole } from '../../answers/words.js';
+import { commaList, faultOnRole, onRole } from '../../answers/words.js';
 import { isOwnLoad, isStated } from '../../results/core/setting.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { type Impact, isNotBack } from '../../results/derived/impacts.js';
 import { quantileOf } from '../../results/runs/bins.js';
-import type { Timeline } from '../../results/runs/timeline.js';
+import type { Timeline, TimelineRow } from '../../results/runs/timeline.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../../vocabulary/back.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, labelFor } from './choices.js';
 import { allNames } from './names.js';
-import { hasBacklogPeak } from './timeline-marks.js';
+import { rangeWords } from './range-words.js';
+import { isSeries, precisionSentence, type SeriesRow } from './series-numbers.js';
+import { hasBacklogPeak, latenciesOf } from './timeline-marks.js';
+
+const LATENCY_NAMES = {
+  mean_ms: 'mean latency',
+  p50_ms: 'median latency',
+  p95_ms: 'p95 latency',
+  p99_ms: 'p99 latency',
+  max_ms: 'maximum latency',
+};
+
+/** The statistics of latency that these rows show. */
+export function latencyNames({ rows }: Pick<Timeline, 'rows'>): string[] {
+  const measured = rows.filter((row) => latenciesOf(row).length > 0);
+  return [...new Set(measured.map(({ series }) => LATENCY_NAMES[series?.statistic ?? 'max_ms']))];
+}
 
 /** Returns `Crash of the leader, as stated`. */
 export function faultHeading(configuration: Configuration, choices: Choices): string {
@@ -37,6 +53,17 @@ export function noFaultWords(run: Pick<Configuration, 'source' | 'workload' | 'f
     : undefined;
 }
 
+/** Returns `quorum, batch=8`: the imported parameters that differ among all. The name of a column of throughput is one of them. */
+export function parameterWords(configuration: Configuration, all: readonly Configuration[]): string {
+  const parametersOf = ({ client_settings }: Configuration): Record<string, unknown> =>
+    JSON.parse(client_settings ?? '{}');
+  const needsName = /^([\d.-].*|true|false|on|off|yes|no|none)$/i;
+  return Object.entries(parametersOf(configuration))
+    .filter(([name, value]) => all.some((other) => parametersOf(other)[name] !== value))
+    .map(([name, value]) => (needsName.test(String(value)) ? `${name}=${value}` : value))
+    .join(', ');
+}
+
 /** Returns `down for 7.1 s`, or `no response for 0.7 s, no outage over 1 s`. Times are means over trials. */
 export function outcomeOf(configuration: Impact): string {
   const { runs } = configuration;
@@ -50,6 +77,23 @@ export function outcomeOf(configuration: Impact): string {
 
 /** What a reader needs to understand the numbers in the picture. */
 export function timelineNotes({ rows }: Timeline): string[] {
+  return [...requestNotes(rows.filter((row) => !isSeries(row))), ...seriesNotes(rows.filter(isSeries))];
+}
+
+function seriesNotes(rows: SeriesRow[]): string[] {
+  if (rows.length === 0) return [];
+  const mergedS = rows.flatMap(({ series }) => series.mergedS);
+  const latency = latencyNames({ rows }).length > 0 ? ' and the highest latency' : '';
+  return [
+    precisionSentence(rows),
+    mergedS.length > 0
+      ? `Bins of ${rangeWords(mergedS)} s show the mean throughput${latency}; sharp drops are kept.`
+      : '',
+  ];
+}
+
+function requestNotes(rows: readonly TimelineRow[]): string[] {
+  if (rows.length === 0) return [];
   const usualWidthsS = rows
     .flatMap(({ median, others }) => [median, ...others])
     .map((bins) =>
@@ -69,7 +113,12 @@ export function timelineNotes({ rows }: Timeline): string[] {
 export function timelineDetails({ rows }: Timeline): string[] {
   const types = rows.flatMap(({ milestones }) => milestones.map(({ type }) => type));
   return [
-    'Requests count when they end; those without a response count at their start.',
+    rows.some(({ series }) => series?.trials.some(({ missing_s }) => missing_s > 0)) &&
+      'Intervals without data are not counted as zero.',
+    rows.some(({ series }) => series?.means.during_per_s !== undefined) &&
+      !types.includes('removal') &&
+      '“During” is from the fault to the end of the run.',
+    !rows.every(isSeries) && 'Requests count when they end; those without a response count at their start.',
     rows.some(({ configuration }) => configuration.runs.some(isNotBack)) &&
       `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
     rows.some(({ others }) => others.length > 0) &&
@@ -78,9 +127,4 @@ export function timelineDetails({ rows }: Timeline): string[] {
       'The workload first fills the store, and writes that find it locked fail.',
     types.includes('removal') && 'The time of a fault that was removed is shaded.',
   ].flatMap((sentence) => sentence || []);
-}
-
-/** Returns `3` or `3 to 10`. */
-export function rangeWords(values: readonly number[]): string {
-  return [...new Set([Math.min(...values), Math.max(...values)].map(number))].join(' to ');
 }

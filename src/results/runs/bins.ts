@@ -6,7 +6,7 @@ export interface Bin {
   toS: number;
   ok: number;
   failed: number;
-  /** The longest latency of a successful request; null if there was none, or if it is not known. */
+  /** The longest latency of a successful request, or the highest value of a series' statistic. Null if there is none. */
   maxMs: number | null;
 }
 
@@ -14,6 +14,12 @@ export interface Bin {
 export const EPSILON_S = 1e-6;
 /** Throughput has dropped if it is below this fraction of its usual value. */
 const DROP_FRACTION = 0.25;
+/** A gap of this fraction of a step is too narrow to see, but thousands of them would leave nothing to merge. */
+const MAX_BRIDGED_FRACTION = 0.25;
+
+/** Indexes as for `slice`. */
+type Stretch = Record<'start' | 'end', number>;
+const NO_STRETCH: Stretch = { start: 0, end: 0 };
 
 /** Merges bins to a width of about `stepS`. A drop in throughput keeps a bin of its own, so a short outage in a long run stays visible. */
 export function downsample(bins: readonly Bin[], stepS: number): Bin[] {
@@ -28,6 +34,46 @@ export function downsample(bins: readonly Bin[], stepS: number): Bin[] {
     members.filter((bin) => throughputOf(bin) < DROP_FRACTION * Math.min(usualLow, highest)),
   );
   return mergeBins(bins, stepS, new Set(drops));
+}
+
+/** Merges the intervals of a series to a width of about `stepS`. In each step, the deepest drop and the worst burst of failures keep their values. */
+export function thinIntervals(intervals: readonly Bin[], stepS: number): Bin[] {
+  const bins = intervals.map((bin, i) => bridgeToNext(bin, intervals[i + 1], MAX_BRIDGED_FRACTION * stepS));
+  const steps = [...groupBy(bins, stepNumbers(bins, stepS)).values()];
+  return steps.flatMap((members) => {
+    const extremes = [deepestDrop(members), worstFailures(members)];
+    const edges = new Set(extremes.flatMap(({ start, end }) => [start, end]));
+    const cuts = [...edges.add(0)].sort((a, b) => a - b);
+    return cuts.flatMap((start, i) => mergeBins(members.slice(start, cuts[i + 1]), Infinity));
+  });
+}
+
+/** Keeps the throughput, so that missing rows do not count as zeros. */
+function bridgeToNext(bin: Bin, next: Bin | undefined, maxGapS: number): Bin {
+  if (!next || areAdjacent(bin, next) || next.fromS - bin.toS > maxGapS) return bin;
+  return { ...bin, toS: next.fromS, ok: throughputOf(bin) * (next.fromS - bin.fromS) };
+}
+
+function deepestDrop(bins: readonly Bin[]): Stretch {
+  const rates = bins.map(throughputOf);
+  const lowest = quantileOf(rates, 0);
+  return lowest < quantileOf(rates, 1) / 2 ? longestStretchAt(rates, lowest) : NO_STRETCH;
+}
+
+function worstFailures(bins: readonly Bin[]): Stretch {
+  const rates = bins.map(failureRateOf);
+  const highest = quantileOf(rates, 1);
+  return highest > 2 * quantileOf(rates, 0.5) ? longestStretchAt(rates, highest) : NO_STRETCH;
+}
+
+function longestStretchAt(values: readonly number[], level: number): Stretch {
+  let longest = NO_STRETCH;
+  let start = 0;
+  for (const [i, value] of values.entries()) {
+    if (value !== level) start = i + 1;
+    else if (i + 1 - start > longest.end - longest.start) longest = { start, end: i + 1 };
+  }
+  return longest;
 }
 
 /** Merges adjacent bins of the same step. Those in `apart` only merge with each other. */

@@ -100,7 +100,7 @@ function binningOf(
 }
 
 /** Rounds up to a step that divides a second, or to whole seconds. */
-function roundStep(minS: number): number {
+export function roundStep(minS: number): number {
   const power = 10 ** Math.floor(Math.log10(minS));
   const factors = minS < 1 ? [1, 2, 2.5, 5] : [1, 2, 3, 5];
   return power * (factors.find((factor) => factor * power >= minS) ?? 10);

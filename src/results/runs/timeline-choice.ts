@@ -1,19 +1,21 @@
 // Which configurations a timeline shows.
 
 import { groupBy } from '../../common/group.js';
+import { naturalOrder } from '../../common/natural-order.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
-import type { Queryable } from '../core/query.js';
+import { cached, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/setting.js';
 import { isControl } from '../derived/baseline.js';
-import { levelKey } from '../derived/configurations.js';
+import { configurations, levelKey } from '../derived/configurations.js';
 import { type Impact, impactByRun, impacts, worstFirst } from '../derived/impacts.js';
 import { losesLeaderOrPeer } from '../derived/leader-losses.js';
-import { bySystem } from '../derived/systems.js';
+import { bySystem, systemKey } from '../derived/systems.js';
 import { runsAsTrials } from '../derived/trials.js';
 import { exampleRuns } from './examples.js';
 import { runByName } from './run.js';
 import { storedSeries } from './time-series.js';
+import { seriesContents } from './timeline-series.js';
 
 const MAX_FAULTS = 5;
 const MAX_IMPORTED = 12;
@@ -22,14 +24,31 @@ const MAX_IMPORTED = 12;
 export async function configurationsOverTime(data: Queryable): Promise<Impact[]> {
   const stored = await storedSeries(data);
   const all = stored.size > 0 ? await impacts(data) : [];
-  const withSeries = all.filter(({ trials }) => trials.some(({ run_id }) => stored.has(run_id)));
-  if (withSeries.length > 0) return withSeries;
+  const counted = all.filter(({ trials }) => trials.some(({ run_id }) => stored.has(run_id)));
+  const overTime = [...counted, ...(await seriesConfigurations(data))];
+  if (overTime.length > 0) return overTime;
   const { runs } = await exampleRuns(data);
   return singleRuns(
     data,
     runs.map(({ run_id }) => run_id),
   );
 }
+
+/** Every imported time series, also one that no mean would include. */
+export const seriesConfigurations = cached(async (data): Promise<Impact[]> => {
+  const imported = await seriesContents(data);
+  if (imported.size === 0) return [];
+  const trials = (await runsAsTrials(data)).filter(({ run_id }) => imported.has(run_id));
+  return configurations(trials)
+    .sort(
+      (a, b) =>
+        naturalOrder(systemKey(a), systemKey(b)) ||
+        Number(b.fault === NO_FAULT) - Number(a.fault === NO_FAULT) ||
+        naturalOrder(a.scenario, b.scenario) ||
+        naturalOrder(a.client_settings ?? '', b.client_settings ?? ''),
+    )
+    .map((configuration) => ({ ...configuration, runs: [], estimates: {}, rows: [] }));
+});
 
 /** Makes each run a configuration of its own. @throws UserError for an unknown name */
 export async function singleRuns(data: Queryable, names: readonly string[]): Promise<Impact[]> {

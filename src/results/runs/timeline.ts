@@ -8,6 +8,13 @@ import type { Bin } from './bins.js';
 import { faultPeriods, type Milestone, marksByRun, milestonesOf } from './milestones.js';
 import { allRuns } from './run.js';
 import { type AlignedRun, type TimeRange, timeSeries } from './time-series.js';
+import {
+  type Curves,
+  type SeriesChoice,
+  type SeriesResult,
+  seriesContents,
+  seriesCurves,
+} from './timeline-series.js';
 
 export interface Timeline {
   rows: TimelineRow[];
@@ -23,6 +30,8 @@ export interface TimelineRow {
   others: Bin[][];
   milestones: Milestone[];
   faultPeriods: TimeRange[];
+  /** Only for an imported time series, which has a row for each operation type. */
+  series?: SeriesResult;
 }
 
 /** Up to this zoom, a range keeps the bins of the whole run, so that a peak has the same height in both. */
@@ -33,6 +42,7 @@ export async function timelineOf(
   data: Queryable,
   configurations: readonly Impact[],
   chosenRange?: TimeRange,
+  seriesChoice: SeriesChoice = {},
 ): Promise<Timeline> {
   const runs = await alignRuns(data, configurations);
   const whole: TimeRange = [
@@ -42,27 +52,40 @@ export async function timelineOf(
   const range = chosenRange ?? whole;
   const wholeS = whole[1] - whole[0];
   const rangeS = range[1] - range[0];
-  const series = await timeSeries(
+  const imported = await seriesContents(data);
+  const counted = await timeSeries(
     data,
-    runs,
+    runs.filter(({ run }) => !imported.has(run.run_id)),
     range,
     wholeS <= MAX_ZOOM_WITH_SAME_BINS * rangeS ? wholeS : rangeS,
   );
-  const binsOf = ({ run }: AlignedRun) => series.get(run.run_id) ?? [];
   const rows: TimelineRow[] = [];
   for (const configuration of configurations) {
-    const trials = trialsByOutage(configuration, runs).filter((trial) => binsOf(trial).length > 0);
-    const median = trials[Math.floor(trials.length / 2)];
-    if (!median) continue;
-    const others = trials.filter((trial) => trial !== median).map(binsOf);
-    rows.push({
-      configuration,
-      median: binsOf(median),
-      others,
-      ...(await eventsOf(data, median, configuration)),
-    });
+    const ranked = trialsByOutage(configuration, runs);
+    const trials = ranked.map((aligned) => ({ aligned, bins: counted.get(aligned.run.run_id) ?? [] }));
+    for (const curves of [{ trials }, ...(await seriesCurves(data, ranked, range, seriesChoice))]) {
+      const row = await rowOf(data, configuration, curves);
+      if (row) rows.push(row);
+    }
   }
   return { rows, range, startsAtFault: runs.some(({ zeroS }) => zeroS > 0) };
+}
+
+async function rowOf(
+  data: Queryable,
+  configuration: Impact,
+  { trials, series }: Curves,
+): Promise<TimelineRow | undefined> {
+  const drawn = trials.filter(({ bins }) => bins.length > 0);
+  const median = drawn[Math.floor(drawn.length / 2)];
+  if (!median) return undefined;
+  return {
+    configuration,
+    median: median.bins,
+    others: drawn.filter((trial) => trial !== median).map(({ bins }) => bins),
+    ...(await eventsOf(data, median.aligned, configuration)),
+    series,
+  };
 }
 
 /** The time around the outages of a configuration. Undefined unless every trial had one fault under load, and recovered. */
