@@ -19,7 +19,7 @@ export function addDataOption(command: Command, defaultHelp: string): Command {
   return command
     .option(
       '--data <dir>',
-      `folder of the dataset, or what ingest takes: a file with a row for each request or each run, or a folder of results; ${defaultHelp}`,
+      `folder of the dataset, or what ingest takes: a file with a row for each request, interval or run, or a folder of results; ${defaultHelp}`,
     )
     .option(DATABASE_OPTION[0], `${DATABASE_OPTION[1]}. For a file: the name of the system`);
 }

@@ -11,6 +11,7 @@ import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js
 import { objectIn } from './logs/head.js';
 import type { Log } from './logs/log.js';
 import { type LogOptions, parseLogOptions } from './logs/options.js';
+import { askAboutSeries, unreadSeriesNotes } from './series/find.js';
 import {
   notesOfFiles,
   runsOfTotals,
@@ -95,8 +96,9 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     if (stats.isFile()) {
       const found = await logsOfFile(root, told);
       if ('refusal' in found) {
-        const [file] = totalsAmong([root], dirname(root), told);
-        if (!file) throw unreadableFile(root, found, told);
+        const refused = [{ ...found, path: root }];
+        const [file] = await totalsAmong(refused, dirname(root), told);
+        if (!file) throw (await askAboutSeries(refused, told)) ?? unreadableFile(root, found, told);
         totals.push(file);
       } else logs.push(...found);
       continue;
@@ -111,15 +113,14 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     if (foundHistories.length > 0) continue;
     const { found, refused } = await logsAmong(files, root, told);
     if (found.length === 0) {
-      const foundTotals = totalsAmong(
-        refused.map((one) => one.path),
-        root,
-        told,
-      );
+      const foundTotals = await totalsAmong(refused, root, told);
+      notes.push(...unreadSeriesNotes(refused, foundTotals));
       totals.push(...foundTotals);
       const empty = refused.filter(({ refusal }) => refusal.startsWith('is empty'));
       notes.push(...empty.map((one) => ({ about: one.path, note: 'left out: it is empty' })));
       if (foundTotals.length > 0) continue;
+      const question = await askAboutSeries(refused, told);
+      if (question) throw question;
       const reasons = refused
         .sort((a, b) => Number(b.isOfTool ?? false) - Number(a.isOfTool ?? false))
         .slice(0, 3);
@@ -148,7 +149,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
   return { locations, ignored: otherFiles.filter((path) => !logPaths.has(path)), notes };
 }
 
-const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, tables with a row for each run, summaries of load tools, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
+const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, tables with a row for each run, time series, summaries of load tools, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
 
 export function listBenchmarkFiles(folder: string): BenchmarkFile[] {
   const entries = readdirSync(folder, { withFileTypes: true }).filter(isFile);

@@ -9,6 +9,7 @@ export interface LogOptions {
    * Which column holds what, such as `start=ts:ms,latency=dur:us,outcome=status,kind=op`. The roles are due, start, end, latency, outcome,
    * error, kind, client, run, key, value and final. The units are s, ms, us and ns. The columns of a table without a header are 1, 2 and so on, and `none` says
    * that no column has a role. A table of totals has roles such as throughput, mean, p50, p99, workers and fault.
+   * A time series has time, and one of throughput, count and cumulative.
    */
   columns?: string;
   /** What the values of the outcome and the kind mean, such as `ok=done+cached,fail=rejected,read=lookup,write=store`. For totals, `baseline=lan` names the runs without a fault. */
@@ -25,7 +26,7 @@ export type ToldColumns = Partial<Record<Role | 'lag' | 'retries', { name: strin
 
 export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   columns: ToldColumns;
-  /** The columns whose roles only a table of totals has. */
+  /** The columns whose roles only a table of totals or a time series has. */
   totalsColumns?: Record<string, { name: string; unit?: Unit }>;
   values: Values;
   /** The name of the fault whose level is in a column. */
@@ -35,6 +36,8 @@ export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   /** Whether the final reads are made elsewhere, so that the keys of a table count without a column `final`. */
   isVerified?: boolean;
 }
+
+const SERIES_ROLES = ['time', 'cumulative', 'read_cumulative', 'write_cumulative', 'p95', 'max'];
 
 export function parseLogOptions({
   columns = '',
@@ -48,18 +51,24 @@ export function parseLogOptions({
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw new UserError(`--time-zone: expected a name such as Europe/Berlin or UTC, received "${timeZone}"`);
   const roles = [...TIME_ROLES, ...TEXT_ROLES, 'lag', 'retries'];
-  const toldColumns = pairsIn('--columns', columns, [...roles, ...TOTALS_ROLES], 'start=ts:ms').map(
-    ([role, text]) => {
-      const isTime = (TIME_ROLES as readonly string[]).includes(role) || measureIn(role) !== undefined;
-      const [, name = text, unit] = (isTime && /^(.+):\s*([^:]*)$/.exec(text)) || [];
-      const plainUnit = unit?.toLowerCase().replace(/[µμ]/, 'u');
-      if (plainUnit !== undefined && !Object.hasOwn(UNIT_NS, plainUnit))
-        throw new UserError(
-          `--columns: ${role}=${text}: expected the unit s, ms, us or ns, received "${unit}"`,
-        );
-      return [role, { name: name.trim(), unit: plainUnit as Unit | undefined }] as const;
-    },
-  );
+  const toldColumns = pairsIn(
+    '--columns',
+    columns,
+    [...roles, ...TOTALS_ROLES, ...SERIES_ROLES],
+    'start=ts:ms',
+  ).map(([role, text]) => {
+    const isTime =
+      (TIME_ROLES as readonly string[]).includes(role) ||
+      SERIES_ROLES.includes(role) ||
+      measureIn(role) !== undefined;
+    const [, name = text, unit] = (isTime && /^(.+):\s*([^:]*)$/.exec(text)) || [];
+    const plainUnit = unit?.toLowerCase().replace(/[µμ]/, 'u');
+    if (plainUnit !== undefined && !Object.hasOwn(UNIT_NS, plainUnit))
+      throw new UserError(
+        `--columns: ${role}=${text}: expected the unit s, ms, us or ns, received "${unit}"`,
+      );
+    return [role, { name: name.trim(), unit: plainUnit as Unit | undefined }] as const;
+  });
   const ofTotals = toldColumns.filter(([role]) => !roles.includes(role));
   const toldValues = pairsIn(
     '--values',

@@ -1,3 +1,4 @@
+import { seriesIn } from '../series/recognise.js';
 import { hasTotals, totalsTableIn } from '../totals/recognise.js';
 import { ISO_TIME } from './dates.js';
 import { type Head, objectIn, readHead } from './head.js';
@@ -37,10 +38,12 @@ export async function recognise(path: string, told: Told): Promise<LogFile | Ref
 }
 
 const ONLY_TOTALS: Refusal = { refusal: 'has only totals, and no single requests' };
+export const ONLY_SERIES: Refusal = { refusal: 'is a time series, and has no single requests' };
 
 async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   if (head.bytes.toString('latin1', 0, 4) === 'PAR1') {
     const table = await parquetTable(head.path).catch(() => undefined);
+    if (table && (await seriesIn(head, told))) return ONLY_SERIES;
     if (table && hasTotals(table, told)) return ONLY_TOTALS;
     return table
       ? layoutOfTable(table, told)
@@ -57,6 +60,8 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
     return layout;
   }
   const refusal = refusalOf(head);
+  const mayBeSeries = !refusal?.isOfTool || told.totalsColumns !== undefined;
+  if (mayBeSeries && (await seriesIn(head, told))) return ONLY_SERIES;
   if (refusal) return refusal;
   if (totalsTableIn(head, told)) return ONLY_TOTALS;
   if (objectIn(firstLine)) return layoutOfJsonLines(head, told);

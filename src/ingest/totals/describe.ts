@@ -12,7 +12,7 @@ import { findSettings, type Mapping } from '../mapping.js';
 import { IMPORTED_COLUMNS, type RunToIngest } from '../run.js';
 import type { RunSettings } from '../told-run.js';
 import { draftMapping } from './draft-mapping.js';
-import { meansNoFault } from './fault-words.js';
+import { meansNoFault, withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 import { tellApart } from './tell-apart.js';
 
@@ -37,6 +37,7 @@ export function describeTotals(
     ),
   );
   const [first] = untold;
+  const hasSeveralFiles = locations.some(({ folder }) => folder !== locations[0]?.folder);
   const notes: string[] = [];
   if (first && mapping.size > 0) {
     if (untold.size === locations.length)
@@ -47,12 +48,14 @@ export function describeTotals(
       `left out ${counted(untold.size, 'run')} that the mapping does not name, such as ${first.name}`,
     );
   } else if (first) {
-    if (locations.some(({ folder }) => folder !== first.folder)) throw draftMapping([...untold]);
+    if (hasSeveralFiles && !locations.every(isOnlySeries)) throw draftMapping([...untold]);
     notes.push('no fault is stated (see --fault, or --columns fault=NAME), so no run has one');
   }
+  const hasSummaries = locations.some(({ run }) => run.tool && run.totals.length > 0);
   const runs = locations
     .filter((one) => mapping.size === 0 || !untold.has(one))
-    .map((one) => describeRun(one, mapping, options));
+    .map((location) => describeRun(location, mapping, options, hasSummaries));
+  if (hasSeveralFiles && mapping.size === 0 && !options.unmapped.scenario) nameAfterFiles(runs, locations);
   spellAlike(runs);
   notes.push(...tellApart(runs, ignored));
   requireRates(runs, locations);
@@ -61,6 +64,25 @@ export function describeTotals(
       'it is not known whether some faults hit the leader or a follower: add a column target_role, or --role',
     );
   return { runs, notes };
+}
+
+const isOnlySeries = ({ run }: TotalsLocation): boolean =>
+  run.series !== undefined && run.totals.length === 0;
+
+/** Series that nothing else tells apart are only trials if the names of their files say so, as `etcd-run1` and `etcd-run2` do. */
+function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly TotalsLocation[]): void {
+  if (!locations.every(isOnlySeries) || locations.some(({ run }) => run.settings.fault)) return;
+  const fileNames = new Map(
+    locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
+  );
+  for (const alike of groupBy(runs, ({ told }) => JSON.stringify(told)).values()) {
+    if (alike.every(({ folder }) => folder === alike[0]?.folder)) continue;
+    for (const { told, row } of alike) {
+      if (!told) continue;
+      told.facts = { ...told.facts, file: withoutTrial(fileNames.get(row.run_id) ?? '') };
+      told.knownSettings = [...(told.knownSettings ?? []), 'file'];
+    }
+  }
 }
 
 /** A chosen limit. Healthy trials at one target rate differ by less. */
@@ -91,8 +113,15 @@ function spellAlike(runs: readonly RunToIngest[]): void {
 }
 
 /** A mapping counts before the run's file, and the file before the options. */
-function describeRun(location: TotalsLocation, mapping: Mapping, options: Options): RunToIngest {
-  const { settings: own, totals, tool, failure, lacksRate } = location.run;
+function describeRun(
+  location: TotalsLocation,
+  mapping: Mapping,
+  options: Options,
+  hasSummaries: boolean,
+): RunToIngest {
+  const { settings: own, totals, tool, failure, lacksRate, series } = location.run;
+  // where other runs reached their summary, progress lines alone are those of a run that broke off
+  const isMeasured = totals.length > 0 || (series && !failure && !(tool && hasSummaries));
   const mapped = findSettings(location, mapping);
   const told = { ...options.shared, ...(!mapped && options.unmapped), ...own, ...mapped };
   // one row of a mapping cannot tell the faults of all rows of a table
@@ -123,12 +152,13 @@ function describeRun(location: TotalsLocation, mapping: Mapping, options: Option
       ...columns,
       scenario: told.scenario ?? location.name,
       ...(failure && { status_reason: failure }),
-      ...(totals.length === 0 && {
+      ...(!isMeasured && {
         status: 'failed',
         status_reason: failure ?? `the output of ${tool} has no totals`,
       }),
     },
     told,
+    ...(series && { series }),
     totals: totals.map((one) => ({
       ...one,
       seconds: one.seconds ?? told.duration_s ?? null,

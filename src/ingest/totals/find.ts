@@ -2,9 +2,13 @@ import { basename } from 'node:path';
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { readHead } from '../logs/head.js';
+import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
+import { ONLY_SERIES } from '../logs/recognise.js';
 import { refusalOf } from '../logs/tools/refused.js';
 import { runNamesOf } from '../run-names.js';
+import { readSeriesFiles } from '../series/find.js';
+import { seriesHint } from '../series/recognise.js';
 import { totalsTableIn } from './recognise.js';
 import type { TotalsRun } from './run.js';
 import { readSummaries } from './summaries/index.js';
@@ -27,25 +31,40 @@ export interface TotalsLocation {
   run: TotalsRun;
 }
 
-/** Reads the files that have totals. A table beside summaries was probably made from them, so it is left out. */
-export function totalsAmong(paths: readonly string[], root: string, told: Told): TotalsFile[] {
+/**
+ * Reads the files that have totals or a time series. A table beside summaries was probably made from them, so it is left out. Series
+ * beside totals are probably of the same runs, and are left out too.
+ */
+export async function totalsAmong(
+  refused: readonly (Refusal & { path: string })[],
+  root: string,
+  told: Told,
+): Promise<TotalsFile[]> {
+  const mayBeTable = (path: string) => refused.length === 1 || TABLE_FILE.test(basename(path));
+  const ofSeries = refused.filter(({ refusal }) => refusal === ONLY_SERIES.refusal).map(({ path }) => path);
+  const paths = refused.map(({ path }) => path).filter((path) => !ofSeries.includes(path));
+  if (ofSeries.length > 0 && told.totalsColumns?.['time']) return readSeriesFiles(ofSeries, root, told);
   const summaries = paths
     .map((path) => ({ path, root, runs: readSummaries(readHead(path)), notes: [] }))
     .filter(({ runs }) => runs.length > 0);
-  if (summaries.some(({ runs }) => runs.some(({ totals, failure }) => totals.length > 0 || failure)))
-    return summaries;
+  const hasRun = (test: (run: TotalsRun) => unknown) => summaries.some(({ runs }) => runs.some(test));
+  if (hasRun(({ totals, failure }) => totals.length > 0 || failure)) return summaries;
+  const tables = tablesAmong(paths.filter(mayBeTable), root, told);
+  if (tables.length > 0) return tables;
+  return hasRun(({ series }) => series) ? summaries : readSeriesFiles(ofSeries, root, told);
+}
+
+function tablesAmong(paths: readonly string[], root: string, told: Told): TotalsFile[] {
   const tables = paths.flatMap((path) => {
     const head = readHead(path);
-    const isOther = refusalOf(head)?.isOfTool || (paths.length > 1 && !TABLE_FILE.test(basename(path)));
-    return (!isOther && totalsTableIn(head, told)) || [];
+    return (!refusalOf(head)?.isOfTool && totalsTableIn(head, told)) || [];
   });
   // nested or long files beside a plain table are usually what it was made from
   const plain = tables.filter(({ isReshaped }) => !isReshaped);
-  return (plain.length > 0 ? plain : tables).map((table) => ({
-    path: table.path,
-    root,
-    ...readTotalsTable(table, told),
-  }));
+  return (plain.length > 0 ? plain : tables).map((table) => {
+    const { runs, notes } = readTotalsTable(table, told);
+    return { path: table.path, root, runs, notes: [...notes, ...seriesHint(table, told)] };
+  });
 }
 
 /** In a folder, scripts and pictures are not searched for tables. */
@@ -69,7 +88,7 @@ export function runsOfTotals(found: readonly TotalsFile[]): TotalsLocation[] {
   const names = runNamesOf(files);
   return files.flatMap(({ path, root, runs }, i) =>
     runs.map((run): TotalsLocation => {
-      const isOnlyTable = files.length === 1 && !run.tool;
+      const isOnlyTable = files.length === 1 && !run.tool && run.runName !== undefined;
       const name = [!isOnlyTable && names[i], run.runName].filter(Boolean).join('/');
       return { kind: 'totals', folder: path, root, name, run };
     }),

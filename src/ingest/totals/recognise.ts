@@ -10,7 +10,6 @@ import type { Table } from '../logs/table.js';
 import { csvTables, headerlessTable, jsonTable } from '../logs/tables.js';
 import { descriptionIn, headingNamed, isPlainLatency, isResult, longColumns, measureIn } from './headings.js';
 import { jsonRecords, parseJson } from './json-records.js';
-import { isClock, ticksEvenly } from './time-series.js';
 
 export interface TotalsTable extends Table {
   /** Whether it has to be flattened or pivoted. */
@@ -119,15 +118,6 @@ export function hasTotals({ columns }: Table, told: Told): boolean {
       statistics.length > 0 ||
       (results.length > 0 && settings.length > 0 && isShort && (namesEachRow || !has('outcome')))
     );
-  const isPerInterval = columns.some(
-    ({ name, examples }) =>
-      (isClock(name) || name === (told.columns.start ?? told.columns.end)?.name) &&
-      ticksEvenly(name, examples),
-  );
-  const hasCounts = columns.some(
-    ({ name, examples }) => /^(count|requests)$/i.test(name) && Number(examples[0]) > 1,
-  );
-  if (isPerInterval && (statistics.length > 0 || hasCounts) && !has('outcome')) return true;
   const varying = statistics.filter(({ examples }) => new Set(examples).size > examples.length / 2);
   if (varying.length > 1 && statistics.length === results.length && !told.columns.latency) return true;
   const isConstant = ({ examples }: Table['columns'][number]) => new Set(examples).size === 1;

@@ -1,19 +1,21 @@
 import type { Row } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import type { Series } from '../series/run.js';
 import type { RunSettings } from '../told-run.js';
 
 /** What a run achieved with one kind of request. */
 export type Total = Omit<Row<'run_totals'>, 'run_id'>;
 export type Kind = Total['kind'];
 
-/** A run of which only totals are known: a row of a table, or the summary of a load tool. */
+/** A run of which no single requests are known: a row of a table, a time series, or the summary of a load tool. */
 export interface TotalsRun {
   /** Tells it from the other runs of its file. */
   runName?: string;
   /** The load tool whose summary it is. */
   tool?: string;
-  /** Empty if the run failed. */
+  /** Empty if the run failed, or if they follow from its series. */
   totals: Total[];
+  series?: Series;
   /** What its file tells. `fault` is missing if the file does not tell that. */
   settings: RunSettings;
   /** Why it has no totals, or none for one operation type. */

@@ -150,7 +150,8 @@ test('severities get one unit', async (context) => {
 });
 
 test('the seconds of one run are no trials', async (context) => {
-  await assertUserError(read(context, 'second,tps\n1,9\n2,8\n3,9\n4,0\n5,7\n'), /each interval of a run/);
+  const { runs } = await read(context, 'second,tps\n1,9\n2,8\n3,9\n4,0\n5,7\n');
+  assert.equal(runs.length, 1);
 });
 
 test('connections that follow the clients do not break their curve', async (context) => {
@@ -294,9 +295,10 @@ test.for([undefined, 'start=time_s', 'end=time_s'])(
   'totals of each second are no requests, with --columns %s',
   async (columns, context) => {
     const rows = [0, 1, 2, 3, 4, 5].map((second) => `${second},640,6.2\n`).join('');
-    await assertUserError(
-      read(context, `time_s,ops_per_sec,latency_ms\n${rows}`, { columns }),
-      /each interval of a run/,
+    const { runs } = await read(context, `time_s,ops_per_sec,latency_ms\n${rows}`, { columns });
+    assert.deepEqual(
+      runs.map(({ series }) => series?.kinds[0]?.throughput_per_s[0]),
+      [640],
     );
   },
 );

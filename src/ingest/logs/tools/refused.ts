@@ -8,7 +8,7 @@ const OTHER_TOOL = 'Make the load with a tool that logs each request';
 const KNOWN: readonly (readonly [RegExp, string])[] = [
   [
     /^\d{9,10}( \d+){5,}$/m,
-    `is a log of pgbench with --aggregate-interval, ${ONLY_TOTALS}. Run pgbench with --log alone`,
+    `is a log of pgbench with --aggregate-interval, ${ONLY_TOTALS}. Run pgbench with --log alone, or read it as a time series with --columns start=1,count=2`,
   ],
   [
     /^(pgbench \(|transaction type: )/m,

@@ -1,11 +1,30 @@
+import { type Progress, withProgress } from '../../series/progress.js';
 import { NOT_MEASURED } from '../run.js';
 import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool } from './summary.js';
 
 export const pgbench: SummaryTool = {
   name: 'pgbench',
   sign: /^(pgbench \(|transaction type: |progress: [\d.]+ s, [\d.]+ tps)/m,
-  read: (text) => partsFrom(text, /^transaction type: /gm).map(readRun),
+  read: (text) => {
+    const beforeSummaries = text.split(/^transaction type: /m);
+    return partsFrom(text, /^transaction type: /gm).flatMap((part, i) =>
+      withProgress(readRun(part), progressIn(beforeSummaries[i] ?? '')),
+    );
+  },
 };
+
+/** Reads the lines of --progress. Their failed and skipped transactions are counts. */
+function progressIn(text: string): Progress[] {
+  return [...text.matchAll(/^progress: ([\d.]+) s, ([\d.]+) tps.*/gm)].map(([line, end, rate]) => {
+    const [failed, skipped] = [numberAt(line, /(\d+) failed/), numberAt(line, /(\d+) skipped/)];
+    return {
+      endS: Number(end),
+      throughput_per_s: Number(rate),
+      failures: (failed ?? skipped) === null ? null : (failed ?? 0) + (skipped ?? 0),
+      mean_ms: numberAt(line, /lat ([\d.]+) ms/),
+    };
+  });
+}
 
 function readRun(text: string): Summary {
   const option = (name: string) => new RegExp(`^${name}: (.+)`, 'm').exec(text)?.[1];

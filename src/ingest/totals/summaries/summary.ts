@@ -1,11 +1,14 @@
 // What the readers of the summaries of load tools share.
 
 import { groupBy } from '../../../common/group.js';
+import type { Series } from '../../series/run.js';
 import { NOT_MEASURED, type Total } from '../run.js';
 
 /** One run of a load tool. It has no totals if it was cut off. */
 export interface Summary {
   totals: Total[];
+  /** From its progress lines. */
+  series?: Series;
   /** Why it has no totals, if the tool says so. */
   failure?: string;
   /** The tool's own rate of successes and failures together, if `totals` are derived from its counts. */

@@ -1,17 +1,39 @@
+import { type Progress, withProgress } from '../../series/progress.js';
 import { scale } from '../numbers.js';
 import { NOT_MEASURED } from '../run.js';
 import { numberAt, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 export const sysbench: SummaryTool = {
   name: 'sysbench',
-  sign: /^Running the test with following options:|^SQL statistics:|^\[ \d+s \] thds: /m,
+  sign: /^Running the test with following options:|^SQL statistics:|^\[ *\d+s ?\] th(rea)?ds: /m,
   read: (text) =>
     partsFrom(text, /^Number of threads: /gm).flatMap((part) => {
       const reports = partsFrom(part, /^SQL statistics:/gm).map((report) => readRun(report, part));
       const checkpoints = part.match(/Checkpoint report:/g)?.length ?? 0;
-      return checkpoints > 0 ? joinCheckpoints(reports, checkpoints) : reports;
+      if (checkpoints > 0) return withProgress(joinCheckpoints(reports, checkpoints), progressIn(part));
+      const beforeReports = part.split(/^SQL statistics:/m);
+      return reports.flatMap((report, i) => withProgress(report, progressIn(beforeReports[i] ?? '')));
     }),
 };
+
+/** Reads the lines of --report-interval, as versions 1.0 and 0.5 print them. */
+function progressIn(text: string): Progress[] {
+  return [...text.matchAll(/^\[ *([\d.]+)s ?\] th(?:rea)?ds: \d+,? [te]ps: ([\d.]+)[, ].*/gm)].map(
+    ([line, end, rate]) => {
+      const percentile = (percent: number) =>
+        numberAt(line, new RegExp(`lat \\(ms,${percent}(?:\\.0+)?%\\): ([\\d.]+)`)) ??
+        numberAt(line, new RegExp(`([\\d.]+)ms \\(${percent}%\\)`));
+      return {
+        endS: Number(end),
+        throughput_per_s: Number(rate),
+        failed_per_s: numberAt(line, /(?:err\/s|errors):? ([\d.]+)/),
+        p50_ms: percentile(50),
+        p95_ms: percentile(95),
+        p99_ms: percentile(99),
+      };
+    },
+  );
+}
 
 /** Each report of --report-checkpoints covers the time since the one before it, but its total time counts from the start. */
 function joinCheckpoints(reports: readonly Summary[], checkpoints: number): Summary {

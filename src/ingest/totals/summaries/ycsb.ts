@@ -1,4 +1,5 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
+import { type Progress, withProgress } from '../../series/progress.js';
 import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
 import { numberAt, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
@@ -12,9 +13,48 @@ export const ycsb: SummaryTool = {
   read: (text) =>
     partsFrom(text, /^Command line:/gm).flatMap((part) => {
       const [command = ''] = /^Command line:.*/.exec(part) ?? [];
-      return partsFrom(part, /^\[OVERALL\], RunTime/gm).map((run) => readRun(withOneHistogram(run), command));
+      const beforeSummaries = part.split(/^\[OVERALL\], RunTime/m);
+      return partsFrom(part, /^\[OVERALL\], RunTime/gm).flatMap((run, i) =>
+        withProgress(readRun(withOneHistogram(run), command), progressIn(beforeSummaries[i] ?? '')),
+      );
     }),
 };
+
+/** Reads the lines of -s. Their rate includes the failed operations, and is left out until the first operation has ended. */
+function progressIn(text: string): Progress[] {
+  const lines = text.matchAll(/\b(\d+) sec: (?:0 operations;|\d+ operations; ([\d.,]+) current ops\/sec).*/g);
+  const numberIn = (digits = '0') => Number(digits.replace(',', '.'));
+  return [...lines].map(([line, end, current]) => {
+    const operations = [
+      ...line.matchAll(/\[([\w-]+): Count=([1-9]\d*), Max=(\d+), Min=\d+, Avg=(\d+(?:[.,]\d+)?)/g),
+    ]
+      .map(([, name = '', count, max, mean]) => ({
+        name,
+        count: Number(count),
+        maxUs: Number(max),
+        meanUs: numberIn(mean),
+      }))
+      .filter(({ name }) => !NO_OPERATION.test(name));
+    const rate = numberIn(current);
+    if (operations.length === 0)
+      return {
+        endS: Number(end),
+        throughput_per_s: rate,
+        failed_per_s: rate === 0 && line.includes('Count=') ? 0 : null,
+      };
+    const succeeded = operations.filter(({ name }) => !name.includes('-'));
+    const countOf = (some: typeof operations) => some.reduce((sum, { count }) => sum + count, 0);
+    const throughput_per_s = rate * (countOf(succeeded) / countOf(operations));
+    const waitedUs = succeeded.reduce((sum, { count, meanUs }) => sum + count * meanUs, 0);
+    return {
+      endS: Number(end),
+      throughput_per_s,
+      failed_per_s: rate - throughput_per_s,
+      mean_ms: waitedUs / countOf(succeeded) / 1000,
+      max_ms: Math.max(0, ...succeeded.map(({ maxUs }) => maxUs)) / 1000,
+    };
+  });
+}
 
 /** With hdrhistogram+histogram or hdrhistogram+raw, each operation is reported twice, as in `HdrREAD` and `BucketREAD`. */
 const withOneHistogram = (text: string): string =>

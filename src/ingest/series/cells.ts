@@ -1,0 +1,161 @@
+// Reads a table column by column, because a time series may have a million rows.
+
+import { statSync } from 'node:fs';
+import { normalizeText } from '../../common/read-table.js';
+import { readText } from '../../common/read-text.js';
+import { openDuck, runSql } from '../../dataset/duck.js';
+import { DATA_BLOCK, rowConverter } from '../logs/gnuplot-rows.js';
+import { type Head, objectIn } from '../logs/head.js';
+import { sourceSql } from '../logs/source-sql.js';
+import type { Table } from '../logs/table.js';
+import { cellsIn } from '../logs/tables.js';
+import { isResult, longColumns } from '../totals/headings.js';
+import { jsonRecords, parseJson } from '../totals/json-records.js';
+import { meaningOf } from './headings.js';
+
+export interface Column {
+  heading: string;
+  cells: string[];
+}
+
+export interface Cells {
+  path: string;
+  separator: string;
+  columns: Column[];
+  /** The line of each row, or the number of its record. */
+  lines: number[];
+  /** The rows that have more cells than the header. */
+  overlong: number[];
+}
+
+type Extent = 'head' | 'whole';
+type Row = { line: number; values: Readonly<Record<string, unknown>>; isOverlong?: boolean };
+
+export async function readCells(table: Table, head: Head, extent: Extent): Promise<Cells> {
+  const { path, source } = table;
+  if (source.format === 'parquet') return collect(path, ',', await parquetRows(table, extent));
+  const text = extent === 'head' ? head.lines.join('\n') : readText(path);
+  if (source.format === 'json') return collect(path, ',', jsonRows(text, head));
+  return collect(path, source.separator, csvRows(text, table, source));
+}
+
+/** Equal cells share one string, up to this many. */
+const MAX_SHARED_TEXTS = 200_000;
+
+function collect(path: string, separator: string, rows: Iterable<Row>): Cells {
+  const columns = new Map<string, string[]>();
+  const texts = new Map<unknown, string>();
+  const table: Cells = { path, separator, columns: [], lines: [], overlong: [] };
+  const textOf = (value: unknown): string => {
+    const known = texts.get(value);
+    if (known !== undefined) return known;
+    const text = String(value ?? '').trim();
+    if (texts.size < MAX_SHARED_TEXTS) texts.set(value, text);
+    return text;
+  };
+  for (const { line, values, isOverlong } of rows) {
+    for (const heading in values)
+      if (heading && !columns.has(heading)) columns.set(heading, new Array(table.lines.length).fill(''));
+    for (const [heading, cells] of columns) cells.push(textOf(values[heading]));
+    if (isOverlong) table.overlong.push(table.lines.length);
+    table.lines.push(line);
+  }
+  table.columns = [...columns].map(([heading, cells]) => ({ heading: normalizeText(heading), cells }));
+  return withMetricColumns(table);
+}
+
+function* linesOf(text: string): Generator<[line: number, content: string]> {
+  let start = 0;
+  for (let line = 1; start < text.length; line++) {
+    const found = text.indexOf('\n', start);
+    const end = found < 0 ? text.length : found;
+    yield [line, text.slice(start, end)];
+    start = end + 1;
+  }
+}
+
+const COMMENT_OR_RULE = /^\s*#|^[\s,;|:"+=-]*$/;
+
+function* csvRows(
+  text: string,
+  { path, columns, titleLines }: Table,
+  { separator, hasHeader, gnuplot, width: ownWidth }: Extract<Table['source'], { format: 'csv' }>,
+): Generator<Row> {
+  const names = [...columns.slice(0, ownWidth).map(({ name }) => name), ...(gnuplot ? [DATA_BLOCK] : [])];
+  const width = names.length;
+  const convert = gnuplot ? rowConverter(path, gnuplot) : (line: string) => line;
+  const headings = names.map((name, i) => (name && names.indexOf(name) < i ? `${name}_${i + 1}` : name));
+  for (const [line, written] of linesOf(text)) {
+    const content = line > titleLines ? convert(written) : '';
+    if (line <= titleLines + Number(hasHeader) || COMMENT_OR_RULE.test(content)) continue;
+    // quotes around a plain word would need the parser, which is many times slower
+    const [cells = []] = cellsIn(content.replace(/(?<!")"([\w.:+-]+)"(?!")/g, '$1'), separator);
+    // R's write.table has no heading above its row names
+    if (cells.length === width + 1 && cells[width] && /^"\d+"/.test(content)) cells.shift();
+    if (hasHeader && cells.every((cell, i) => cell === names[i])) continue;
+    const values: Record<string, unknown> = {};
+    for (const [i, heading] of headings.entries()) values[heading] = cells[i];
+    yield { line, values, isOverlong: cells.length > width && cells.slice(width).some(Boolean) };
+  }
+}
+
+/** A JSON document has to be parsed whole. */
+const MAX_JSON_BYTES = 20e6;
+const isMeasure = (heading: string): boolean => meaningOf(heading) !== undefined;
+
+function* jsonRows(text: string, { path, lines }: Head): Generator<Row> {
+  if (lines.length < 2 || !objectIn(lines[0] ?? '')) {
+    if (statSync(path).size <= MAX_JSON_BYTES) yield* documentRows(parseJson(readText(path), path));
+    return;
+  }
+  for (const [line, content] of linesOf(text)) {
+    if (!content.trim()) continue;
+    const record = objectIn(content) ?? objectIn(content.replace(/-?\b(NaN|Infinity)\b/g, 'null')) ?? {};
+    const isNested = Object.values(record).some((value) => value && typeof value === 'object');
+    yield { line, values: isNested ? (jsonRecords(record, () => false)[0] ?? {}) : record };
+  }
+}
+
+/** The samples inside the summary of one run do not replace its totals. */
+function documentRows(document: unknown): Row[] {
+  const [first = {}, second] = jsonRecords(document);
+  if (!second && Object.keys(first).some(isResult)) return [];
+  return jsonRecords(document, isMeasure).map((values, i) => ({ line: i + 1, values }));
+}
+
+const HEAD_ROWS = 2000;
+
+async function parquetRows({ path, source }: Table, extent: Extent): Promise<Row[]> {
+  using duck = await openDuck({ threads: '1' });
+  const limit = extent === 'head' ? `LIMIT ${HEAD_ROWS}` : '';
+  const sql = `SELECT COLUMNS(*)::VARCHAR FROM ${sourceSql(source, [path])} ${limit}`;
+  const records = await runSql<Record<string, string>>(duck, sql);
+  return records.map((values, i) => ({ line: i + 1, values }));
+}
+
+/** Gives each metric of a long table a column. */
+function withMetricColumns(table: Cells): Cells {
+  const long = longColumns(table.columns.map(({ heading }) => heading));
+  if (!long) return table;
+  const cellsOf = (name?: string) => table.columns.find(({ heading }) => heading === name)?.cells ?? [];
+  const [metrics, values, units] = [cellsOf(long.metric), cellsOf(long.value), cellsOf(long.unit)];
+  if (![...new Set(metrics)].some(isMeasure)) return table;
+  const others = table.columns.filter(({ heading }) => !Object.values(long).includes(heading));
+  const latest = new Map<string, Record<string, unknown>>();
+  const rows: Row[] = [];
+  for (const [row, line] of table.lines.entries()) {
+    const key = others.map(({ cells }) => cells[row]).join('\n');
+    const metric = units[row] ? `${metrics[row]} (${units[row]})` : (metrics[row] ?? '');
+    let record = latest.get(key);
+    if (!record || metric in record) {
+      record = Object.fromEntries(others.map(({ heading, cells }) => [heading, cells[row]]));
+      latest.set(key, record);
+      rows.push({ line, values: record });
+    }
+    record[metric] = values[row];
+  }
+  return collect(table.path, table.separator, rows);
+}
+
+export const placeOf = ({ path, lines }: Cells, row: number, heading: string): string =>
+  `${path}, line ${lines[row]}, column ${heading}`;

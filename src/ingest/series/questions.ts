@@ -1,0 +1,113 @@
+// Asks what the numbers of a time series are, where its headings and values leave that open.
+
+import { UserError } from '../../common/errors.js';
+import { AmbiguousColumns, type ColumnReading, optionName } from '../ambiguous-columns.js';
+import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
+import { UNIT_NS } from '../logs/layout.js';
+import { descriptionIn } from '../totals/headings.js';
+import type { Column } from './cells.js';
+import { isThroughput, type MeasureColumn, type SeriesTable } from './columns.js';
+import { FORMS, type Form } from './headings.js';
+import { differencesOf, fractionOf, isNumeric } from './numbers.js';
+
+const FORM_WORDS: Record<Form, string> = {
+  throughput: 'requests per second',
+  count: 'the requests in each interval',
+  cumulative: 'running totals',
+};
+const UNIT_WORDS = { s: 'seconds', ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds' } as const;
+const MAX_SUGGESTIONS = 4;
+/** A clock without a unit is taken for seconds up to this step. */
+const MAX_STEP_IN_SECONDS = 16;
+
+/** @throws AmbiguousColumns if the unit of the clock or the form of the throughput is unclear */
+export function requireClearReading(table: SeriesTable, used: readonly MeasureColumn[]): void {
+  const { path, clock, step } = table;
+  const throughputs = used.filter(isThroughput);
+  if (throughputs.length === 0) {
+    const problem = `${path} is a time series, as its column ${clock.heading} shows, but no heading names a rate or a count of requests`;
+    const advice = `If its rows are whole runs, add --columns ignore=${optionName(clock.heading)}`;
+    throw (
+      askForThroughput(table, `${problem}. ${advice}`) ??
+      new UserError(`${problem}: add a column such as ops_per_sec. ${advice}`)
+    );
+  }
+  const unclear = throughputs.find((column) => isUnclear(table, column));
+  if (unclear)
+    throw new AmbiguousColumns(
+      `${path} is a time series, but it is unclear whether ${unclear.heading} has rates, counts or running totals`,
+      readingsOf(table, throughputs),
+    );
+  if (!hasClearUnit(table))
+    throw new AmbiguousColumns(
+      `${path} is a time series, but the unit of ${clock.heading}, which rises in steps of ${step}, is not known`,
+      clockReadings(table).map(({ words, pair }) => ({ when: `For ${words}`, pairs: [pair] })),
+    );
+}
+
+/** Offers each column of numbers as the throughput, and all of them as several series. Undefined if there is none. */
+export function askForThroughput(table: SeriesTable, problem: string): AmbiguousColumns | undefined {
+  const numeric = table.others.filter(
+    (column) =>
+      isNumeric(column) &&
+      column.heading !== DATA_BLOCK &&
+      !table.keys.includes(column) &&
+      !descriptionIn(column.heading),
+  );
+  if (numeric.length === 0) return undefined;
+  const alone = numeric.slice(0, MAX_SUGGESTIONS).map((column) => [column]);
+  const choices = numeric.length > 1 ? [numeric, ...alone] : alone;
+  return new AmbiguousColumns(
+    problem,
+    choices.flatMap((columns) => readingsOf(table, columns)),
+  );
+}
+
+function isUnclear(table: SeriesTable, column: MeasureColumn): boolean {
+  if (column.isTold || column.form === 'cumulative') return false;
+  return keepsRising(table, column) || (!column.form && !isPerSecond(table.step));
+}
+
+/** Rates and counts are then the same. */
+const isPerSecond = (stepS: number): boolean => Math.abs(stepS - 1) < 0.02;
+
+/** Whether a column may be a running total: it rises often, and only falls where a counter is reset. */
+export function keepsRising({ series }: SeriesTable, { cells }: Column): boolean {
+  const rises = (rows: readonly number[]) => {
+    const values = rows.map((row) => Number.parseFloat(cells[row] ?? '')).filter(Number.isFinite);
+    const changes = differencesOf(values).filter(Boolean);
+    return (
+      changes.length >= Math.max(2, values.length / 20) && fractionOf(changes, (change) => change > 0) >= 0.9
+    );
+  };
+  return fractionOf(series, rises) >= 0.5;
+}
+
+function readingsOf(table: SeriesTable, columns: readonly Column[]): ColumnReading[] {
+  const names = columns.map(({ heading }) => optionName(heading));
+  const subject = names.length > 1 ? `each of the columns ${names.join(', ')}` : `the column ${names[0]}`;
+  const isRising = columns.some((column) => keepsRising(table, column));
+  const forms = isRising ? FORMS.toReversed() : FORMS.filter((form) => form !== 'cumulative');
+  return clockReadings(table).flatMap(({ words, pair, stepS }) =>
+    forms
+      .filter((form) => form !== 'count' || !isPerSecond(stepS))
+      .map((form) => ({
+        when: `If ${subject} has ${FORM_WORDS[form]}${words && `, and times are in ${words}`}`,
+        pairs: [pair, `${form}=${names.join('+')}`],
+      })),
+  );
+}
+
+const hasClearUnit = ({ clock, step }: SeriesTable): boolean => clock.hasUnit || step <= MAX_STEP_IN_SECONDS;
+
+function clockReadings(table: SeriesTable): { words: string; pair: string; stepS: number }[] {
+  const pair = `time=${optionName(table.clock.heading)}`;
+  if (hasClearUnit(table)) return [{ words: '', pair, stepS: table.step }];
+  const readings = (['s', 'ms', 'us', 'ns'] as const).map((unit) => ({
+    words: UNIT_WORDS[unit],
+    pair: `${pair}:${unit}`,
+    stepS: (table.step * UNIT_NS[unit]) / 1e9,
+  }));
+  // the nearer to a second, the more usual
+  return readings.sort((a, b) => Math.abs(Math.log(a.stepS)) - Math.abs(Math.log(b.stepS))).slice(0, 2);
+}

@@ -1,0 +1,203 @@
+// Tells a time series from a table of runs and from a log of requests, by the beginning of its file.
+
+import { rethrowBugs } from '../../common/environment-error.js';
+import { optionName } from '../ambiguous-columns.js';
+import { findColumn } from '../logs/column-names.js';
+import type { Head } from '../logs/head.js';
+import type { Told } from '../logs/options.js';
+import type { Table } from '../logs/table.js';
+import { headerlessTable, parquetTable } from '../logs/tables.js';
+import { descriptionIn, headingNamed, isPlainLatency, isResult, measureIn } from '../totals/headings.js';
+import { widestTable } from '../totals/recognise.js';
+import { type Cells, type Column, readCells } from './cells.js';
+import { clockName, isInstant, readClock, toldClock } from './clock.js';
+import { isThroughput, type SeriesTable, withRoles } from './columns.js';
+import { evenness, MIN_ROWS, stepsIn } from './groups.js';
+import { meaningOf } from './headings.js';
+import { at, differencesOf, examplesIn, fractionOf, medianOf } from './numbers.js';
+
+export interface FoundSeries {
+  /** How its file is written. */
+  syntax: Table;
+  /** Its first rows. */
+  sample: SeriesTable;
+}
+
+/** Undefined unless a file has a rising clock beside a rate, a count, or a statistic of latencies. */
+export async function seriesIn(head: Head, told: Told): Promise<FoundSeries | undefined> {
+  const syntax = await syntaxOf(head, told);
+  if (!syntax) return undefined;
+  const isSign = (heading: string) =>
+    meaningOf(heading)?.measure === 'throughput_per_s' || isStatistic(heading);
+  const mayHaveSigns =
+    syntax.isReshaped || told.totalsColumns || syntax.columns.some(({ name }) => isSign(name));
+  const sample = mayHaveSigns ? await clockedSample(syntax, head, told) : undefined;
+  if (!sample) return undefined;
+  const hasSigns = sample.measures.some((column) => isThroughput(column) || isStatistic(column.heading));
+  return isToldSeries(told) || (hasSigns && !hasRequests(sample, told)) ? { syntax, sample } : undefined;
+}
+
+/** Finds a rising clock in a file that could not be read, whatever its other columns are. */
+export async function possibleSeriesIn(head: Head, told: Told): Promise<SeriesTable | undefined> {
+  if (!head.lines.some((line) => line.trim())) return undefined;
+  for (const syntax of [await syntaxOf(head, told), headerlessTable(head)]) {
+    const sample = syntax && (await clockedSample(syntax, head, told));
+    if (sample && evenness(stepsIn(sample.clock.times, sample.series)) > MIN_EVENNESS) return sample;
+  }
+  return undefined;
+}
+
+/** Returns a note for a table of runs whose rows may also be the intervals of one. */
+export function seriesHint({ columns }: Table, told: Told): string[] {
+  const describesRuns = columns.some(
+    ({ name, examples }) => descriptionIn(name) && new Set(examples).size > examples.length / FEW_ROWS + 1,
+  );
+  const clock = columns.find(({ name, examples }) => {
+    const mayBeClock = clockName(name) || isInstant(examples[0]) || examples.length >= MANY_ROWS;
+    if (!mayBeClock || isResult(name) || examples.length < FEW_ROWS || !name) return false;
+    return evenness(differencesOf(readClock({ heading: name, cells: examples }, told).times)) > 0.75;
+  });
+  if (!clock || describesRuns) return [];
+  return [
+    `each row is taken for a run. If the rows are a time series, add --columns time=${optionName(clock.name)}`,
+  ];
+}
+
+const isStatistic = (heading: string): boolean => isResult(heading) && !isPlainLatency(heading);
+const isToldSeries = ({ totalsColumns }: Told): boolean => totalsColumns?.['time'] !== undefined;
+
+async function syntaxOf(head: Head, told: Told): Promise<(Table & { isReshaped?: boolean }) | undefined> {
+  if (head.bytes.toString('latin1', 0, 4) === 'PAR1') return parquetTable(head.path).catch(() => undefined);
+  return /^\d+$/.test(toldClock(told)?.name ?? '') ? headerlessTable(head) : widestTable(head, told);
+}
+
+async function clockedSample(syntax: Table, head: Head, told: Told): Promise<SeriesTable | undefined> {
+  try {
+    const cells = await readCells(syntax, head, 'head');
+    for (const clock of clocksAmong(cells, told)) {
+      const sample = withRoles(cells, clock, told);
+      if (isToldSeries(told) || ticks(sample, told)) return sample;
+    }
+  } catch (error) {
+    // the readers of logs and totals report a damaged file or a wrong option
+    rethrowBugs(error);
+  }
+  return undefined;
+}
+
+/** Returns the columns that may be the clock. A relative one comes first, because times of faults count from its zero. */
+function clocksAmong({ columns }: Cells, told: Told): Column[] {
+  const headings = columns.map(({ heading }) => heading);
+  const name = toldClock(told)?.name;
+  if (name !== undefined) return columns.filter(({ heading }) => heading === headingNamed(headings, name));
+  const taken = Object.values({ ...told.columns, ...told.totalsColumns })
+    .flatMap((column) => column.name.split('+'))
+    .map((part) => headingNamed(headings, part));
+  const free = columns.filter(({ heading }) => !taken.includes(heading));
+  const absolute = free.filter(({ cells }) => isInstant(cells[0]));
+  const relative = free.filter((column) => !absolute.includes(column) && !meaningOf(column.heading));
+  return [
+    ...relative.filter(({ heading }) => clockName(heading) === 'clear'),
+    ...absolute,
+    ...relative.filter(({ heading }) => clockName(heading) === 'vague' || heading === '1'),
+  ];
+}
+
+// These limits are chosen. Beyond them, `--columns time=NAME` makes a table a series.
+const MIN_EVENNESS = 0.6;
+/** Runs take longer than this. */
+const SHORT_STEP_S = 10;
+const MAX_STEP_S = 900;
+const FEW_ROWS = 5;
+/** Few sweeps have so many values, and few configurations so many trials. */
+const SOME_ROWS = 12;
+const MANY_ROWS = 30;
+
+/** Whether the clock rises as that of a sampler does, and not as the start or the duration of runs. */
+function ticks(table: SeriesTable, told: Told): boolean {
+  const steps = stepsIn(table.clock.times, table.series).filter((step) => step > 0);
+  const length = steps.length / table.series.length + 1;
+  if (!(length >= MIN_ROWS)) return false;
+  if (length < MANY_ROWS && evenness(steps) < MIN_EVENNESS) return false;
+  const changing = changingRoles(table);
+  if (changing.length > 0 && length < MANY_ROWS) return false;
+  if (toldClock(told) && table.measures.some((column) => column.isTold && isThroughput(column))) return true;
+  if (!table.clock.isAbsolute) return ticksRelatively(table, steps, length);
+  if (changing.some((role) => role !== 'workers' && role !== 'rate') && table.step > 1) return false;
+  return ticksAbsolutely(table, steps, length);
+}
+
+/** The roles of the columns that give most rows another configuration or trial. */
+function changingRoles({ others, series }: SeriesTable): string[] {
+  return others.flatMap(({ heading, cells }) => {
+    const role = descriptionIn(heading)?.role;
+    if (!role || role === 'note') return [];
+    const changes = series.flatMap((rows) =>
+      rows.slice(1).map((row, i) => cells[row] !== cells[at(rows, i)]),
+    );
+    return fractionOf(changes, Boolean) > 1 / (FEW_ROWS + 1) ? role : [];
+  });
+}
+
+function ticksRelatively(
+  { clock, series, step }: SeriesTable,
+  steps: readonly number[],
+  length: number,
+): boolean {
+  const first = medianOf(series.map((rows) => at(clock.times, at(rows, 0))));
+  const countsSeconds = Math.abs(step - 1) < 0.05;
+  const isEven = evenness(steps) >= MIN_EVENNESS;
+  if (clockName(clock.heading) !== 'clear') {
+    const isIndex = countsSeconds && /^(interval|1$)|start|end/i.test(clock.heading) && length >= FEW_ROWS;
+    return isEven && (length >= MANY_ROWS || isIndex);
+  }
+  // no run lasts 0 s
+  if (first <= 0 || (countsSeconds && first < 1.5)) return true;
+  if (length >= SOME_ROWS) return first < step * length || evenness(steps) > 0.9;
+  const isShort = step <= SHORT_STEP_S || (!clock.hasUnit && step % 100 === 0);
+  return length >= FEW_ROWS && isShort && evenness(steps) === 1 && (first <= 2 * step || countsSeconds);
+}
+
+function ticksAbsolutely(table: SeriesTable, steps: readonly number[], length: number): boolean {
+  const { step, columns, others, series } = table;
+  const hasDuration = columns.some(({ heading }) => measureIn(heading)?.name === 'seconds');
+  const isExact = fractionOf(steps, (own) => Math.abs(own - step) < 0.01 * step) > 0.8;
+  const isSwept = others.some(({ cells }) =>
+    series.some((rows) => new Set(rows.map((row) => cells[row])).size > 1),
+  );
+  if (step <= SHORT_STEP_S) {
+    const mayBeRuns = hasDuration || (isSwept && !isExact && step > 1.5);
+    return length >= (mayBeRuns ? MANY_ROWS : FEW_ROWS);
+  }
+  const describesRuns = others.some(
+    (column) =>
+      descriptionIn(column.heading) && !table.keys.includes(column) && new Set(column.cells).size > 1,
+  );
+  if (hasDuration || describesRuns || step > MAX_STEP_S) return false;
+  // a sampler keeps a round step, whereas a run takes its duration and some more
+  return isExact && length >= SOME_ROWS && Math.round(step) % 5 === 0;
+}
+
+/** A log of requests may also have a target rate, or a count of the rows in each response. */
+function hasRequests({ clock, columns, measures, step }: SeriesTable, told: Told): boolean {
+  const throughputs = measures.filter(isThroughput);
+  if (throughputs.some(({ isTold }) => isTold)) return false;
+  const rest = columns
+    .map(({ heading }) => heading)
+    .filter(
+      (heading) => heading !== clock.heading && !throughputs.some((column) => column.heading === heading),
+    );
+  const has = (role: 'latency' | 'outcome' | 'end') =>
+    told.columns[role] !== undefined || findColumn(rest, role) >= 0;
+  const rates = throughputs
+    .filter(({ form }) => form === 'throughput')
+    .map((column) => examplesIn(column).map(Number.parseFloat));
+  const varies = (values: number[]) => new Set(values).size > values.length / 10 + 1;
+  // in a log, the rate is that of the rows
+  if (rates.some((values) => varies(values) && medianOf(values.filter(Boolean)) * step > 2)) return false;
+  if (!has('latency') && !has('outcome') && !has('end')) return false;
+  const headings = [clock.heading, ...rest];
+  const namesRequestTime = (['due', 'start', 'end'] as const).some((role) => findColumn(headings, role) >= 0);
+  if (has('latency')) return namesRequestTime || has('outcome') || step < 0.1;
+  return step < 0.1 || !throughputs.some((column) => new Set(column.cells).size > 1);
+}

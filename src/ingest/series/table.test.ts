@@ -1,0 +1,255 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { writeFiles } from '../../tools/testing/logs.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
+import { AmbiguousColumns } from '../ambiguous-columns.js';
+import { discoverRuns, type IngestOptions } from '../ingest.js';
+import type { Intervals } from './run.js';
+
+type Files = string | Record<string, string>;
+
+async function read(context: TestContext, files: Files, options: Partial<IngestOptions> = {}) {
+  const path =
+    typeof files === 'string'
+      ? join(writeFiles(context, { 'a.csv': files }), 'a.csv')
+      : writeFiles(context, files);
+  const { runs, notes } = await discoverRuns({ paths: [path], ...options });
+  const all = runs.flatMap(({ series }) => series?.kinds ?? []);
+  const column = (name: Exclude<keyof Intervals, 'kind'>) =>
+    all.map((intervals) => Array.from(intervals[name] ?? [], (value) => Number(value.toPrecision(5))));
+  return {
+    runs,
+    column,
+    rates: column('throughput_per_s'),
+    kinds: all.map(({ kind }) => kind),
+    names: runs.map(({ row }) => row.run_id),
+    notes: notes.map(({ note }) => note).join('\n'),
+  };
+}
+
+/** The values of `--columns` that the import offers. */
+async function offers(context: TestContext, files: Files): Promise<string[]> {
+  const error = await read(context, files).catch((thrown) => thrown);
+  assert.ok(error instanceof AmbiguousColumns, String(error));
+  return error.readings.map(({ pairs }) => pairs.join());
+}
+
+const RATES = [100, 120, 0, 0, 80, 110];
+const DOUBLED = RATES.map((rate) => 2 * rate);
+const UNIX = 1_760_000_000;
+const rows = (line: (i: number, rate: number) => string, length = RATES.length): string =>
+  Array.from({ length }, (_, i) => `${line(i, RATES[i % RATES.length] ?? 0)}\n`).join('');
+
+test.for(
+  Object.entries({
+    'seconds from 0': `time,tps\n${rows((i, rate) => `${i},${rate}`)}`,
+    'the ends of seconds': `second,ops\n${rows((i, rate) => `${i + 1},${rate}`)}`,
+    microseconds: `elapsed_us,commits\n${rows((i, rate) => `${i * 1e6},${rate}`)}`,
+    'units in the cells': `elapsed,Requests/s\n${rows((i, rate) => `${i + 1}s,${rate}`)}`,
+    'Unix time under any name': `when,throughput\n${rows((i, rate) => `${UNIX + i}000000000,${rate}`)}`,
+    dates: `date,qps\n${rows((i, rate) => `2027-01-15 09:00:0${i}+01:00,${rate}`)}`,
+    'times of day across midnight': `time,qps\n${rows((i, rate) => `${i < 2 ? `23:59:5${8 + i}` : `00:00:0${i - 2}`},${rate}`)}`,
+    'the newest row first': `time,tps\n${rows((i) => `${5 - i},${RATES[5 - i]}`)}`,
+    'decimal commas': `Failover\n\nTime (s);TPS\n${rows((i, rate) => `${i},0;${rate},0`)}`,
+    'a table for gnuplot': `# time   tps\n${rows((i, rate) => `   ${i}   ${rate}`)}`,
+    'JSON Lines': rows((t, ok) => JSON.stringify({ t, stats: { ok } })),
+    'a JSON document': JSON.stringify({ nodes: 3, samples: RATES.map((ok, t) => ({ t, ok })) }, null, 1),
+    'a row for each metric': `time,metric,value\n${rows((i, rate) => `${i},tps,${rate}\n${i},cpu,7`)}`,
+    'phases and leaders': `t,phase,leader,tps\n${rows((i, rate) => `${i},${i < 3 ? 'before,1' : 'after,2'},${rate}`)}`,
+    'a target rate': `t,target_rps,achieved_rps\n${rows((i, rate) => `${i},150,${rate}`)}`,
+    'a running total that says so': 't,cumulative_ops\n1,100\n2,220\n3,220\n4,220\n5,300\n6,410\n',
+  }),
+)('a series needs no option with %s', async ([, text], context) => {
+  const { rates, column } = await read(context, text);
+  assert.deepEqual([rates, column('time_s')], [[RATES], [[0, 1, 2, 3, 4, 5]]]);
+});
+
+test.for(
+  Object.entries({
+    columns: `time,a_tps,b_tps\n${rows((i, rate) => `${i},${rate},${2 * rate}`)}`,
+    'groups of rows': `time,build,tps\n${rows((i, rate) => `${i},a,${rate}`)}${rows((i, rate) => `${i},b,${2 * rate}`)}`,
+    'interleaved rows': `time,build,tps\n${rows((i, rate) => `${i},a,${rate}\n${i}.003,b,${2 * rate}`)}`,
+    'runs on one clock': `ts,system,tps\n${rows((i, rate) => `${UNIX + i},a,${rate}`)}${rows((i, rate) => `${UNIX + 6 + i},b,${2 * rate}`)}`,
+    'blocks for gnuplot': `# time tps\n# a\n${rows((i, rate) => `${i} ${rate}`)}\n\n# b\n${rows((i, rate) => `${i} ${2 * rate}`)}`,
+    files: {
+      'a.csv': `t,tps\n${rows((i, rate) => `${i},${rate}`)}`,
+      'b.csv': `t,tps\n${rows((i, rate) => `${i},${2 * rate}`)}`,
+    },
+  }),
+)('series in %s are different configurations', async ([, files], context) => {
+  const { rates, names, runs } = await read(context, files);
+  assert.deepEqual(
+    [rates, names],
+    [
+      [RATES, DOUBLED],
+      ['a', 'b'],
+    ],
+  );
+  assert.equal(new Set(runs.map(({ row }) => `${row.database} ${row.client_settings}`)).size, 2);
+});
+
+test('a clock that starts again begins the next trial', async (context) => {
+  const { rates, names } = await read(context, `t,tps\n${rows((i, rate) => `${i},${rate}`)}`.repeat(2));
+  assert.deepEqual(
+    [rates, names],
+    [
+      [RATES, RATES],
+      ['trial-1', 'trial-2'],
+    ],
+  );
+});
+
+test.for([
+  `t,op,tps\n${rows((i, rate) => `${i},GET,${rate}\n${i},PUT,${2 * rate}`)}`,
+  `t,tps,reads,writes\n${rows((i, rate) => `${i},${3 * rate},${rate},${2 * rate}`)}`,
+])('reads and writes are one run, and count once: %j', async (text, context) => {
+  const { rates, kinds, names } = await read(context, text);
+  assert.deepEqual([rates, kinds, names], [[RATES, DOUBLED], ['read', 'write'], ['a']]);
+});
+
+test('counts become rates, and latencies milliseconds', async (context) => {
+  const { rates, column } = await read(
+    context,
+    `t_ms,ok,errors,p95_us\n${rows((i, rate) => `${i * 500},${rate},${rate ? '0,1500' : '3,0'}`)}`,
+  );
+  assert.deepEqual(rates, [DOUBLED]);
+  assert.deepEqual(column('failed_per_s'), [[0, 0, 6, 6, 0, 0]]);
+  assert.deepEqual(column('p95_ms'), [[1.5, 1.5, Number.NaN, Number.NaN, 1.5, 1.5]]);
+});
+
+test('requests that all failed are no throughput', async (context) => {
+  const { rates } = await read(
+    context,
+    `t,requests,errors\n${rows((i, rate) => `${i},${rate ? `${rate},0` : '90,90'}`)}`,
+  );
+  assert.deepEqual(rates, [RATES]);
+});
+
+test('a missing row or cell is neither a zero nor part of its neighbour', async (context) => {
+  const { rates, column } = await read(context, 't,count\n0,9\n1,8\n2,\n3,9\n7,6\n8,9\n');
+  assert.deepEqual(
+    [rates, column('time_s'), column('width_s')],
+    [[[9, 8, 9, 6, 9]], [[0, 1, 3, 7, 8]], [[1, 1, 1, 1, 1]]],
+  );
+});
+
+test('values that keep rising may be running totals, and a reset is no outage', async (context) => {
+  const text = 't,requests\n0,5000\n1,5100\n2,5100\n3,5180\n4,5300\n';
+  assert.deepEqual(await offers(context, text), ['time=t,cumulative=requests', 'time=t,throughput=requests']);
+  const { rates } = await read(context, `${text}5,0\n6,70\n`, { columns: 'time=t,cumulative=requests' });
+  assert.deepEqual(rates, [[100, 0, 80, 120, 70]]);
+});
+
+test('ops may be rates or counts, unless the step is a second', async (context) => {
+  const text = `t,ops\n${rows((i, rate) => `${i / 2},${rate}`)}`;
+  assert.deepEqual(await offers(context, text), ['time=t,throughput=ops', 'time=t,count=ops']);
+  assert.deepEqual((await read(context, text, { columns: 'time=t,count=ops' })).rates, [DOUBLED]);
+});
+
+test.for([
+  ['no header', rows((i, rate) => `${i} ${rate}`), [RATES]],
+  ['no unit', `time,tps\n${rows((i, rate) => `${i * 1000},${rate}`)}`, [RATES]],
+  [
+    'only the names of systems',
+    `time,etcd,tikv\n${rows((i, rate) => `${i * 1000},${rate},${2 * rate}`)}`,
+    [RATES, DOUBLED],
+  ],
+] as const)(
+  'a series with %s is read by the first command that is offered',
+  async ([, text, expected], context) => {
+    const [columns] = await offers(context, text);
+    const { rates, column } = await read(context, text, { columns });
+    assert.deepEqual([rates, column('width_s')[0]?.[0]], [expected, 1]);
+  },
+);
+
+test('a wrong cell is reported with its place', async (context) => {
+  await assertUserError(
+    read(context, 't,tps\n0,9\n1,8\n2,9x\n3,7\n'),
+    /line 4, column tps: expected a number/,
+  );
+});
+
+test('latencies over time are no trials', async (context) => {
+  await assertUserError(
+    read(context, `t,p99_ms\n${rows((i) => `${i},4.${i}`)}`),
+    /is a time series.*no heading names a rate/,
+  );
+});
+
+test.for(
+  Object.entries({
+    'a swept duration': `duration_s,tps\n${rows((i) => `${10 * (i + 1)},90${i}`)}`,
+    'swept seconds': `seconds,tps\n${rows((i) => `${30 * (i + 1)},90${i}`)}`,
+    'a swept interval': `interval_ms,tps\n${rows((i) => `${100 * i},90${i}`)}`,
+    'a timestamp and a load': `timestamp,threads,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
+    'a timestamp and a trial': `unix_ts,trial,tps\n${rows((i) => `${UNIX + 5 * i},${i + 1},90${i}`)}`,
+    'only a timestamp': `unix_ts,tps\n${rows((i) => `${UNIX + 63 * i},90${i}`)}`,
+  }),
+)('a table of runs with %s is no series', async ([, text], context) => {
+  const { runs, rates } = await read(context, text);
+  assert.deepEqual([runs.length, rates], [6, []]);
+});
+
+test.for(['qps', 'count'])(
+  'a log of evenly spaced requests with a column %s is no series',
+  async (heading, context) => {
+    const { runs } = await read(
+      context,
+      `sent_s,latency_ms,${heading}\n${rows((i) => `${i / 4},2.${i},4`, 60)}`,
+    );
+    assert.deepEqual(
+      runs.map(({ log }) => log !== undefined),
+      [true],
+    );
+  },
+);
+
+test('a series beside a table of runs is left out, with a note', async (context) => {
+  const files = {
+    'runs.csv': 'fault,tps\nnone,9\n',
+    'seconds.csv': `t,count\n${rows((i, rate) => `${i},${rate}`)}`,
+  };
+  const { rates, notes } = await read(context, files);
+  assert.deepEqual(rates, []);
+  assert.match(notes, /left out: a time series/);
+  assert.deepEqual((await read(context, files, { columns: 'time=t' })).rates, [RATES]);
+});
+
+const PROGRESS = {
+  sysbench: rows(
+    (i, rate) =>
+      `[ ${2 * i + 2}s ] thds: 2 tps: ${rate}.00 qps: 1.00 (r/w/o: 1/0/0) lat (ms,95%): 5.28 err/s: 5.00 reconn/s: 0.00`,
+  ),
+  pgbench: rows((i, rate) => `progress: ${2 * i + 2}.0 s, ${rate}.0 tps, lat 1.5 ms stddev 0.1, 10 failed`),
+  YCSB: rows(
+    (i, rate) =>
+      `2027-01-15 09:00:00:123 ${2 * i + 2} sec: 99 operations; ${rate + 5} current ops/sec; [READ: Count=${2 * rate}, Max=9, Min=1, Avg=4.5, 99=8] [READ-FAILED: Count=10, Max=9, Min=1, Avg=4, 99=8]`,
+  ),
+};
+
+test.for(Object.entries(PROGRESS))('the progress lines of %s are a series', async ([, text], context) => {
+  const { rates, column, runs } = await read(context, text);
+  assert.deepEqual(
+    [rates, column('time_s'), column('failed_per_s')],
+    [[RATES], [[0, 2, 4, 6, 8, 10]], [[5, 5, 5, 5, 5, 5]]],
+  );
+  assert.equal(runs[0]?.row.status, 'complete');
+});
+
+test('a summary keeps its numbers, and a run without one beside it stays failed', async (context) => {
+  const files = {
+    a: `${PROGRESS.pgbench}transaction type: x\ntps = 68.1 (without initial connection time)\n`,
+    b: PROGRESS.pgbench,
+  };
+  const { rates, runs } = await read(context, files, { fault: 'none' });
+  assert.deepEqual(rates, [RATES, RATES]);
+  assert.deepEqual(
+    runs.map(({ row, totals }) => [row.status, totals?.[0]?.throughput_per_s]),
+    [
+      ['complete', 68.1],
+      ['failed', undefined],
+    ],
+  );
+});
