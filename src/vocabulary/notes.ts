@@ -18,7 +18,7 @@ export const NOTES = {
   fewRequests: 'the p99 is of fewer than 1,000 requests',
   longRequests: 'requests took about as long as the run, so its values are rough',
   falling: 'throughput is still falling during the run',
-  missingRows: 'rows of the time series are missing, and do not count as zero',
+  missingRows: 'the mean leaves out missing rows of the time series',
   controlDiffers: 'the control differs from the baseline, so effects of that size are not reliable',
 } as const;
 

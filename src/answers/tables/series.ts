@@ -3,6 +3,7 @@ import { number } from '../../common/quantities.js';
 import type { Queryable } from '../../results/core/query.js';
 import { seriesMeans } from '../../results/performance/series-means.js';
 import { seriesSummaryRows } from '../../results/runs/series-summary.js';
+import { seriesContents } from '../../results/runs/timeline-series.js';
 import { plusMinus } from '../format-mean.js';
 import { configurationLabel } from '../labels.js';
 import { gapText, seriesTime, stepText } from '../series-words.js';
@@ -13,6 +14,8 @@ const CAPTION =
   'Time series: throughput per second before, during and after the fault, and the longest time at zero from the fault on. The step is its precision.';
 const BOUND_NOTE = '≥ marks a lower bound: the series ends at zero, or missing rows may hide a longer time.';
 const MISSING_NOTE = 'Missing rows count neither as zero nor in a mean.';
+const PERCENTILES_NOTE =
+  'Percentiles of intervals do not give those of a run. The figure timeline shows them.';
 
 export const seriesTable: FindingsTable = {
   title: 'Throughput over time',
@@ -23,9 +26,11 @@ export const seriesTable: FindingsTable = {
 /** The tables of `summary`: each run, and the configurations that have several. */
 export async function seriesTables(data: Queryable): Promise<CaptionedTable[]> {
   const all = await seriesSummaryRows(data);
+  const contents = [...(await seriesContents(data)).values()].flat();
   const notes = [
     all.some((row) => row.is_lower_bound && row.longest_gap_s) && BOUND_NOTE,
     all.some(({ missing_s }) => missing_s > 0) && MISSING_NOTE,
+    contents.some(({ p50_ms, p95_ms, p99_ms }) => p50_ms || p95_ms || p99_ms) && PERCENTILES_NOTE,
   ].filter((note) => note !== false);
   return [{ name: 'series', caption: CAPTION, rows: await rowsOfRuns(data), notes }, await meansTable(data)];
 }

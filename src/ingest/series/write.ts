@@ -1,6 +1,8 @@
 // Stores imported time series, and completes their runs.
 
+import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
 import { appendNumbers, createTable } from '../../dataset/append.js';
 import { type Duck, runSql, SAME_BYTES, withSettings } from '../../dataset/duck.js';
 import { double, integer, type Row, TABLES } from '../../dataset/schema.js';
@@ -13,6 +15,7 @@ import { stateFault } from '../stated-fault.js';
 import { NOT_MEASURED } from '../totals/run.js';
 import { type Intervals, OPTIONAL_MEASURES, type Series } from './run.js';
 
+type Note = { about: string; note: string };
 type SeriesRun = RunToIngest & { series: Series };
 
 const hasSeries = (run: RunToIngest): run is SeriesRun => run.series !== undefined;
@@ -22,7 +25,7 @@ export async function completeSeriesRuns(
   duck: Duck,
   allRuns: readonly RunToIngest[],
   folder: string,
-): Promise<{ about: string; note: string }[]> {
+): Promise<Note[]> {
   const runs = allRuns.filter(hasSeries);
   if (runs.length === 0) return [];
   const notes = runs.flatMap((run) =>
@@ -31,7 +34,14 @@ export async function completeSeriesRuns(
   await writeSeries(duck, runs, folder);
   const withoutTotals = runs.filter(({ row, totals }) => row.status !== 'failed' && !totals?.length);
   await computeTotals(duck, withoutTotals, folder);
-  return notes;
+  return withoutRepeats(notes);
+}
+
+function withoutRepeats(notes: readonly Note[]): Note[] {
+  return [...groupBy(notes, ({ note }) => note)].map(([note, [first, ...others]]) => ({
+    about: `${first?.about}${others.length > 0 ? ` and ${counted(others.length, 'other run')}` : ''}`,
+    note,
+  }));
 }
 
 function setDuration({ row, series, told }: SeriesRun): string[] {

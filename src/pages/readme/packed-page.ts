@@ -11,6 +11,7 @@ import { FIVE_PLOTS, figures } from '../../figures/index.js';
 import { orEmpty } from '../../results/core/query.js';
 import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
+import { seriesByRun } from '../../results/runs/series-summary.js';
 import { drawForPage } from '../report/page-figure.js';
 import { isAboutSpeed } from '../subject.js';
 import { namedFiles } from './attachments.js';
@@ -70,11 +71,15 @@ async function withPictures(page: string, data: Dataset, attachments?: Attachmen
     if (attachments) for (const name of names) sections.push(await pictureSection(name, data, attachments));
     return sections.filter(Boolean).join('\n\n');
   };
+  const drawSubject = async () => {
+    if (await isAboutSpeed(data)) return (await draw('overview')) || draw(...FIVE_PLOTS);
+    return (await draw('databases')) || draw('every-request');
+  };
   return fillMarkers(marked, async (name) => {
     if (name.startsWith(FIGURE_MARKER_PREFIX)) return draw(name.slice(FIGURE_MARKER_PREFIX.length));
     if (name !== OPENING) return undefined;
-    if (await isAboutSpeed(data)) return (await draw('overview')) || draw(...FIVE_PLOTS);
-    return (await draw('databases')) || draw('every-request');
+    const timeline = (await seriesByRun(data)).size > 0 ? await draw('timeline') : '';
+    return [timeline, await drawSubject()].filter(Boolean).join('\n\n');
   });
 }
 

@@ -30,6 +30,7 @@ import { configurationSummaries, performanceMeans } from '../../results/performa
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
+import { seriesByRun } from '../../results/runs/series-summary.js';
 import { releaseLabels } from '../../vocabulary/databases.js';
 import { captionWithMarks, footnoteLines, footnotesOf, tableWithMarks } from './footnotes.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
@@ -51,7 +52,8 @@ const DETAIL_TABLES = ['performance', 'severities', 'writes'] as const;
 /** Returns the sections of a report, without those for which the dataset has no data. Calls `onBroken` if a figure throws. */
 export async function reportSections(data: Dataset, onBroken?: () => void): Promise<Section[]> {
   const figures = await pageFigures(data, onBroken);
-  const main = figures.filter(({ name }) => FIVE_PLOTS.includes(name));
+  const hasSeries = (await seriesByRun(data)).size > 0;
+  const main = figures.filter(({ name }) => FIVE_PLOTS.includes(name) || (hasSeries && name === 'timeline'));
   const beside2022 = figures.filter(({ name }) => name === 'published');
   const others = figures.filter((figure) => !main.includes(figure) && !beside2022.includes(figure));
   const runs = tableWithMarks(await runTable(data), await footnotesOf(data));

@@ -17,6 +17,7 @@ const INSTEAD_OF_OVERVIEW = [
   'leader-latency',
   'follower-latency',
   'baseline',
+  'timeline',
 ];
 
 /** The top of a performance study's page: its overview, main table and five plots. Without an overview, the plots come first. */

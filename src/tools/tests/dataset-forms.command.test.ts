@@ -50,6 +50,20 @@ async function totals(name: string, runs: typeof RUNS): Promise<void> {
   await run(`ingest ${name}.csv --out ${name}`);
 }
 
+async function series(name: string): Promise<void> {
+  const rows = RUNS.flatMap(({ block, hasFault, rate }) =>
+    Array.from({ length: 20 }, (_, second) => {
+      const fault = hasFault ? 'cpu-limit,follower,0.1' : 'none,,';
+      return [fault, block, WORKERS, 'write', second, rate + (second % 2 ? 10 : -10), latencyAt(rate)].join();
+    }),
+  );
+  writeFileSync(
+    join(cwd, `${name}.csv`),
+    `fault,target_role,severity,block,workers,kind,time_s,ops_per_sec,mean_ms\n${rows.join('\n')}\n`,
+  );
+  await run(`ingest ${name}.csv --out ${name}`);
+}
+
 async function slices(
   name: string,
   {
@@ -109,6 +123,7 @@ beforeAll(async () => {
   await slices('failed-runs', { failure: { kind: 'killed_for_memory', reason: 'raft3 was killed' } });
   await logs('logs');
   await totals('totals', RUNS);
+  await series('series');
   await totals('missing-trial', RUNS.slice(0, -1));
   await slices('laptop', { host: 'laptop', speed: 0.5, severity: 0.05, firstTrial: 4 });
   await run('dataset merge slices laptop --campaign all --out two-machines');
@@ -124,6 +139,7 @@ describe.for([
   'slices',
   'logs',
   'totals',
+  'series',
   'two-machines',
   'subset',
   'missing-trial',
