@@ -80,7 +80,13 @@ export function refuseDifferences(differences: readonly string[]): void {
 
 /** The paths of the pictures to look at first, for a file of results. */
 export function describePictures(drawn: readonly FigureOutcome[], folder: string): string {
-  const [main, ...others] = drawn.flatMap(({ files }) => files).filter((file) => file.endsWith('.png'));
+  // only a timeline of imported series has a table
+  const ofSeries = drawn.filter(
+    ({ figure, paperTexts }) => figure.name === 'timeline' && paperTexts?.tabular,
+  );
+  const [main, ...others] = [...ofSeries, ...drawn]
+    .flatMap(({ files }) => files)
+    .filter((file) => file.endsWith('.png'));
   if (!main) return '';
   const requests = others.find((file) => file.startsWith('every-request'));
   const requestsLine = requests ? `Single requests: ${join(folder, requests)}\n` : '';

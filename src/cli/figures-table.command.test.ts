@@ -29,3 +29,20 @@ test('a system that is the baseline keeps its name, and the others are not calle
   assert.match(picture, /Throughput compared with Alpha/);
   assert.doesNotMatch(picture, /\bfault/i);
 });
+
+const SERIES = Array.from(
+  { length: 30 },
+  (_, s) => `${s},none,${100 + (s % 3)}\n${s},slow,${50 + (s % 4)}\n`,
+).join('');
+
+test('the timeline is the main figure of series, also if they have bars', async (t) => {
+  const cwd = writeFiles(t, { 'runs.csv': `time_s,fault,throughput\n${SERIES}` });
+  const { all } = await runCli(FIGURES, { cwd });
+  assert.match(all, /node-throughput.*Main figure: out.timeline\.png/s);
+});
+
+test('series without a stated fault are not drawn as fault-free baselines', async (t) => {
+  const cwd = writeFiles(t, { 'runs.csv': `time_s,system,throughput\n${SERIES.replaceAll('none', 'fast')}` });
+  const { all } = await runCli(FIGURES, { cwd });
+  assert.match(all, /^1 figure: timeline$/m);
+});

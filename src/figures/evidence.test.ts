@@ -31,7 +31,14 @@ test('no line of memory bridges the time in which a node was down', () => {
     throttled: 0,
     memory_bytes: 2 ** 20,
   });
-  const run = { fault: 'crash', target_role: 'leader', target_node: 'raft1', severity: null, duration_s: 10 };
+  const run = {
+    fault: 'crash',
+    target_role: 'leader',
+    target_node: 'raft1',
+    severity: null,
+    duration_s: 10,
+    marks: [],
+  };
   const spec = evidence.spec({
     run,
     use: [sample(0, null), sample(1, 0.5), sample(8, null), sample(9, 0.5)],

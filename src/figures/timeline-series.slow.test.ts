@@ -45,7 +45,7 @@ test.for([
 ] as const)('with the statistic %s, the panel shows the %s', async ([statistic, title, ms], t) => {
   const lines = ['time_s,throughput,mean_ms,p95_ms', ...linesOf((s) => [rateAt(s, 6), 4, 9])];
   const { spec, caption } = await draw(t, lines, CRASH, { statistic });
-  assertTells(JSON.stringify(spec), title, `x,y\\n-20,${ms}\\n`);
+  assertTells(JSON.stringify(spec), `x,y\\n-20,${ms}`, title);
   assertTells(caption, title.toLowerCase());
 });
 
@@ -84,7 +84,7 @@ test('an outage of 2 s stays visible in four hours', async (t) => {
   const { areas, spec } = await draw(t, ['time_s,throughput', ...linesOf((s) => [rateAt(s, 2)], 14_400)]);
   assert.deepEqual(areas.map(silenceIn), [[0, 2]]);
   assert.ok(areas.flat().length < 300);
-  assertTells(JSON.stringify(spec), 'Time since the fault (h)');
+  assertTells(JSON.stringify(spec), 'Time since the fault (h)', '[{"x":1,"y":0}]', 'short drop');
 });
 
 test('all of many series without a stated fault are drawn legibly, in the order of their names', async (t) => {

@@ -171,13 +171,13 @@ function caption(plot: TimelinePlot): CaptionParts {
 /** The longest time at zero comes first. */
 function seriesFindings(plot: TimelinePlot): string[] {
   const gapOf = ({ series }: TimelineRow) => series?.trials.at(-1)?.longest_gap_s ?? 0;
-  return plot.rows
-    .filter(isSeries)
-    .sort((a, b) => gapOf(b) - gapOf(a))
-    .map((row, i) => {
-      const fault = i === 0 && commonFault(plot);
-      return `${commaList(fault, labelOf(row, plot, !commonFault(plot)))}: ${seriesOutcome(row.series)}.`;
-    });
+  const fault = commonFault(plot);
+  const rows = plot.rows.filter(isSeries).sort((a, b) => gapOf(b) - gapOf(a));
+  return rows.map((row, i) => {
+    const name = shortName(row, plot);
+    const introduction = i === 0 && fault && name !== fault && `${fault}.`;
+    return sentences(introduction, `${name}: ${seriesOutcome(row.series)}.`);
+  });
 }
 
 function labelOf({ configuration, series }: TimelineRow, plot: TimelinePlot, withFault: boolean): string {

@@ -19,6 +19,8 @@ import {
   ratioOf,
 } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
+import { allRuns } from '../../results/runs/run.js';
+import { seriesByRun } from '../../results/runs/series-summary.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { caveats } from './captions.js';
 import { type Choices, relabel } from './choices.js';
@@ -47,6 +49,10 @@ export async function loadPlot(data: Queryable, choices: Choices, preferred?: St
     const advice = await campaignAdvice(data, 'add the scenario capacity to the campaign');
     throw new MissingData(`fewer than two loads without a fault${advice}`);
   }
+  if (!hasSeveralLoads({ curves: all }) && (await mayHideFaults(data)))
+    throw new MissingData(
+      'only time series without a stated fault, whose means may include one (see timeline)',
+    );
   requireMeasured(all.flat(), choices);
   const curves = all
     .map((points) =>
@@ -154,4 +160,12 @@ export function loadCsv({ curves }: LoadPlot): Record<string, string> {
     }),
   );
   return meansCsv(means, ['answered', ...LATENCY_STATISTICS]);
+}
+
+/** Tables of throughput over time are mostly recorded to show a fault. The progress lines of a load tool are not. */
+async function mayHideFaults(data: Queryable): Promise<boolean> {
+  const series = await seriesByRun(data);
+  return (await allRuns(data)).every(
+    (run) => series.has(run.run_id) && run.fault === NO_FAULT && !run.client_version,
+  );
 }

@@ -39,14 +39,15 @@ export const isSeries = (row: TimelineRow): row is SeriesRow => row.series !== u
 export function seriesOutcome(series: SeriesResult): string {
   const { throughput_per_s, before_per_s, during_per_s } = series.means;
   const rate = (value: number | undefined, when: string) =>
-    value !== undefined && `${number(value)}/s\u00a0${when}`;
-  const rates = commaList(rate(before_per_s, 'before'), rate(during_per_s, 'during'));
-  return commaList(
-    rates || rate(throughput_per_s, 'on average'),
-    series.trials.some(({ longest_gap_s }) => longest_gap_s) &&
-      `${gapRange(series)} s at zero`.replaceAll(' ', '\u00a0'),
+    value === undefined ? '' : `${number(value)}/s ${when}`;
+  const parts = [
+    commaList(rate(before_per_s, 'before'), rate(during_per_s, 'during')) ||
+      rate(throughput_per_s, 'on average'),
+    series.trials.some(({ longest_gap_s }) => longest_gap_s) ? `${gapRange(series)} s at zero` : '',
     missingWords(series),
-  );
+  ];
+  // a line only breaks at a comma
+  return commaList(...parts).replace(/(?<!,) /g, '\u00a0');
 }
 
 /** Says how precise the times are. An outage shorter than two intervals need not leave one at zero. */

@@ -9,6 +9,7 @@ import { latencyAxis } from './latency-axis.js';
 import { LINE_PX } from './layout.js';
 import type { LegendEntry } from './legend.js';
 import { dots, type Marks, marks, type Position } from './panel.js';
+import { seriesMarks } from './series-marks.js';
 import { type Axis, clamp, verticalTicks } from './ticks.js';
 
 export interface Curves {
@@ -41,7 +42,8 @@ const MIN_FAILED_PX = 2;
 /** Failures in so few bins of a trial, and below this fraction of the axis, would be too small to see as a curve. */
 const ISOLATED = { maxBins: 5, maxFraction: 0.1 };
 
-export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: number): Curves {
+export function throughputCurves(row: TimelineRow, timeline: Timeline, height: number): Curves {
+  const { rows } = timeline;
   const tops = rows.map(axisEndOf);
   const isShared = Math.max(...tops) <= MAX_SHARED_RATIO * Math.min(...tops);
   const top = isShared ? Math.max(...tops) : axisEndOf(row);
@@ -63,6 +65,7 @@ export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: n
       area(steps(failures.median, failedOf), { ...FAILED, stroke: FAILED.color, strokeWidth: 0.5 }),
       line(successes, MEDIAN),
       dots(crosses, CROSS),
+      ...seriesMarks(row, timeline),
     ],
     warning: peakWords(row, top),
     highTimesS: binsOf(row)
@@ -72,7 +75,11 @@ export function throughputCurves(row: TimelineRow, { rows }: Timeline, height: n
 }
 
 export function latencyCurves(row: TimelineRow, { rows, range }: Timeline, height: number): Curves {
-  const y = latencyAxis(rows.flatMap(latenciesOf), height);
+  const latencies = rows.flatMap(latenciesOf);
+  // a mean or a percentile varies little, and cannot be read without a tick above it
+  if (rows.some(({ series }) => series))
+    latencies.push(10 ** Math.ceil(Math.log10(quantileOf(latencies, 1))));
+  const y = latencyAxis(latencies, height);
   if (latenciesOf(row).length === 0) {
     // a panel needs a mark to have axes
     const floor = marks('rule', [{ x: range[0], x2: range[1], y: y.domain[0] }], OTHERS);

@@ -7,6 +7,7 @@ import { type Choices, type Names, relabel } from './choices.js';
 import { beside, FONT_PX, GAP_PX, LINE_PX, linesOf, type Strip, type TextLine, textLines } from './layout.js';
 import type { LegendEntry } from './legend.js';
 import { type Marks, margin, marks, panel, textAbove } from './panel.js';
+import { seriesLegend } from './series-marks.js';
 import { type Axis, clamp, horizontalTicks, placeOn, type Scale, valueAt } from './ticks.js';
 import { canBeLabelled, eventLabels, eventLegend, eventLines, eventsWithin } from './timeline-events.js';
 import {
@@ -98,7 +99,7 @@ function timeAxis(timeline: Timeline, choices: Choices, width: number): Axis {
   const axis: Axis = { domain: [round(fromS), round(toS)], isLog: false, title };
   if (!isInHours(timeline)) return axis;
   const ticks = horizontalTicks({ domain: [fromS / HOUR_S, toS / HOUR_S], isLog: false }, width);
-  return { ...axis, ticks: ticks.map(([hours, label]) => [round(hours * HOUR_S), label]) };
+  return { ...axis, ticks: ticks.map(([hours, label]) => [round(hours * HOUR_S), label.replace('-', '−')]) };
 }
 
 function isInHours({ rows, range: [fromS, toS] }: Timeline): boolean {
@@ -119,7 +120,7 @@ export function timelineLegend(frame: Frame): LegendEntry[] {
   const events = frame.timeline.rows.flatMap(({ milestones }) => eventsWithin(milestones, frame.time));
   const unlabelled =
     directLabels(frame).length > 0 ? events.filter((event) => !canBeLabelled(event)) : events;
-  return [...curveLegend(frame.timeline), ...eventLegend(unlabelled)];
+  return [...curveLegend(frame.timeline), ...seriesLegend(frame.timeline), ...eventLegend(unlabelled)];
 }
 
 /** The titles that the option `labels` can replace. */
