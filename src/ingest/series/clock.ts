@@ -1,7 +1,7 @@
 // Reads a column as the clock of a time series.
 
 import { plainName, unitIn } from '../logs/column-names.js';
-import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from '../logs/dates.js';
+import { clockOf, ISO_TIME, unitOfUnixTime } from '../logs/dates.js';
 import { UNIT_NS, type Unit } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
 import { DAY_MS } from '../time-zone.js';
@@ -36,11 +36,16 @@ export function clockName(heading: string): 'clear' | 'vague' | undefined {
     [TIME_WORD, VAGUE_WORD, QUALIFIER].some((list) => list.test(word)),
   );
   const stem = unitIn(heading) && !/^secs?$/.test(name) ? words.slice(0, -1) : words;
-  if (stem.some((word) => TIME_WORD.test(word))) return isAllKnown ? 'clear' : 'vague';
+  const has = (pattern: RegExp) => stem.some((word) => pattern.test(word));
+  if (isAllKnown && has(/^(start|end)$/)) return 'clear';
+  if (has(TIME_WORD) && has(/^(since|rel|relative)$/)) return 'clear';
+  if (has(TIME_WORD)) return isAllKnown && !has(/^(interval|window|offset)$/) ? 'clear' : 'vague';
   return isAllKnown && words.some((word) => VAGUE_WORD.test(word)) ? 'vague' : undefined;
 }
 
-const isDate = (cell: string): boolean => ISO_TIME.test(cell) || TIME_OF_DAY.test(cell);
+/** 01/02/2027 may be in January or February, so only the time of day is read of such a date. */
+const LOCAL_TIME = /^(?:\d\d?[./-]\d\d?[./-]\d{2,4},? )?(\d\d?)(:\d\d:\d\d(?:[.,]\d+)?)\s?([AP]M)?$/i;
+const isDate = (cell: string): boolean => ISO_TIME.test(cell) || LOCAL_TIME.test(cell);
 const numberOf = (cell: string): number => Number(cell.replace(',', '.') || Number.NaN);
 
 function unixUnitOf(cell: string): Unit | undefined {
@@ -55,7 +60,9 @@ export function readClock(column: Column, told: Told): ClockColumn {
     return { ...column, ...datesIn(column.cells, first, told.timeZone), hasUnit: true, isAbsolute: true };
   const unit = toldClock(told)?.unit ?? unixUnitOf(first);
   const unitS = unit ? UNIT_NS[unit] / 1e9 : unitOfHeading(column.heading);
+  const isStopwatch = /^0?0:\d\d/.test(first);
   const times = Float64Array.from(column.cells, (cell) => {
+    if (isStopwatch) return durationIn(`${cell.replace(':', 'm')}s`);
     const number = numberOf(cell);
     return Number.isFinite(number) ? number * (unitS ?? 1) : durationIn(cell);
   });
@@ -90,10 +97,11 @@ function datesIn(
   first: string,
   timeZone?: string,
 ): Pick<ClockColumn, 'times' | 'zone'> {
+  if (!ISO_TIME.test(first)) return { zone: 'day', times: timesOfDayIn(cells) };
   const { zone, shifts = [] } = clockOf(first, timeZone);
-  if (zone === 'day') return { zone, times: timesOfDayIn(cells) };
-  const times = Float64Array.from(cells, (cell) => {
-    const ms = millisecondsOf(cell);
+  let ms = Number.NaN;
+  const times = Float64Array.from(cells, (cell, row) => {
+    if (cell !== cells[row - 1]) ms = millisecondsOf(cell);
     return (ms + (shifts.findLast(({ fromMs }) => ms >= fromMs)?.byMs ?? 0)) / 1000;
   });
   return { zone, times };
@@ -103,7 +111,9 @@ function datesIn(
 function timesOfDayIn(cells: readonly string[]): Float64Array {
   let previous: number | undefined;
   return Float64Array.from(cells, (cell) => {
-    const ms = millisecondsOf(`1970-01-01 ${cell}`);
+    const [, hours, rest, half = ''] = LOCAL_TIME.exec(cell) ?? [];
+    const afternoonHours = /p/i.test(half) ? 12 : 0;
+    const ms = millisecondsOf(`1970-01-01 ${half ? (Number(hours) % 12) + afternoonHours : hours}${rest}`);
     if (Number.isNaN(ms)) return ms;
     previous = ms + Math.round(((previous ?? ms) - ms) / DAY_MS) * DAY_MS;
     return previous / 1000;

@@ -112,7 +112,8 @@ function measureIn(column: Column): MeasureColumn | undefined {
   if (!meaning || !isNumeric(column) || isInstant(examples[0])) return undefined;
   const role = descriptionIn(column.heading)?.role;
   const isMeasuredRate = role === 'rate' && new Set(examples).size > examples.length / 10 + 1;
-  if (role && !isMeasuredRate) return undefined;
+  const countsFailures = role === 'fault' && examples.some((cell) => Number(cell) > 1);
+  if (role && !isMeasuredRate && !countsFailures) return undefined;
   if (meaning.measure === 'throughput_per_s' && meaning.form !== 'throughput') {
     // a log of requests flags their success, and numbers them
     const isFlag = !column.cells.some((cell) => Number.parseFloat(cell) > 1);

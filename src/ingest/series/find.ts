@@ -51,7 +51,7 @@ export async function askAboutSeries(
     const table = isOfTool ? undefined : await possibleSeriesIn(readHead(path), told);
     if (!table) continue;
     const { heading } = table.clock;
-    const reason = /^\d+$/.test(heading) ? 'it has no header' : 'no heading names a throughput';
+    const reason = /^\d+$/.test(heading) ? 'it has no header' : 'its headings do not confirm that';
     const problem = `${path} looks like a time series, as its column ${heading} rises evenly, but ${reason}.
 If each row is a request instead, name its columns like this: --columns start=COLUMN:s,latency=COLUMN:ms. If it is a run: --columns workers=COLUMN,throughput=COLUMN`;
     const question = askForThroughput(table, problem);

@@ -49,7 +49,7 @@ function namesSeries({ heading }: Column): boolean {
   // a consensus protocol has rounds within a run
   return (
     (/^(run_id|trial|database|release|workload|kind|variant)$/.test(role) && name !== 'round') ||
-    /^(scenario|experiment|series)$/.test(name)
+    name === 'series'
   );
 }
 
@@ -74,17 +74,13 @@ function nextKey(
   });
   if (inBlocks) return inBlocks.column;
   const before = evenness(steps);
-  return changes.find((change) => {
-    if (change.steps.length < steps.length / 2) return false;
-    const after = stepsIn(times, splitBy(groups, change.column));
-    const isEven = evenness(after) > Math.min(0.9, before + 0.2);
-    const hasRepeats = fractionOf(steps, (step) => step === 0) > 0.25;
-    return (
-      isEven ||
-      (!isNumeric(change.column) && before < 0.75) ||
-      (hasRepeats && isBalanced(change.column, groups))
-    );
-  })?.column;
+  const alternating = changes.filter((change) => change.steps.length >= steps.length / 2).map(({ column }) => column);
+  const hasRepeats = fractionOf(steps, (step) => step === 0) > 0.25;
+  // a number may cycle within one series
+  const makesEven = (column: Column) => (before < 0.9 || !isNumeric(column)) && evenness(stepsIn(times, splitBy(groups, column))) > 0.9;
+  // one of several keys, or that of an uneven clock
+  const mayBeKey = (column: Column) => (isNumeric(column) ? hasRepeats && isBalanced(column, groups) : before < 0.75);
+  return alternating.find(makesEven) ?? alternating.find(mayBeKey);
 }
 
 /** Whether the values of a column are about equally frequent, which those of a measurement are not. */
@@ -99,7 +95,7 @@ function isSetting(column: Column): boolean {
   if (role === 'fault') return !column.cells.some((cell) => /^(|0|false|no)$/i.test(cell));
   return (
     /^(workers|rate|severity)$/.test(role ?? '') ||
-    /config|name|test|case|mode|label|size/i.test(column.heading)
+    /scenario|experiment|config|name|test|case|mode|label|size/i.test(column.heading)
   );
 }
 

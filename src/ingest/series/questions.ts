@@ -17,8 +17,9 @@ const FORM_WORDS: Record<Form, string> = {
 };
 const UNIT_WORDS = { s: 'seconds', ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds' } as const;
 const MAX_SUGGESTIONS = 4;
-/** A clock without a unit is taken for seconds up to this step. */
+/** A clock without a unit is taken for seconds up to this step, unless steps of several seconds would go on for hours. */
 const MAX_STEP_IN_SECONDS = 16;
+const MAX_SPAN_IN_SECONDS = 7200;
 
 /** @throws AmbiguousColumns if the unit of the clock or the form of the throughput is unclear */
 export function requireClearReading(table: SeriesTable, used: readonly MeasureColumn[]): void {
@@ -47,16 +48,20 @@ export function requireClearReading(table: SeriesTable, used: readonly MeasureCo
 
 /** Offers each column of numbers as the throughput, and all of them as several series. Undefined if there is none. */
 export function askForThroughput(table: SeriesTable, problem: string): AmbiguousColumns | undefined {
+  const named = table.measures.find(isThroughput);
+  if (named) return new AmbiguousColumns(problem, readingsOf(table, [named]));
   const numeric = table.others.filter(
     (column) =>
       isNumeric(column) &&
       column.heading !== DATA_BLOCK &&
       !table.keys.includes(column) &&
-      !descriptionIn(column.heading),
+      !/^(workers|trial|run_id|severity)$/.test(descriptionIn(column.heading)?.role ?? ''),
   );
   if (numeric.length === 0) return undefined;
   const alone = numeric.slice(0, MAX_SUGGESTIONS).map((column) => [column]);
-  const choices = numeric.length > 1 ? [numeric, ...alone] : alone;
+  const together = numeric.length > 1 ? [numeric] : [];
+  const hasHeader = /\D/.test(table.clock.heading);
+  const choices = hasHeader ? [...together, ...alone] : [...alone, ...together];
   return new AmbiguousColumns(
     problem,
     choices.flatMap((columns) => readingsOf(table, columns)),
@@ -98,7 +103,9 @@ function readingsOf(table: SeriesTable, columns: readonly Column[]): ColumnReadi
   );
 }
 
-const hasClearUnit = ({ clock, step }: SeriesTable): boolean => clock.hasUnit || step <= MAX_STEP_IN_SECONDS;
+function hasClearUnit({ clock, step, series: [rows = []] }: SeriesTable): boolean {
+  return clock.hasUnit || step < 2 || (step <= MAX_STEP_IN_SECONDS && step * rows.length <= MAX_SPAN_IN_SECONDS);
+}
 
 function clockReadings(table: SeriesTable): { words: string; pair: string; stepS: number }[] {
   const pair = `time=${optionName(table.clock.heading)}`;

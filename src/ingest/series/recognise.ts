@@ -12,9 +12,10 @@ import { widestTable } from '../totals/recognise.js';
 import { type Cells, type Column, readCells } from './cells.js';
 import { clockName, isInstant, readClock, toldClock } from './clock.js';
 import { isThroughput, type SeriesTable, withRoles } from './columns.js';
-import { evenness, MIN_ROWS, stepsIn } from './groups.js';
+import { evenness } from './groups.js';
+import { FEW_ROWS, isSampled, MANY_ROWS, risesEvenly } from './sampling.js';
 import { meaningOf } from './headings.js';
-import { at, differencesOf, examplesIn, fractionOf, medianOf } from './numbers.js';
+import { differencesOf, examplesIn, medianOf } from './numbers.js';
 
 export interface FoundSeries {
   /** How its file is written. */
@@ -31,7 +32,9 @@ export async function seriesIn(head: Head, told: Told): Promise<FoundSeries | un
     meaningOf(heading)?.measure === 'throughput_per_s' || isStatistic(heading);
   const mayHaveSigns =
     syntax.isReshaped || told.totalsColumns || syntax.columns.some(({ name }) => isSign(name));
-  const sample = mayHaveSigns ? await clockedSample(syntax, head, told) : undefined;
+  const namesBoth = (table: SeriesTable) => toldClock(told) !== undefined && table.measures.some((column) => column.isTold && isThroughput(column));
+  const isSeries = (table: SeriesTable) => isToldSeries(told) || isSampled(table) || (namesBoth(table) && risesEvenly(table));
+  const sample = mayHaveSigns ? await clockedSample(syntax, head, told, isSeries) : undefined;
   if (!sample) return undefined;
   const hasSigns = sample.measures.some((column) => isThroughput(column) || isStatistic(column.heading));
   return isToldSeries(told) || (hasSigns && !hasRequests(sample, told)) ? { syntax, sample } : undefined;
@@ -41,8 +44,8 @@ export async function seriesIn(head: Head, told: Told): Promise<FoundSeries | un
 export async function possibleSeriesIn(head: Head, told: Told): Promise<SeriesTable | undefined> {
   if (!head.lines.some((line) => line.trim())) return undefined;
   for (const syntax of [await syntaxOf(head, told), headerlessTable(head)]) {
-    const sample = syntax && (await clockedSample(syntax, head, told));
-    if (sample && evenness(stepsIn(sample.clock.times, sample.series)) > MIN_EVENNESS) return sample;
+    const sample = syntax && (await clockedSample(syntax, head, told, risesEvenly));
+    if (sample) return sample;
   }
   return undefined;
 }
@@ -57,7 +60,8 @@ export function seriesHint({ columns }: Table, told: Told): string[] {
     if (!mayBeClock || isResult(name) || examples.length < FEW_ROWS || !name) return false;
     return evenness(differencesOf(readClock({ heading: name, cells: examples }, told).times)) > 0.75;
   });
-  if (!clock || describesRuns) return [];
+  const hasDuration = columns.some((column) => column !== clock && measureIn(column.name)?.name === 'seconds');
+  if (!clock || describesRuns || hasDuration) return [];
   return [
     `each row is taken for a run. If the rows are a time series, add --columns time=${optionName(clock.name)}`,
   ];
@@ -71,12 +75,12 @@ async function syntaxOf(head: Head, told: Told): Promise<(Table & { isReshaped?:
   return /^\d+$/.test(toldClock(told)?.name ?? '') ? headerlessTable(head) : widestTable(head, told);
 }
 
-async function clockedSample(syntax: Table, head: Head, told: Told): Promise<SeriesTable | undefined> {
+async function clockedSample(syntax: Table, head: Head, told: Told, isSeries: (table: SeriesTable) => boolean): Promise<SeriesTable | undefined> {
   try {
     const cells = await readCells(syntax, head, 'head');
     for (const clock of clocksAmong(cells, told)) {
       const sample = withRoles(cells, clock, told);
-      if (isToldSeries(told) || ticks(sample, told)) return sample;
+      if (isSeries(sample)) return sample;
     }
   } catch (error) {
     // the readers of logs and totals report a damaged file or a wrong option
@@ -99,83 +103,8 @@ function clocksAmong({ columns }: Cells, told: Told): Column[] {
   return [
     ...relative.filter(({ heading }) => clockName(heading) === 'clear'),
     ...absolute,
-    ...relative.filter(({ heading }) => clockName(heading) === 'vague' || heading === '1'),
+    ...relative.filter(({ heading }) => clockName(heading) === 'vague' || /^(1|x|sample|step|index|duration|run_?time)(_s|_sec)?$/i.test(heading)),
   ];
-}
-
-// These limits are chosen. Beyond them, `--columns time=NAME` makes a table a series.
-const MIN_EVENNESS = 0.6;
-/** Runs take longer than this. */
-const SHORT_STEP_S = 10;
-const MAX_STEP_S = 900;
-const FEW_ROWS = 5;
-/** Few sweeps have so many values, and few configurations so many trials. */
-const SOME_ROWS = 12;
-const MANY_ROWS = 30;
-
-/** Whether the clock rises as that of a sampler does, and not as the start or the duration of runs. */
-function ticks(table: SeriesTable, told: Told): boolean {
-  const steps = stepsIn(table.clock.times, table.series).filter((step) => step > 0);
-  const length = steps.length / table.series.length + 1;
-  if (!(length >= MIN_ROWS)) return false;
-  if (length < MANY_ROWS && evenness(steps) < MIN_EVENNESS) return false;
-  const changing = changingRoles(table);
-  if (changing.length > 0 && length < MANY_ROWS) return false;
-  if (toldClock(told) && table.measures.some((column) => column.isTold && isThroughput(column))) return true;
-  if (!table.clock.isAbsolute) return ticksRelatively(table, steps, length);
-  if (changing.some((role) => role !== 'workers' && role !== 'rate') && table.step > 1) return false;
-  return ticksAbsolutely(table, steps, length);
-}
-
-/** The roles of the columns that give most rows another configuration or trial. */
-function changingRoles({ others, series }: SeriesTable): string[] {
-  return others.flatMap(({ heading, cells }) => {
-    const role = descriptionIn(heading)?.role;
-    if (!role || role === 'note') return [];
-    const changes = series.flatMap((rows) =>
-      rows.slice(1).map((row, i) => cells[row] !== cells[at(rows, i)]),
-    );
-    return fractionOf(changes, Boolean) > 1 / (FEW_ROWS + 1) ? role : [];
-  });
-}
-
-function ticksRelatively(
-  { clock, series, step }: SeriesTable,
-  steps: readonly number[],
-  length: number,
-): boolean {
-  const first = medianOf(series.map((rows) => at(clock.times, at(rows, 0))));
-  const countsSeconds = Math.abs(step - 1) < 0.05;
-  const isEven = evenness(steps) >= MIN_EVENNESS;
-  if (clockName(clock.heading) !== 'clear') {
-    const isIndex = countsSeconds && /^(interval|1$)|start|end/i.test(clock.heading) && length >= FEW_ROWS;
-    return isEven && (length >= MANY_ROWS || isIndex);
-  }
-  // no run lasts 0 s
-  if (first <= 0 || (countsSeconds && first < 1.5)) return true;
-  if (length >= SOME_ROWS) return first < step * length || evenness(steps) > 0.9;
-  const isShort = step <= SHORT_STEP_S || (!clock.hasUnit && step % 100 === 0);
-  return length >= FEW_ROWS && isShort && evenness(steps) === 1 && (first <= 2 * step || countsSeconds);
-}
-
-function ticksAbsolutely(table: SeriesTable, steps: readonly number[], length: number): boolean {
-  const { step, columns, others, series } = table;
-  const hasDuration = columns.some(({ heading }) => measureIn(heading)?.name === 'seconds');
-  const isExact = fractionOf(steps, (own) => Math.abs(own - step) < 0.01 * step) > 0.8;
-  const isSwept = others.some(({ cells }) =>
-    series.some((rows) => new Set(rows.map((row) => cells[row])).size > 1),
-  );
-  if (step <= SHORT_STEP_S) {
-    const mayBeRuns = hasDuration || (isSwept && !isExact && step > 1.5);
-    return length >= (mayBeRuns ? MANY_ROWS : FEW_ROWS);
-  }
-  const describesRuns = others.some(
-    (column) =>
-      descriptionIn(column.heading) && !table.keys.includes(column) && new Set(column.cells).size > 1,
-  );
-  if (hasDuration || describesRuns || step > MAX_STEP_S) return false;
-  // a sampler keeps a round step, whereas a run takes its duration and some more
-  return isExact && length >= SOME_ROWS && Math.round(step) % 5 === 0;
 }
 
 /** A log of requests may also have a target rate, or a count of the rows in each response. */
@@ -199,5 +128,8 @@ function hasRequests({ clock, columns, measures, step }: SeriesTable, told: Told
   const headings = [clock.heading, ...rest];
   const namesRequestTime = (['due', 'start', 'end'] as const).some((role) => findColumn(headings, role) >= 0);
   if (has('latency')) return namesRequestTime || has('outcome') || step < 0.1;
+  const end = columns.find(({ heading }) => heading === (told.columns.end?.name ?? rest[findColumn(rest, 'end')]));
+  // intervals follow each other without a pause
+  if (end && end.heading !== clock.heading && end.cells[0] !== clock.cells[1]) return true;
   return step < 0.1 || !throughputs.some((column) => new Set(column.cells).size > 1);
 }

@@ -81,15 +81,16 @@ export function describeSeries(
   return [...runs.values()];
 }
 
-/** The columns that are constant within each series. A number that differs for each of them is a seed or a result. */
-export function describingColumns({ others, keys, series }: SeriesTable): Column[] {
+/** The columns that are constant within each series. A number that differs for each of them is a result, unless it stands before the measures. */
+export function describingColumns({ columns, measures, others, keys, series }: SeriesTable): Column[] {
+  const firstMeasure = columns.findIndex(({ heading }) => heading === measures[0]?.heading);
   return others.filter((column) => {
     const { heading, cells } = column;
     if (keys.includes(column)) return true;
     if (!series.every((rows) => rows.every((row) => cells[row] === cells[at(rows, 0)]))) return false;
     const values = new Set(series.map((rows) => cells[at(rows, 0)])).size;
     return (
-      descriptionIn(heading) !== undefined || (values > 1 && (values < series.length || !isNumeric(column)))
+      descriptionIn(heading) !== undefined || (values > 1 && (values < series.length || !isNumeric(column) || columns.indexOf(column) < firstMeasure))
     );
   });
 }

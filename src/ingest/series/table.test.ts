@@ -50,6 +50,7 @@ test.for(
     'Unix time under any name': `when,throughput\n${rows((i, rate) => `${UNIX + i}000000000,${rate}`)}`,
     dates: `date,qps\n${rows((i, rate) => `2027-01-15 09:00:0${i}+01:00,${rate}`)}`,
     'times of day across midnight': `time,qps\n${rows((i, rate) => `${i < 2 ? `23:59:5${8 + i}` : `00:00:0${i - 2}`},${rate}`)}`,
+    'American dates': `time,qps\n${rows((i, rate) => `1/15/2027 9:00:0${i} PM,${rate}`)}`,
     'the newest row first': `time,tps\n${rows((i) => `${5 - i},${RATES[5 - i]}`)}`,
     'decimal commas': `Failover\n\nTime (s);TPS\n${rows((i, rate) => `${i},0;${rate},0`)}`,
     'a table for gnuplot': `# time   tps\n${rows((i, rate) => `   ${i}   ${rate}`)}`,
@@ -185,6 +186,8 @@ test.for(
     'a swept interval': `interval_ms,tps\n${rows((i) => `${100 * i},90${i}`)}`,
     'a timestamp and a load': `timestamp,threads,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
     'a timestamp and a trial': `unix_ts,trial,tps\n${rows((i) => `${UNIX + 5 * i},${i + 1},90${i}`)}`,
+    'a timestamp and a size': `unix_ts,bytes,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
+    'a swept amount of work': `records,elapsed_s,tps\n${rows((i) => `${2000 * (i + 1)},${2.4 * (i + 1)},90${i}`)}`,
     'only a timestamp': `unix_ts,tps\n${rows((i) => `${UNIX + 63 * i},90${i}`)}`,
   }),
 )('a table of runs with %s is no series', async ([, text], context) => {
@@ -205,6 +208,17 @@ test.for(['qps', 'count'])(
     );
   },
 );
+
+test('requests with a start, an end and a count are no intervals', async (context) => {
+  const { rates } = await read(context, `start_s,end_s,count\n${rows((i, count) => `${i},${i}.01,${count}`)}`);
+  assert.deepEqual(rates, []);
+});
+
+test('a node that changes its role stays one series', async (context) => {
+  const second = (i: number) => [1, 2, 3].map((node) => `${i},${node},${node === (i < 3 ? 1 : 2) ? 'leader' : 'follower'},9`);
+  const { names } = await read(context, `t,node,role,tps\n${rows((i) => second(i).join('\n'))}`);
+  assert.deepEqual(names, ['node-1', 'node-2', 'node-3']);
+});
 
 test('a series beside a table of runs is left out, with a note', async (context) => {
   const files = {

@@ -44,7 +44,7 @@ export async function readSeriesTable(
     const run = { totals: [], settings, ...(described.length > 1 && { runName: name || 'trial-1' }) };
     return series.kinds.length > 0 ? { ...run, series } : { ...run, failure: 'its rows have no throughput' };
   });
-  const notes = [readingNote(table, used, stamp), ...omissionNotes(table), ...subtractFailures(runs, used)];
+  const notes = [readingNote(table, used, stamp), ...caveatNotes(table), ...subtractFailures(runs, used)];
   return { runs, notes };
 }
 
@@ -151,8 +151,9 @@ function readingNote(table: SeriesTable, used: readonly MeasureColumn[], stamp: 
     .join('. ');
 }
 
-function omissionNotes({ clock, lines, measures, series }: SeriesTable): string[] {
+function caveatNotes({ clock, lines, measures, series }: SeriesTable): string[] {
   const notes: string[] = [];
+  if (!clock.hasUnit) notes.push(`${clock.heading} has no unit, and is taken for seconds (see --columns time=NAME:ms)`);
   const untimed = lines.filter((_, row) => Number.isNaN(clock.times[row]));
   if (untimed.length > 0)
     notes.push(`left out ${counted(untimed.length, 'line')} without a time, such as line ${untimed[0]}`);
