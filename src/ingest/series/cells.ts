@@ -39,24 +39,18 @@ export async function readCells(table: Table, head: Head, extent: Extent): Promi
   return collect(path, source.separator, csvRows(text, table, source));
 }
 
-/** Equal cells share one string, up to this many. */
-const MAX_SHARED_TEXTS = 200_000;
-
 function collect(path: string, separator: string, rows: Iterable<Row>): Cells {
   const columns = new Map<string, string[]>();
-  const texts = new Map<unknown, string>();
   const table: Cells = { path, separator, columns: [], lines: [], overlong: [] };
-  const textOf = (value: unknown): string => {
-    const known = texts.get(value);
-    if (known !== undefined) return known;
-    const text = String(value ?? '').trim();
-    if (texts.size < MAX_SHARED_TEXTS) texts.set(value, text);
-    return text;
-  };
   for (const { line, values, isOverlong } of rows) {
     for (const heading in values)
       if (heading && !columns.has(heading)) columns.set(heading, new Array(table.lines.length).fill(''));
-    for (const [heading, cells] of columns) cells.push(textOf(values[heading]));
+    for (const [heading, cells] of columns) {
+      const text = String(values[heading] ?? '').trim();
+      // equal neighbours share one string, which saves memory
+      const previous = cells.at(-1);
+      cells.push(text === previous ? previous : text);
+    }
     if (isOverlong) table.overlong.push(table.lines.length);
     table.lines.push(line);
   }
@@ -88,15 +82,24 @@ function* csvRows(
   for (const [line, written] of linesOf(text)) {
     const content = line > titleLines ? convert(written) : '';
     if (line <= titleLines + Number(hasHeader) || COMMENT_OR_RULE.test(content)) continue;
-    // quotes around a plain word would need the parser, which is many times slower
-    const [cells = []] = cellsIn(content.replace(/(?<!")"([\w.:+-]+)"(?!")/g, '$1'), separator);
+    const cells = splitLine(content, separator);
     // R's write.table has no heading above its row names
     if (cells.length === width + 1 && cells[width] && /^"\d+"/.test(content)) cells.shift();
-    if (hasHeader && cells.every((cell, i) => cell === names[i])) continue;
+    if (hasHeader && cells.every((cell, i) => cell.trim() === names[i])) continue;
     const values: Record<string, unknown> = {};
     for (const [i, heading] of headings.entries()) values[heading] = cells[i];
-    yield { line, values, isOverlong: cells.length > width && cells.slice(width).some(Boolean) };
+    yield {
+      line,
+      values,
+      isOverlong: cells.length > width && cells.slice(width).some((cell) => cell.trim()),
+    };
   }
+}
+
+/** The parser is many times slower, and is only needed for quotes around more than a word. */
+function splitLine(line: string, separator: string): string[] {
+  const plain = line.includes('"') ? line.replace(/(?<!")"([\w.:+-]+)"(?!")/g, '$1') : line;
+  return plain.includes('"') ? (cellsIn(plain, separator)[0] ?? []) : plain.split(separator);
 }
 
 /** A JSON document has to be parsed whole. */

@@ -52,7 +52,7 @@ export async function askAboutSeries(
     if (!table) continue;
     const { heading } = table.clock;
     const reason = /^\d+$/.test(heading) ? 'it has no header' : 'its headings do not confirm that';
-    const problem = `${path} looks like a time series, as its column ${heading} rises evenly, but ${reason}.
+    const problem = `${path} may be a time series, as its column ${heading} rises evenly, but ${reason}.
 If each row is a request instead, name its columns like this: --columns start=COLUMN:s,latency=COLUMN:ms. If it is a run: --columns workers=COLUMN,throughput=COLUMN`;
     const question = askForThroughput(table, problem);
     if (question) return question;

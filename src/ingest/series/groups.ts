@@ -74,12 +74,16 @@ function nextKey(
   });
   if (inBlocks) return inBlocks.column;
   const before = evenness(steps);
-  const alternating = changes.filter((change) => change.steps.length >= steps.length / 2).map(({ column }) => column);
+  const alternating = changes
+    .filter((change) => change.steps.length >= steps.length / 2)
+    .map(({ column }) => column);
   const hasRepeats = fractionOf(steps, (step) => step === 0) > 0.25;
   // a number may cycle within one series
-  const makesEven = (column: Column) => (before < 0.9 || !isNumeric(column)) && evenness(stepsIn(times, splitBy(groups, column))) > 0.9;
+  const makesEven = (column: Column) =>
+    (before < 0.9 || !isNumeric(column)) && evenness(stepsIn(times, splitBy(groups, column))) > 0.9;
   // one of several keys, or that of an uneven clock
-  const mayBeKey = (column: Column) => (isNumeric(column) ? hasRepeats && isBalanced(column, groups) : before < 0.75);
+  const mayBeKey = (column: Column) =>
+    isNumeric(column) ? hasRepeats && isBalanced(column, groups) : before < 0.75;
   return alternating.find(makesEven) ?? alternating.find(mayBeKey);
 }
 

@@ -65,7 +65,7 @@ export const medianOf = (values: ArrayLike<number>): number =>
 export const at = (values: ArrayLike<number>, index: number): number => values[index] ?? Number.NaN;
 
 export function differencesOf(values: ArrayLike<number>): number[] {
-  const differences: number[] = [];
-  for (let i = 1; i < values.length; i++) differences.push(at(values, i) - at(values, i - 1));
+  const differences = new Array<number>(Math.max(0, values.length - 1));
+  for (let i = 1; i < values.length; i++) differences[i - 1] = at(values, i) - at(values, i - 1);
   return differences;
 }

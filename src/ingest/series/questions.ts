@@ -48,8 +48,13 @@ export function requireClearReading(table: SeriesTable, used: readonly MeasureCo
 
 /** Offers each column of numbers as the throughput, and all of them as several series. Undefined if there is none. */
 export function askForThroughput(table: SeriesTable, problem: string): AmbiguousColumns | undefined {
-  const named = table.measures.find(isThroughput);
-  if (named) return new AmbiguousColumns(problem, readingsOf(table, [named]));
+  const throughputs = table.measures.filter(isThroughput);
+  const named = throughputs.find(({ form }) => form === 'throughput') ?? throughputs[0];
+  if (named) {
+    const pairs = [`ignore=${optionName(table.clock.heading)}`, `throughput=${optionName(named.heading)}`];
+    const asRuns = named.form === 'throughput' ? [{ when: 'If each row is a whole run', pairs }] : [];
+    return new AmbiguousColumns(problem, [...readingsOf(table, [named]), ...asRuns]);
+  }
   const numeric = table.others.filter(
     (column) =>
       isNumeric(column) &&
@@ -97,14 +102,16 @@ function readingsOf(table: SeriesTable, columns: readonly Column[]): ColumnReadi
     forms
       .filter((form) => form !== 'count' || !isPerSecond(stepS))
       .map((form) => ({
-        when: `If ${subject} has ${FORM_WORDS[form]}${words && `, and times are in ${words}`}`,
+        when: `For a time series in which ${subject} has ${FORM_WORDS[form]}${words && `, and times are in ${words}`}`,
         pairs: [pair, `${form}=${names.join('+')}`],
       })),
   );
 }
 
 function hasClearUnit({ clock, step, series: [rows = []] }: SeriesTable): boolean {
-  return clock.hasUnit || step < 2 || (step <= MAX_STEP_IN_SECONDS && step * rows.length <= MAX_SPAN_IN_SECONDS);
+  return (
+    clock.hasUnit || step < 2 || (step <= MAX_STEP_IN_SECONDS && step * rows.length <= MAX_SPAN_IN_SECONDS)
+  );
 }
 
 function clockReadings(table: SeriesTable): { words: string; pair: string; stepS: number }[] {

@@ -13,9 +13,9 @@ import { type Cells, type Column, readCells } from './cells.js';
 import { clockName, isInstant, readClock, toldClock } from './clock.js';
 import { isThroughput, type SeriesTable, withRoles } from './columns.js';
 import { evenness } from './groups.js';
-import { FEW_ROWS, isSampled, MANY_ROWS, risesEvenly } from './sampling.js';
 import { meaningOf } from './headings.js';
 import { differencesOf, examplesIn, medianOf } from './numbers.js';
+import { FEW_ROWS, isSampled, MANY_ROWS, risesEvenly } from './sampling.js';
 
 export interface FoundSeries {
   /** How its file is written. */
@@ -32,8 +32,10 @@ export async function seriesIn(head: Head, told: Told): Promise<FoundSeries | un
     meaningOf(heading)?.measure === 'throughput_per_s' || isStatistic(heading);
   const mayHaveSigns =
     syntax.isReshaped || told.totalsColumns || syntax.columns.some(({ name }) => isSign(name));
-  const namesBoth = (table: SeriesTable) => toldClock(told) !== undefined && table.measures.some((column) => column.isTold && isThroughput(column));
-  const isSeries = (table: SeriesTable) => isToldSeries(told) || isSampled(table) || (namesBoth(table) && risesEvenly(table));
+  const namesBoth = (table: SeriesTable) =>
+    toldClock(told) !== undefined && table.measures.some((column) => column.isTold && isThroughput(column));
+  const isSeries = (table: SeriesTable) =>
+    isToldSeries(told) || isSampled(table) || (namesBoth(table) && risesEvenly(table));
   const sample = mayHaveSigns ? await clockedSample(syntax, head, told, isSeries) : undefined;
   if (!sample) return undefined;
   const hasSigns = sample.measures.some((column) => isThroughput(column) || isStatistic(column.heading));
@@ -60,7 +62,9 @@ export function seriesHint({ columns }: Table, told: Told): string[] {
     if (!mayBeClock || isResult(name) || examples.length < FEW_ROWS || !name) return false;
     return evenness(differencesOf(readClock({ heading: name, cells: examples }, told).times)) > 0.75;
   });
-  const hasDuration = columns.some((column) => column !== clock && measureIn(column.name)?.name === 'seconds');
+  const hasDuration = columns.some(
+    (column) => column !== clock && measureIn(column.name)?.name === 'seconds',
+  );
   if (!clock || describesRuns || hasDuration) return [];
   return [
     `each row is taken for a run. If the rows are a time series, add --columns time=${optionName(clock.name)}`,
@@ -75,7 +79,12 @@ async function syntaxOf(head: Head, told: Told): Promise<(Table & { isReshaped?:
   return /^\d+$/.test(toldClock(told)?.name ?? '') ? headerlessTable(head) : widestTable(head, told);
 }
 
-async function clockedSample(syntax: Table, head: Head, told: Told, isSeries: (table: SeriesTable) => boolean): Promise<SeriesTable | undefined> {
+async function clockedSample(
+  syntax: Table,
+  head: Head,
+  told: Told,
+  isSeries: (table: SeriesTable) => boolean,
+): Promise<SeriesTable | undefined> {
   try {
     const cells = await readCells(syntax, head, 'head');
     for (const clock of clocksAmong(cells, told)) {
@@ -103,7 +112,11 @@ function clocksAmong({ columns }: Cells, told: Told): Column[] {
   return [
     ...relative.filter(({ heading }) => clockName(heading) === 'clear'),
     ...absolute,
-    ...relative.filter(({ heading }) => clockName(heading) === 'vague' || /^(1|x|sample|step|index|duration|run_?time)(_s|_sec)?$/i.test(heading)),
+    ...relative.filter(
+      ({ heading }) =>
+        clockName(heading) === 'vague' ||
+        /^(1|x|sample|step|index|duration|run_?time)(_s|_sec)?$/i.test(heading),
+    ),
   ];
 }
 
@@ -128,7 +141,9 @@ function hasRequests({ clock, columns, measures, step }: SeriesTable, told: Told
   const headings = [clock.heading, ...rest];
   const namesRequestTime = (['due', 'start', 'end'] as const).some((role) => findColumn(headings, role) >= 0);
   if (has('latency')) return namesRequestTime || has('outcome') || step < 0.1;
-  const end = columns.find(({ heading }) => heading === (told.columns.end?.name ?? rest[findColumn(rest, 'end')]));
+  const end = columns.find(
+    ({ heading }) => heading === (told.columns.end?.name ?? rest[findColumn(rest, 'end')]),
+  );
   // intervals follow each other without a pause
   if (end && end.heading !== clock.heading && end.cells[0] !== clock.cells[1]) return true;
   return step < 0.1 || !throughputs.some((column) => new Set(column.cells).size > 1);

@@ -57,7 +57,10 @@ function isRelativeClock(table: SeriesTable, { steps, length, isEven }: Pace): b
   }
   // no run lasts 0 s
   if (first <= 0) return true;
-  const leading = columns.slice(0, columns.findIndex(({ heading }) => heading === clock.heading));
+  const leading = columns.slice(
+    0,
+    columns.findIndex(({ heading }) => heading === clock.heading),
+  );
   if (length < MANY_ROWS && isSweep(table, leading)) return false;
   if (length >= SOME_ROWS) return first < step * length || evenness(steps) > 0.9;
   if (countsSeconds) return length >= FEW_ROWS || (first === 1 && series.length === 1);
@@ -68,11 +71,14 @@ function isAbsoluteClock(table: SeriesTable, { steps, length, isEven }: Pace): b
   const { step, columns, others, keys } = table;
   const hasDuration = columns.some(({ heading }) => measureIn(heading)?.name === 'seconds');
   const firstMeasure = columns.findIndex(({ heading }) => heading === table.measures[0]?.heading);
-  const leading = others.filter((column) => columns.indexOf(column) < firstMeasure || descriptionIn(column.heading));
+  const leading = others.filter(
+    (column) => columns.indexOf(column) < firstMeasure || descriptionIn(column.heading),
+  );
   const mayBeRuns = hasDuration || (step > 1.5 && isSweep(table, leading));
   // a sampler keeps its step, whereas a run takes its duration and some more
   const isExact = fractionOf(steps, (own) => Math.abs(own - step) < 0.01 * step) > 0.8;
-  if (step <= SHORT_STEP_S) return mayBeRuns ? length >= MANY_ROWS && (isExact || step <= 1) : length >= FEW_ROWS;
+  if (step <= SHORT_STEP_S)
+    return mayBeRuns ? length >= MANY_ROWS && (isExact || step <= 1) : length >= FEW_ROWS;
   if (mayBeRuns || step > MAX_STEP_S || length < (keys.length > 0 ? MANY_ROWS : SOME_ROWS)) return false;
   return (isExact && Math.round(step) % 5 === 0) || (isEven && others.length === 0 && hasOutage(table));
 }
@@ -92,12 +98,16 @@ function changingRoles(table: SeriesTable): string[] {
   });
 }
 
-const STATE_OR_INDEX = /phase|stage|state|status|event|leader|primary|term|note|time|date|sample|index|seq|^(i|idx|ts)$/i;
+const STATE_OR_INDEX =
+  /phase|stage|state|status|event|leader|primary|term|note|time|date|sample|index|seq|^(i|idx|ts)$/i;
 
 /** Whether one of some columns changes as a parameter does. */
 function isSweep(table: SeriesTable, columns: readonly Column[]): boolean {
   const parameters = columns.filter(({ heading }) => !STATE_OR_INDEX.test(heading) && !clockName(heading));
-  return parameters.some((column) => changeRate(table, column) > 0) && !(table.step <= SHORT_STEP_S && hasOutage(table));
+  return (
+    parameters.some((column) => changeRate(table, column) > 0) &&
+    !(table.step <= SHORT_STEP_S && hasOutage(table))
+  );
 }
 
 /** Whether a throughput falls below a tenth of its median for at least two rows, and comes back. */

@@ -90,7 +90,8 @@ export function describingColumns({ columns, measures, others, keys, series }: S
     if (!series.every((rows) => rows.every((row) => cells[row] === cells[at(rows, 0)]))) return false;
     const values = new Set(series.map((rows) => cells[at(rows, 0)])).size;
     return (
-      descriptionIn(heading) !== undefined || (values > 1 && (values < series.length || !isNumeric(column) || columns.indexOf(column) < firstMeasure))
+      descriptionIn(heading) !== undefined ||
+      (values > 1 && (values < series.length || !isNumeric(column) || columns.indexOf(column) < firstMeasure))
     );
   });
 }

@@ -210,12 +210,16 @@ test.for(['qps', 'count'])(
 );
 
 test('requests with a start, an end and a count are no intervals', async (context) => {
-  const { rates } = await read(context, `start_s,end_s,count\n${rows((i, count) => `${i},${i}.01,${count}`)}`);
+  const { rates } = await read(
+    context,
+    `start_s,end_s,count\n${rows((i, count) => `${i},${i}.01,${count}`)}`,
+  );
   assert.deepEqual(rates, []);
 });
 
 test('a node that changes its role stays one series', async (context) => {
-  const second = (i: number) => [1, 2, 3].map((node) => `${i},${node},${node === (i < 3 ? 1 : 2) ? 'leader' : 'follower'},9`);
+  const second = (i: number) =>
+    [1, 2, 3].map((node) => `${i},${node},${node === (i < 3 ? 1 : 2) ? 'leader' : 'follower'},9`);
   const { names } = await read(context, `t,node,role,tps\n${rows((i) => second(i).join('\n'))}`);
   assert.deepEqual(names, ['node-1', 'node-2', 'node-3']);
 });

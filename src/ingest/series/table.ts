@@ -153,7 +153,8 @@ function readingNote(table: SeriesTable, used: readonly MeasureColumn[], stamp: 
 
 function caveatNotes({ clock, lines, measures, series }: SeriesTable): string[] {
   const notes: string[] = [];
-  if (!clock.hasUnit) notes.push(`${clock.heading} has no unit, and is taken for seconds (see --columns time=NAME:ms)`);
+  if (!clock.hasUnit)
+    notes.push(`${clock.heading} has no unit, and is taken for seconds (see --columns time=NAME:ms)`);
   const untimed = lines.filter((_, row) => Number.isNaN(clock.times[row]));
   if (untimed.length > 0)
     notes.push(`left out ${counted(untimed.length, 'line')} without a time, such as line ${untimed[0]}`);
