@@ -114,7 +114,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     const { found, refused } = await logsAmong(files, root, told);
     if (found.length === 0) {
       const foundTotals = await totalsAmong(refused, root, told);
-      notes.push(...unreadSeriesNotes(refused, foundTotals));
+      notes.push(...(await unreadSeriesNotes(refused, foundTotals, told)));
       totals.push(...foundTotals);
       const empty = refused.filter(({ refusal }) => refusal.startsWith('is empty'));
       notes.push(...empty.map((one) => ({ about: one.path, note: 'left out: it is empty' })));

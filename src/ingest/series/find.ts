@@ -1,50 +1,58 @@
 // Reads the time series among the files that have no single requests.
 
 import { counted } from '../../common/counted.js';
-import type { AmbiguousColumns } from '../ambiguous-columns.js';
-import { readHead } from '../logs/head.js';
+import { type AmbiguousColumns, optionName } from '../ambiguous-columns.js';
+import { type Head, readHead } from '../logs/head.js';
 import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
 import { ONLY_SERIES } from '../logs/recognise.js';
+import { shellWord } from '../logs/shell-word.js';
 import type { TotalsFile } from '../totals/find.js';
+import { isThroughput } from './columns.js';
 import { askForThroughput } from './questions.js';
-import { possibleSeriesIn, seriesIn } from './recognise.js';
+import { type FoundSeries, possibleSeriesIn, seriesIn } from './recognise.js';
 import { readSeriesTable } from './table.js';
+
+export type RefusedFile = Refusal & { path: string };
 
 export async function readSeriesFiles(
   paths: readonly string[],
   root: string,
   told: Told,
 ): Promise<TotalsFile[]> {
-  const files: TotalsFile[] = [];
-  for (const path of paths) {
-    const head = readHead(path);
+  const all: { head: Head; found: FoundSeries }[] = [];
+  for (const head of paths.map(readHead)) {
     const found = await seriesIn(head, told);
-    if (found) files.push({ path, root, ...(await readSeriesTable(head, found, told)) });
+    if (found) all.push({ head, found });
   }
+  const withThroughput = all.filter(({ found }) => found.sample.measures.some(isThroughput));
+  const files: TotalsFile[] = [];
+  for (const { head, found } of withThroughput.length > 0 ? withThroughput : all)
+    files.push({ path: head.path, root, ...(await readSeriesTable(head, found, told)) });
   return files;
 }
 
-export function unreadSeriesNotes(
-  refused: readonly (Refusal & { path: string })[],
+export async function unreadSeriesNotes(
+  refused: readonly RefusedFile[],
   read: readonly TotalsFile[],
-): { about: string; note: string }[] {
+  told: Told,
+): Promise<{ about: string; note: string }[]> {
   const [first, ...others] = refused.filter(
     ({ refusal, path }) => refusal === ONLY_SERIES.refusal && !read.some((file) => file.path === path),
   );
-  if (!first) return [];
+  const found = first && (await seriesIn(readHead(first.path), told));
+  if (!found) return [];
+  const { measures, clock } = found.sample;
   const about = others.length > 0 ? `${first.path} and ${counted(others.length, 'other file')}` : first.path;
-  return [
-    {
-      about,
-      note: 'left out: a time series beside other results. To read the series instead, give only its file, or add --columns time=NAME',
-    },
-  ];
+  const reason = measures.some(isThroughput)
+    ? `beside totals. To read it instead of them, add --columns ${shellWord(`time=${optionName(clock.heading)}`)}`
+    : 'without a throughput';
+  return [{ about, note: `left out: a time series ${reason}` }];
 }
 
 /** Returns the question for the first of some unreadable files that has a rising clock beside numbers. */
 export async function askAboutSeries(
-  refused: readonly (Refusal & { path: string })[],
+  refused: readonly RefusedFile[],
   told: Told,
 ): Promise<AmbiguousColumns | undefined> {
   for (const { path, isOfTool } of refused) {

@@ -103,8 +103,10 @@ function isSetting(column: Column): boolean {
   );
 }
 
+/** Names that differ only in their capitals, or in how accents are encoded, are the same. */
 function splitBy(groups: readonly Rows[], { cells }: Column): Rows[] {
-  return groups.flatMap((rows) => [...groupBy(rows, (row) => cells[row]).values()]);
+  const names = new Map([...new Set(cells)].map((cell) => [cell, cell.normalize('NFKC').toLowerCase()]));
+  return groups.flatMap((rows) => [...groupBy(rows, (row) => names.get(cells[row] ?? '')).values()]);
 }
 
 /** Rows in another order are sorted. Where the clock starts again, the next trial begins. */

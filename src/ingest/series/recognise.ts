@@ -5,6 +5,7 @@ import { optionName } from '../ambiguous-columns.js';
 import { findColumn } from '../logs/column-names.js';
 import type { Head } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
+import { shellWord } from '../logs/shell-word.js';
 import type { Table } from '../logs/table.js';
 import { headerlessTable, parquetTable } from '../logs/tables.js';
 import { descriptionIn, headingNamed, isPlainLatency, isResult, measureIn } from '../totals/headings.js';
@@ -67,7 +68,7 @@ export function seriesHint({ columns }: Table, told: Told): string[] {
   );
   if (!clock || describesRuns || hasDuration) return [];
   return [
-    `each row is taken for a run. If the rows are a time series, add --columns time=${optionName(clock.name)}`,
+    `each row is taken for a run. If the rows are a time series, add --columns ${shellWord(`time=${optionName(clock.name)}`)}`,
   ];
 }
 

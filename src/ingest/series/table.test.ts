@@ -187,7 +187,7 @@ test.for(
     'a timestamp and a load': `timestamp,threads,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
     'a timestamp and a trial': `unix_ts,trial,tps\n${rows((i) => `${UNIX + 5 * i},${i + 1},90${i}`)}`,
     'a timestamp and a size': `unix_ts,bytes,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
-    'a swept amount of work': `records,elapsed_s,tps\n${rows((i) => `${2000 * (i + 1)},${2.4 * (i + 1)},90${i}`)}`,
+    'a swept amount of work': `records,elapsed_s,tps\n${rows((i) => `${360 * (i + 1)},${0.4 * (i + 1)},90${i}`)}`,
     'only a timestamp': `unix_ts,tps\n${rows((i) => `${UNIX + 63 * i},90${i}`)}`,
   }),
 )('a table of runs with %s is no series', async ([, text], context) => {
@@ -222,6 +222,24 @@ test('a node that changes its role stays one series', async (context) => {
     [1, 2, 3].map((node) => `${i},${node},${node === (i < 3 ? 1 : 2) ? 'leader' : 'follower'},9`);
   const { names } = await read(context, `t,node,role,tps\n${rows((i) => second(i).join('\n'))}`);
   assert.deepEqual(names, ['node-1', 'node-2', 'node-3']);
+});
+
+test('a name in other capitals is the same series', async (context) => {
+  const { rates } = await read(
+    context,
+    `t,system,tps\n${rows((i, rate) => `${i},${i < 3 ? 'TiKV' : 'tikv'},${rate}`)}`,
+  );
+  assert.deepEqual(rates, [RATES]);
+});
+
+test('a file of latencies does not stop the series beside it', async (context) => {
+  const values = rows((i, rate) => `${i},${rate}`);
+  const { names, notes } = await read(context, {
+    'a.csv': `t,tps\n${values}`,
+    'b.csv': `t,p99_ms\n${values}`,
+  });
+  assert.deepEqual(names, ['a']);
+  assert.match(notes, /left out: a time series without a throughput/);
 });
 
 test('a series beside a table of runs is left out, with a note', async (context) => {

@@ -7,6 +7,7 @@ import { plainName } from '../logs/column-names.js';
 import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
 import type { Head } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
+import { shellWord } from '../logs/shell-word.js';
 import type { TotalsRun } from '../totals/run.js';
 import { placeOf, readCells } from './cells.js';
 import {
@@ -165,6 +166,8 @@ function caveatNotes({ clock, lines, measures, series }: SeriesTable): string[] 
     .filter((column) => isLatency(column) && !column.unit && !column.label)
     .map((column) => `${roleOf(column)}=${optionName(column.heading)}:ms`);
   if (pairs.length > 0)
-    notes.push(`latencies without a unit are not used. For milliseconds, add --columns ${pairs.join()}`);
+    notes.push(
+      `latencies without a unit are not used. For milliseconds, add --columns ${shellWord(pairs.join())}`,
+    );
   return notes;
 }

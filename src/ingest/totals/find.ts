@@ -2,12 +2,11 @@ import { basename } from 'node:path';
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { readHead } from '../logs/head.js';
-import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
 import { ONLY_SERIES } from '../logs/recognise.js';
 import { refusalOf } from '../logs/tools/refused.js';
 import { runNamesOf } from '../run-names.js';
-import { readSeriesFiles } from '../series/find.js';
+import { type RefusedFile, readSeriesFiles } from '../series/find.js';
 import { seriesHint } from '../series/recognise.js';
 import { totalsTableIn } from './recognise.js';
 import type { TotalsRun } from './run.js';
@@ -36,7 +35,7 @@ export interface TotalsLocation {
  * beside totals are probably of the same runs, and are left out too.
  */
 export async function totalsAmong(
-  refused: readonly (Refusal & { path: string })[],
+  refused: readonly RefusedFile[],
   root: string,
   told: Told,
 ): Promise<TotalsFile[]> {
