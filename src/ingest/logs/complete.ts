@@ -3,16 +3,14 @@ import type { Flag } from '../../vocabulary/flags.js';
 import type { RequestFacts } from '../complete-run.js';
 import type { RunToIngest } from '../run.js';
 import { type CommaEvidence, stateFault } from '../stated-fault.js';
+import { MIN_UNIX_NS } from './dates.js';
 import { type Fields, type Layout, type Role, TEXT_ROLES, TIME_ROLES } from './layout.js';
 import type { Totals } from './totals.js';
-
-/** Earlier times, before the year 2001, are on a clock that began with the tool or with its machine. */
-export const MIN_UNIX_NS = 10n ** 18n;
 
 /** Completes the row and the events of a run with what its requests show. */
 export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals, commas?: CommaEvidence) {
   const { row } = run;
-  const { files, startNs: knownStartNs, runName } = run.log!;
+  const { files, startNs: knownStartNs, runName, labels } = run.log!;
   const { firstNs, lastDueNs, lastEndNs, requests, outcomes } = totals;
   const { tool, fields, zone } = layout;
   const isUnix = firstNs >= MIN_UNIX_NS;
@@ -21,7 +19,7 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals,
   const startNs = knownStartNs ?? zeroNs + offsetNs;
   const hasDueTimes = files.every(({ layout }) => layout.fields.due || layout.lagNs || layout.isOfToolkit);
   // a package's requests.csv repeats the time of sending as the due time of a closed loop
-  const isClosed = !hasDueTimes || (runName !== undefined && fields.start && !totals.hasLag);
+  const isClosed = !hasDueTimes || (runName !== undefined && !labels && fields.start && !totals.hasLag);
   row.arrivals ??= isClosed ? 'closed' : 'open';
   row.client_version ??= tool;
   if (!fields.key) row.consistency_expected = null;

@@ -59,3 +59,6 @@ export function unitOfUnixTime(time: string): Unit | undefined {
   const units: Readonly<Record<number, Unit>> = { 10: 's', 13: 'ms', 16: 'us', 19: 'ns' };
   return units[/^(\d+)(\.\d+)?$/.exec(time)?.[1]?.length ?? 0];
 }
+
+/** Earlier times, before the year 2001, are on a clock that began with the tool or with its machine. */
+export const MIN_UNIX_NS = 10n ** 18n;

@@ -138,7 +138,9 @@ export async function doubtRestarts(
   duck: Duck,
   { requests, file, totals, isOneRun }: StagedLog,
 ): Promise<string[]> {
-  if (!file.rowsAboveHeaders?.length || isOneRun || file.layout.fields.run) return [];
+  if (isOneRun || file.layout.fields.run) return [];
+  if (!file.rowsAboveHeaders?.length)
+    return file.layout.tool ? [] : unmarkedRestartNotes(duck, requests, totals);
   const [restart] = await runSql<{ client: number | null }>(
     duck,
     `SELECT client FROM (${numbered(requests)})
@@ -148,4 +150,19 @@ export async function doubtRestarts(
   const doubt = 'its header repeats, and its times begin again';
   if (restart.client !== null) throw new UserError(`${file.path}: ${doubt}. ${SEVERAL_RUNS}`);
   return [`${doubt}. Its parts count as clients of one run: if they are several runs, add --split`];
+}
+
+/** Rows in no order step back far more often than once in so many. */
+const MIN_ROWS_PER_RESTART = 50;
+
+async function unmarkedRestartNotes(duck: Duck, requests: string, totals: Totals): Promise<string[]> {
+  const [{ restarts = 0 } = {}] = await runSql<{ restarts: number }>(
+    duck,
+    `SELECT count(*)::DOUBLE AS restarts FROM (SELECT 1 FROM (${requests})
+       QUALIFY lag(due_ns) OVER () - due_ns - latency_ns > ${(totals.lastDueNs - totals.firstNs) / 2n} AND lag(client) OVER () IS NOT DISTINCT FROM client)`,
+  );
+  if (restarts === 0 || restarts * MIN_ROWS_PER_RESTART > totals.requests) return [];
+  return [
+    `its clock restarts, and its ${restarts + 1} parts count as clients of one run. If they are several runs, number them in a column trial`,
+  ];
 }

@@ -3,7 +3,8 @@ import type { Duck } from '../../dataset/duck.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RunToIngest } from '../run.js';
 import { dropsOf } from './activity.js';
-import { completeLogRun, MIN_UNIX_NS } from './complete.js';
+import { completeLogRun } from './complete.js';
+import { MIN_UNIX_NS } from './dates.js';
 import { doubtOutcomes } from './doubt-outcomes.js';
 import {
   doubtCopies,

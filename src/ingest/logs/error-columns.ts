@@ -2,7 +2,7 @@ import { findColumn, isFlag, isVagueError } from './column-names.js';
 import type { Field, Values } from './layout.js';
 import { errorTextSql, isKnownFailure, isNoError, isStatusSql, isSuccessSql } from './meanings.js';
 
-interface Column {
+export interface Column {
   name: string;
   sql: string;
   examples: readonly string[];

@@ -1,7 +1,7 @@
 import { UserError } from '../../common/errors.js';
 import { type Duck, runSql } from '../../dataset/duck.js';
 import type { RunToIngest } from '../run.js';
-import { MIN_UNIX_NS } from './complete.js';
+import { MIN_UNIX_NS } from './dates.js';
 import { firstBadRow } from './diagnose.js';
 import type { PlainFile } from './plain-file.js';
 import { keyChecksOf, rowsSql } from './rows-sql.js';

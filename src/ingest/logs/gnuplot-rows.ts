@@ -105,8 +105,9 @@ class Blocks {
   }
 }
 
-/** A rule below the header, and a quoted title above a block, count too. */
-export const isComment = (line: string): boolean => /^\s*(#|[-=]{3}[-=+\s]*$|"[^"]*"\s*$)/.test(line);
+/** A rule below the header, and a quoted title above a block, count too. A spreadsheet's error such as `#REF!` does not. */
+export const isComment = (line: string): boolean =>
+  /^\s*(#(?!N\/A|[A-Z/0]+[!?])|[-=]{3}[-=+\s]*$|"[^"]*"\s*$)/.test(line);
 
 const commentText = (line: string): string => line.replace(/^[\s#=-]+|[\s#=-]+$/g, '');
 

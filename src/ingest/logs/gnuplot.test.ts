@@ -86,3 +86,12 @@ test('an aligned log has its requests, and errors name its own lines', async (co
   assert.deepEqual((await readLog(context, log)).requests, ['request ok 0-4', 'request fail 10000-10012']);
   await assertUserError(readLog(context, `${log}11.0   x  ok\n`), /line 6, column latency_ms/);
 });
+
+test('--split divides a log at its blocks', async (context) => {
+  const block = '# sent_s\tlatency_ms\n0\t4\n1\t5\n';
+  assert.equal((await readLog(context, block + block, { split: true })).runs.length, 2);
+});
+
+test('the error of a spreadsheet is no comment', async (context) => {
+  await assertUserError(readLog(context, 'sent_s\tlatency_ms\n0\t4\n#REF!\t4\n2\t4\n'), /line 3.*#REF!/);
+});

@@ -27,6 +27,14 @@ export interface Field {
   isTold?: boolean;
 }
 
+/** A column that does not describe requests. `isTold` means that the user named it as one of runs. */
+export interface OtherColumn extends Field {
+  /** What it would say about a run. `level` is the severity or the target of a fault, and `attack` is vegeta's name for a load. */
+  role?: 'trial' | 'database' | 'workers' | 'fault' | 'level' | 'parameter' | 'attack';
+  mayNameRuns?: boolean;
+  mayBeOutcome?: boolean;
+}
+
 export interface TimeField extends Field {
   /** `iso` is a date with a time. */
   unit: Unit | 'iso';
@@ -55,6 +63,7 @@ export interface Layout {
   source: Source;
   /** The latency counts from `due` if there is one, and otherwise from `start`. */
   fields: Fields;
+  otherColumns?: readonly OtherColumn[];
   values: Values;
   /** SQL for whether a row is a request. Default: each row is one. */
   isRequest?: string;

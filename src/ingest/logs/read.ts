@@ -15,6 +15,7 @@ import type { PlainFile } from './plain-file.js';
 import { type Part, stage } from './stage.js';
 import { surveyed } from './survey.js';
 import { type Totals, totalsOf } from './totals.js';
+import { doubtUnusedFailures } from './unused-failures.js';
 import { addAttempts, type StagedRun, writeAttempts } from './write-attempts.js';
 
 const SETTINGS = {
@@ -43,6 +44,7 @@ export async function readLogs(
     for (const file of runs.flatMap(({ log }) => log!.files))
       if (!files.has(file.path)) {
         const plain = await surveyed(duck, file, join(folder, String(files.size)));
+        plain.notes.push(...(await doubtUnusedFailures(duck, plain, join(folder, 'lenient'))));
         files.set(file.path, await withoutUnfitKeys(duck, plain, join(folder, 'lenient')));
       }
     const parts = runs

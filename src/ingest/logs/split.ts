@@ -4,16 +4,16 @@ import { requireGoodRows } from './diagnose.js';
 import type { Field } from './layout.js';
 import type { PlainFile } from './plain-file.js';
 import { rowsSql } from './rows-sql.js';
-import { lenientCopyOf } from './survey.js';
+import { lenientCopyOf, wholeFile } from './survey.js';
 
-/** Divides a file at its repeated headers and its pauses. Returns the names of its runs, and SQL for the name of a row's run. */
+/** Divides a file at its repeated headers, its blocks and its pauses. Returns the names of its runs, and SQL for the name of a row's run. */
 export async function splitLog(duck: Duck, file: PlainFile, split: true | number, copyPath: string) {
   const pauseS = split === true ? PAUSE_S : split;
   const { copy, headerRecords } = await lenientCopyOf(duck, file, copyPath);
   await requireGoodRows(duck, copy);
   const countOf = (column: string, limits: readonly bigint[]) =>
     ['0', ...limits.map((one) => `(${column} >= ${one})::INTEGER`)].join(' + ');
-  const block = countOf('row_record', headerRecords);
+  const block = countOf('row_record', [...headerRecords, ...(await blockStarts(duck, copy))]);
   const requests = `SELECT ${block} AS run, row_due_ns AS due_ns, row_latency_ns AS latency_ns FROM (${rowsSql(copy.layout, [copy.plainPath], 'lenient')})`;
   const cases: string[] = [];
   let count = 0;
@@ -24,4 +24,13 @@ export async function splitLog(duck: Duck, file: PlainFile, split: true | number
   }
   const field: Field = { label: '--split', sql: `CASE ${block} ${cases.join(' ')} END` };
   return { names: Array.from({ length: count }, (_, i) => String(i + 1)), field };
+}
+
+async function blockStarts(duck: Duck, file: PlainFile): Promise<bigint[]> {
+  const { source } = file.layout;
+  if (source.format !== 'csv' || !source.gnuplot) return [];
+  const blocks = await wholeFile(duck, file).query<{ start: bigint }>(
+    `SELECT min(record) AS start FROM (SELECT *, row_number() OVER () AS record FROM file) GROUP BY c${source.gnuplot.width}`,
+  );
+  return blocks.map(({ start }) => start);
 }

@@ -2,15 +2,18 @@ import { type Duck, runSql } from '../../dataset/duck.js';
 import { unreadable } from './diagnose.js';
 import { withFormats } from './formats.js';
 import type { WholeFile } from './layout.js';
+import { UNUSED_NOTE } from './other-columns.js';
 import { type PlainFile, plainFileOf } from './plain-file.js';
 import type { LogFile } from './recognise.js';
 import { isHeaderSql } from './rows-sql.js';
 import { objectsSql, sourceSql } from './source-sql.js';
 
-function wholeFile(duck: Duck, file: PlainFile): WholeFile {
+export function wholeFile(duck: Duck, file: PlainFile, jsonAs: 'objects' | 'columns' = 'objects'): WholeFile {
   const { plainPath, layout } = file;
   const from =
-    layout.source.format === 'json' ? objectsSql(plainPath) : sourceSql(layout.source, [plainPath]);
+    layout.source.format === 'json' && jsonAs === 'objects'
+      ? objectsSql(plainPath)
+      : sourceSql(layout.source, [plainPath]);
   return {
     query: <R extends object>(sql: string) =>
       runSql<R>(duck, `WITH file AS (FROM ${from}) ${sql}`).catch((cause: Error) => {
@@ -32,11 +35,12 @@ export async function surveyed(duck: Duck, log: LogFile, copyPath: string): Prom
   });
   // the runs of the file are already chosen
   const fields = { ...(found.fields ?? layout.fields), run: layout.fields.run };
+  const notes = (found.notes ?? []).filter((note) => !(fields.run && note.startsWith(UNUSED_NOTE)));
   const zone = found.zone ?? layout.zone;
   return {
     ...file,
     layout: { ...layout, ...found, fields, zone },
-    notes: [...file.notes, ...(found.notes ?? [])],
+    notes: [...file.notes, ...notes],
   };
 }
 

@@ -21,6 +21,7 @@ import {
 } from './layout.js';
 import { PROBE_STATUS, SUCCESSES, TRUE_WORDS } from './meanings.js';
 import type { Told } from './options.js';
+import { otherColumnsOf, runColumnsIn, UNUSED_NOTE } from './other-columns.js';
 import { shellWord } from './shell-word.js';
 
 /** A file with named columns, and the values in its first rows. */
@@ -121,8 +122,7 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
     unused = [chosen.error, ...free].filter((column) => !errors.includes(column));
   }
   const unusedNames = unused.map(({ name }) => name).filter((name) => name !== DATA_BLOCK);
-  const notes =
-    unusedNames.length > 0 && !chosen.run ? [`columns that are not used: ${unusedNames.join(', ')}`] : [];
+  const notes = unusedNames.length > 0 && !chosen.run ? [UNUSED_NOTE + unusedNames.join(', ')] : [];
   notes.push(...roleNotes);
   if (!fields.outcome && !fields.error)
     notes.push(
@@ -134,6 +134,7 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
     source: table.source,
     titleLines: table.titleLines,
     fields,
+    otherColumns: otherColumnsOf(table, unused, told),
     values,
     hasDecimalComma: table.source.format === 'csv' ? isDecimalComma(times) : false,
     hasNamedClients: chosen.client?.examples.some((value) => !/^\d{1,9}(\.0)?$/.test(value)),
@@ -148,7 +149,7 @@ function chooseColumns({ columns }: Table, told: Told): Chosen | string {
   const roles = [...TIME_ROLES, ...TEXT_ROLES];
   for (const role of roles) {
     const name = told.columns[role]?.name;
-    if (name === undefined) continue;
+    if (name === undefined || (role === 'run' && runColumnsIn(told, columns).length > 0)) continue;
     chosen[role] =
       columns.find((one) => one.name === name) ?? columns.find((one) => isSameName(one.name, name));
     if (!chosen[role] && name !== NO_COLUMN) return name;

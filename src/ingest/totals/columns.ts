@@ -25,6 +25,8 @@ export interface MeasureColumn extends Measure {
   heading: string;
   /** Whether the user named it. */
   isTold?: boolean;
+  /** The cell of all rows, if the user gave a value in place of a column, as in `seconds=60s`. */
+  constant?: string;
 }
 
 export interface Columns {
@@ -67,7 +69,9 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   for (const [word, { name, unit }] of Object.entries({ ...told.columns, ...told.totalsColumns })) {
     const measure = measureIn(word.replace(/failed$/, 'failed_per_s'));
     const role = word === 'scenario' ? 'fault' : descriptionIn(word)?.role;
-    if (measure) {
+    if (measure?.name === 'seconds' && /^\d+(\.\d+)?m?s$/.test(name))
+      measures.push({ ...measure, heading: name, constant: name, isTold: true });
+    else if (measure) {
       const heading = take(name);
       const own = measureIn(heading);
       const knownUnit = unit ?? own?.unit ?? unitIn(heading) ?? measure.unit;
@@ -146,7 +150,7 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     toldParameters ??
     [...free, ...counters.map(({ heading }) => heading)].filter((heading) => !isStatisticOrTime(heading));
   return {
-    measures: measures.filter(({ heading }) => grid.headings.includes(heading)),
+    measures: measures.filter(({ heading, constant }) => constant ?? grid.headings.includes(heading)),
     described,
     others: candidates.map((name) => ({ name, isAmongResults: isAmongResults(name) })),
     toldParameters,
@@ -186,7 +190,7 @@ function isInjectedDelay(heading: string, { headings, rows }: Grid): boolean {
   );
 }
 
-const BARE_OPS = /^((read|write|update|insert)s?[_ ])?ops$/i;
+export const BARE_OPS = /^((read|write|update|insert)s?[_ ])?ops$/i;
 
 /** `ops` may be a rate or a number of requests. Whole numbers beside a duration or a throughput are the latter. */
 function isCount(heading: string, { headings, rows }: Grid): boolean {

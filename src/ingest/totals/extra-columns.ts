@@ -13,6 +13,7 @@ import { unitPairs } from './numbers.js';
 import { askForParameters, classifyColumns, type ExtraColumn, type Observation } from './parameters.js';
 import { EXAMPLE_TABLE } from './refusal.js';
 import { textOf } from './row-settings.js';
+import { requireMeasuredLatency } from './swept-latency.js';
 import { isClock, MIN_TICKS, ticksEvenly } from './time-series.js';
 
 const OF_CURVE: readonly Description[] = [
@@ -50,6 +51,7 @@ export function withParameters(
     rows,
     varying.filter(({ name }) => name !== DATA_BLOCK),
   );
+  requireMeasuredLatency(grid, columns, rows, parameters);
   const [first] = grid.rows;
   if (first && ambiguous.length > 0)
     throw askForParameters(grid.path, { parameters, ambiguous }, unitPairs(first, measures, 'ms'));

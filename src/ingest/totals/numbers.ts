@@ -51,7 +51,7 @@ export function totalsIn(
   const cellOf = (column?: MeasureColumn): number | null => {
     if (!column) return null;
     const { heading, name, factor = 1 } = column;
-    const cell = row.fields[heading] ?? '';
+    const cell = column.constant ?? row.fields[heading] ?? '';
     if (meansFailed(cell)) return null;
     if (name === 'throughput' || name === 'failed')
       return scale(read(row, heading, cell.replace(RATE_SUFFIX, '')), factor);

@@ -133,7 +133,7 @@ function labelsCurves({ name, isAmongResults }: ExtraColumn, curves: Groups): bo
 }
 
 /** Reads `0,5` and `40%` too. Words are left out. */
-function numbersIn(values: readonly string[]): number[] {
+export function numbersIn(values: readonly string[]): number[] {
   return values
     .filter((value) => /^-?[\d.,]+(e-?\d+)? ?(%|[mµun]?s)?$/i.test(value))
     .map((value) => Number.parseFloat(value.replace(',', '.')));

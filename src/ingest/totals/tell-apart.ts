@@ -29,6 +29,7 @@ const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
  * into `scenario`. Returns notes.
  */
 export function tellApart(all: readonly RunToIngest[], ignored: readonly string[]): string[] {
+  shareOptionsAmongTrials(all);
   // the summary of a run that failed may lack its options
   const runs = all.filter(({ row }) => row.status !== 'failed' || !row.client_version);
   const names = [...new Set(runs.flatMap(({ told }) => Object.keys(told?.facts ?? {})))];
@@ -64,6 +65,29 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
     ...joinedBaselineNotes(runs),
     ...missingBaselineNotes(runs),
   ];
+}
+
+/** A summary that was saved without its header has the options of the runs with the same stated scenario, if these agree. */
+function shareOptionsAmongTrials(runs: readonly RunToIngest[]): void {
+  const summaries = runs.filter(({ row, told }) => row.client_version && told?.scenario);
+  const scenarios = groupBy(summaries, ({ row, told }) =>
+    [row.client_version, row.database, told?.scenario].join('\n'),
+  );
+  const optionsOf = (run: RunToIngest) =>
+    Object.fromEntries((run.told?.knownSettings ?? []).toSorted().map((name) => [name, factOf(run, name)]));
+  for (const trials of scenarios.values()) {
+    const complete = trials.filter(({ told }) => told?.knownSettings?.length);
+    const [model] = complete;
+    if (!model || new Set(complete.map((run) => JSON.stringify(optionsOf(run)))).size > 1) continue;
+    const hasOneLoad = complete.every(({ row }) => row.workers === model.row.workers);
+    for (const { row, told = {} } of trials.filter((run) => !complete.includes(run))) {
+      const stated = Object.entries(told.facts ?? {}).filter(([, value]) => value !== '');
+      told.facts = { ...optionsOf(model), ...Object.fromEntries(stated) };
+      row.arrivals ??= model.row.arrivals;
+      row.offered_per_s ??= model.row.offered_per_s;
+      if (hasOneLoad) row.workers ??= model.row.workers;
+    }
+  }
 }
 
 const loadOf = (row: RunToIngest['row']): string =>

@@ -1,10 +1,12 @@
 import { zoneOf } from '../dates.js';
 import { objectIn } from '../head.js';
+import type { OtherColumn } from '../layout.js';
+import type { ToldColumns } from '../options.js';
 import { cellsIn } from '../tables.js';
 import { csvSource, type Reader, type Tool } from './tool.js';
 
 /** Start, status, latency, bytes out, bytes in, error, body, attack, number; newer versions add the method, the URL and the headers. */
-const readCsv: Reader = ({ lines: [first] }, { values }) => {
+const readCsv: Reader = ({ lines: [first] }, { values, columns }) => {
   if (!/^\d{19},\d{1,3},\d+,\d+,\d+,/.test(first!)) return undefined;
   // the head may end within the body of the first answer
   const width = cellsIn(first!, ',')[0]?.length === 9 ? 9 : 12;
@@ -18,12 +20,13 @@ const readCsv: Reader = ({ lines: [first] }, { values }) => {
       error: { label: 'error', sql: 'c5' },
       ...(width === 12 && { kind: { label: 'method', sql: 'c9' } }),
     },
+    otherColumns: attackColumn('c7', columns),
     values,
     notes: [],
   };
 };
 
-const readJson: Reader = ({ lines: [first] }, { values }) => {
+const readJson: Reader = ({ lines: [first] }, { values, columns }) => {
   const keys = Object.keys(objectIn(first!) ?? {});
   const hasKeys = ['seq', 'code', 'timestamp', 'latency', 'bytes_out'].every((key) => keys.includes(key));
   if (!hasKeys && !/^\{"attack":".*?","seq":/.test(first!)) return undefined;
@@ -37,6 +40,7 @@ const readJson: Reader = ({ lines: [first] }, { values }) => {
         code: 'VARCHAR',
         error: 'VARCHAR',
         method: 'VARCHAR',
+        attack: 'VARCHAR',
       },
     },
     fields: {
@@ -46,11 +50,24 @@ const readJson: Reader = ({ lines: [first] }, { values }) => {
       error: { label: 'error', sql: '"error"' },
       kind: { label: 'method', sql: 'method' },
     },
+    otherColumns: attackColumn('attack', columns),
     values,
     zone: zoneOf(/"timestamp": ?"([^"]+)"/.exec(first!)?.[1]),
     notes: [],
   };
 };
+
+function attackColumn(sql: string, { run }: ToldColumns): OtherColumn[] {
+  return [
+    {
+      label: 'attack',
+      sql,
+      role: 'attack',
+      isTold: run?.name === 'attack',
+      mayNameRuns: run?.name !== 'none',
+    },
+  ];
+}
 
 export const vegeta: Tool = {
   name: 'vegeta',

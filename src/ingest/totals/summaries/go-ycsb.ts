@@ -59,12 +59,13 @@ function readRun(text: string): Summary {
     const seconds = name.endsWith('_ERROR') ? lastS : secondsIn(line);
     return { ...totalOf(name, line, seconds), note: `its file is cut off after ${Math.round(seconds)} s` };
   });
+  const rate = numberOf(properties.get('target')) ? properties.get('target') : undefined;
   return {
     totals: sumByKind(totals),
     workers: numberOf(properties.get('threadcount')),
     options: {
       ...Object.fromEntries([...properties].filter(([name]) => OPTIONS.test(name))),
-      rate: numberOf(properties.get('target')) ? properties.get('target') : undefined,
+      ...(properties.size > 0 && { rate }),
     },
     isLoadPhase: isTransactions ? isTransactions === 'false' : [...lines.keys()].join() === 'INSERT',
   };

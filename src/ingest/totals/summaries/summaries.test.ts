@@ -251,3 +251,18 @@ test('YCSB: a target rate without intended latencies gets a note', async (contex
   const a = `Command line: -target 100 -t\n${YCSB_START}${ycsbOp('READ', 1000, 700)}`;
   assert.match((await read(context, { a })).join(), /leaves out the time behind schedule/);
 });
+
+test('go-ycsb: a run without its header is a trial of its stated scenario', async (context) => {
+  const header = '*** properties ***\n"scanproportion"="0"\n"threadcount"="8"\n';
+  const summary =
+    'Run finished, takes 10s\nREAD - Takes(s): 10.0, Count: 500, OPS: 50.0, Avg(us): 900, Min(us): 1\n';
+  const folder = writeFiles(context, {
+    a: header + summary + summary,
+    'mapping.csv': 'folder,scenario,fault\na,calm,none\n',
+  });
+  const { runs } = await discoverRuns({ paths: [folder], mapping: join(folder, 'mapping.csv') });
+  assert.deepEqual(
+    runs.map(({ row }) => [row.scenario, row.workers, row.client_settings].join()),
+    ['calm,8,', 'calm,8,'],
+  );
+});

@@ -1,0 +1,57 @@
+// What the columns that separate the runs of a log say about each run.
+
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { RunLocation } from '../find-runs.js';
+import { findSettings, type Mapping } from '../mapping.js';
+import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
+import { meansNoFault, splitRole, withoutTrial } from '../totals/fault-words.js';
+import { namePart, type RunLabel } from './log.js';
+
+/** Completes what the user said about a file with the labels of one of its runs, so that only its trials are averaged. */
+export function labelledSettings(
+  location: RunLocation,
+  mapping: Mapping,
+  told: RunSettings = {},
+): RunSettings | undefined {
+  if (location.kind !== 'log' || !location.log.labels) return undefined;
+  const { files, labels, runName = '' } = location.log;
+  const hasOwnMappingRow =
+    findSettings(location, mapping) !== findSettings({ ...location, log: { files } }, mapping);
+  const valueFor = (role: RunLabel['role']) => labels.find((label) => label.role === role)?.value;
+  const database = valueFor('database');
+  const workers = Number(valueFor('workers'));
+  const hasWorkers = Number.isInteger(workers) && workers > 0;
+  const own = { ...(database && { database: databaseName(database) }), ...(hasWorkers && { workers }) };
+  if (hasOwnMappingRow) return { ...own, ...told };
+  const describing = labels
+    .filter(({ role, value }) => role !== 'trial' || !isTrialName(value))
+    .map((label) => ({ ...label, value: withoutTrial(label.value) }));
+  const parameters = describing.filter(
+    ({ role, value }) =>
+      value !== database && role !== 'fault' && role !== 'level' && !(role === 'workers' && hasWorkers),
+  );
+  const fileName = location.name.slice(0, -runName.length - 1);
+  return {
+    ...told,
+    ...own,
+    ...faultOf(valueFor('fault'), told),
+    scenario: [told.scenario ?? fileName, ...describing.map(namePart)].join('/'),
+    ...(parameters.length > 0 && {
+      client_settings: JSON.stringify(
+        Object.fromEntries(parameters.map(({ heading, value }) => [heading, value])),
+      ),
+    }),
+  };
+}
+
+/** A column `run` may also have names such as `small-cache`. */
+const isTrialName = (value: string): boolean =>
+  !/\p{L}{3}/u.test(value.replace(/trial|run|rep|^[\da-f-]{7,}$/gi, ''));
+
+function faultOf(text: string | undefined, { target_role, stated = {} }: RunSettings): RunSettings {
+  if (text === undefined) return {};
+  if (meansNoFault(text))
+    return { ...faultSettings(NO_FAULT, 'none', {}), severity: null, severity_unit: null };
+  const { name, role } = splitRole(text);
+  return faultSettings(name, role ?? (target_role === 'none' ? undefined : target_role), stated);
+}
