@@ -15,12 +15,12 @@ import { askAboutSeries, unreadSeriesNotes } from './series/find.js';
 import {
   notesOfFiles,
   runsOfTotals,
-  type TotalsFile,
   type TotalsLocation,
   totalsAmong,
   withoutLoadPhases,
 } from './totals/find.js';
 import { unreadableFile } from './totals/refusal.js';
+import type { TotalsFile } from './totals/run.js';
 
 /** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, a Jepsen history, or totals. */
 export type RunLocation = {

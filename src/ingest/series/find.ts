@@ -7,7 +7,7 @@ import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
 import { ONLY_SERIES } from '../logs/recognise.js';
 import { shellWord } from '../logs/shell-word.js';
-import type { TotalsFile } from '../totals/find.js';
+import type { TotalsFile } from '../totals/run.js';
 import { isThroughput } from './columns.js';
 import { askForThroughput } from './questions.js';
 import { type FoundSeries, possibleSeriesIn, seriesIn } from './recognise.js';

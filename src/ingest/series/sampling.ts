@@ -93,7 +93,7 @@ function changeRate({ series }: SeriesTable, { cells }: Column): number {
 function changingRoles(table: SeriesTable): string[] {
   return table.others.flatMap((column) => {
     const role = descriptionIn(column.heading)?.role;
-    if (!role || role === 'note' || role === 'baseline') return [];
+    if (!role || role === 'note' || role === 'baseline' || table.keys.includes(column)) return [];
     return changeRate(table, column) > 1 / (FEW_ROWS + 1) ? role : [];
   });
 }

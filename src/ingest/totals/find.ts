@@ -9,17 +9,9 @@ import { runNamesOf } from '../run-names.js';
 import { type RefusedFile, readSeriesFiles } from '../series/find.js';
 import { seriesHint } from '../series/recognise.js';
 import { totalsTableIn } from './recognise.js';
-import type { TotalsRun } from './run.js';
+import type { TotalsFile, TotalsRun } from './run.js';
 import { readSummaries } from './summaries/index.js';
 import { readTotalsTable } from './table.js';
-
-export interface TotalsFile {
-  path: string;
-  /** The folder from which the names of its runs count. */
-  root: string;
-  runs: TotalsRun[];
-  notes: string[];
-}
 
 export interface TotalsLocation {
   kind: 'totals';

@@ -26,6 +26,14 @@ export interface TotalsRun {
   isLoadPhase?: boolean;
 }
 
+export interface TotalsFile {
+  path: string;
+  /** The folder from which the names of its runs count. */
+  root: string;
+  runs: TotalsRun[];
+  notes: string[];
+}
+
 export const NOT_MEASURED: Total = {
   kind: ANY_REQUEST,
   seconds: null,
