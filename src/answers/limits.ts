@@ -133,12 +133,11 @@ function* problemsOf(
 }
 
 /** A time at zero proves an outage. Throughput above zero does not disprove one, so a series never passes. */
-function* problemsOfSeries(summary: SeriesSummary, limits: Limits): Generator<string> {
+function* problemsOfSeries({ worst }: SeriesSummary, limits: Limits): Generator<string> {
   const limitS = shortestLimitS(limits);
-  if ((summary.longest_gap_s ?? 0) > limitS)
-    yield `${gapWords(summary, limitS)}; expected at most ${limitS} s`;
+  if ((worst.longest_gap_s ?? 0) > limitS) yield `${gapWords(worst, limitS)}; expected at most ${limitS} s`;
   else if (Number.isFinite(limitS))
-    yield cannotTell(`a time series does not show which requests failed or were slow; ${gapWords(summary)}`);
+    yield cannotTell(`a time series does not show which requests failed or were slow; ${gapWords(worst)}`);
   if (limits.maxLost !== undefined) yield cannotTell('a time series does not show lost writes');
 }
 

@@ -3,31 +3,25 @@
 import { capitalize } from '../common/capitalize.js';
 import { number } from '../common/quantities.js';
 import type { SeriesSummary } from '../results/runs/series-summary.js';
+import type { SeriesSummaryRow } from '../results/series/summary-table.js';
 import { NOT_MEASURED } from './measures.js';
 import { numberText, type Unit } from './units.js';
 import { commaList } from './words.js';
 
-type Summary = Omit<SeriesSummary, 'kinds'>;
-
 export const SERIES_NOTE = `A time series has no single requests, so partial outages, failover time, lost writes and consistency are ${NOT_MEASURED}.`;
 
-/** The results of a run, as one paragraph. */
-export function describeSeries(summary: SeriesSummary): string {
-  return seriesSentences(summary).join(' ');
+export function seriesSentences({ kinds, worst }: SeriesSummary): string[] {
+  const sentences = kinds.flatMap((row) => [throughputWords(row), gapWords(row)]);
+  const missingS = Math.max(...kinds.map(({ missing_s }) => missing_s));
+  if (missingS > 0)
+    sentences.push(`rows are missing for ${seriesTime(missingS, worst)}, which does not count as zero`);
+  return sentences.map((sentence) => `${capitalize(sentence)}.`);
 }
 
-export function seriesSentences(summary: SeriesSummary): string[] {
-  const missing = summary.missing_s > 0 && seriesTime(summary.missing_s, summary);
-  return [
-    ...summary.kinds.flatMap((row) => [throughputWords(row), gapWords(row)]),
-    ...(missing ? [`rows are missing for ${missing}, which does not count as zero`] : []),
-  ].map((sentence) => `${capitalize(sentence)}.`);
-}
-
-const throughputOf = ({ kind }: Summary): string =>
+const throughputOf = ({ kind }: SeriesSummaryRow): string =>
   kind === 'request' ? 'throughput' : `${kind} throughput`;
 
-function throughputWords(row: Summary): string {
+function throughputWords(row: SeriesSummaryRow): string {
   const rate = (perS: number | null): string => (perS === null ? NOT_MEASURED : `${number(perS)}/s`);
   if (row.fault_s === null) return `mean ${throughputOf(row)}: ${rate(row.throughput_per_s)}`;
   const phases = commaList(
@@ -39,7 +33,7 @@ function throughputWords(row: Summary): string {
 }
 
 /** @param limitS a gap above it gets as many decimals as it takes to show that */
-export function gapWords(row: Summary, limitS?: number): string {
+export function gapWords(row: SeriesSummaryRow, limitS?: number): string {
   if (row.longest_gap_s === null) return 'the series ends before the fault';
   const precision = `(in steps of ${stepText(row)})`;
   const since = row.fault_s === null ? '' : ' from the fault on';
@@ -53,7 +47,7 @@ export function gapWords(row: Summary, limitS?: number): string {
 }
 
 /** Such as `6 s` or `≥ 1.6 s`. */
-export function gapText(row: Summary, limitS?: number): string {
+export function gapText(row: SeriesSummaryRow, limitS?: number): string {
   const { longest_gap_s: value, is_lower_bound: isBound } = row;
   if (value === null || (value === 0 && isBound)) return 'unknown';
   // without the nanosecond, a bound of 0.29 would be rounded down to 0.28
@@ -61,14 +55,14 @@ export function gapText(row: Summary, limitS?: number): string {
   return `${numberText(unitOfStep(row), amount, limitS ?? (value > 0 ? 0 : undefined))} s`;
 }
 
-export const stepText = ({ step_s }: Summary): string => `${number(step_s)} s`;
+export const stepText = ({ step_s }: SeriesSummaryRow): string => `${number(step_s)} s`;
 
-export function seriesTime(seconds: number, row: Summary): string {
+export function seriesTime(seconds: number, row: SeriesSummaryRow): string {
   return `${numberText(unitOfStep(row), { value: seconds, isBound: false })} s`;
 }
 
 /** Times have as many decimals as the step. */
-function unitOfStep({ step_s }: Summary): Unit {
+function unitOfStep({ step_s }: SeriesSummaryRow): Unit {
   const [, fraction = ''] = String(Number(step_s.toPrecision(2))).split('.');
   return { symbol: 's', decimals: () => fraction.length };
 }

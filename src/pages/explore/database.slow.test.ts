@@ -88,7 +88,7 @@ test('the page tells how many runs have results but no operations', async (conte
   await subset(data, small, { operationsOfTrials: 1 });
   for (const [dir, words] of [
     [data, /operations of 3 runs\. Drag/],
-    [small, /operations of 2 runs\. To save space, the dataset leaves out the operations of 1 other run/],
+    [small, /operations of 2 runs\. The dataset lacks the operations of 1 other run/],
   ] as const) {
     const explored = await openExplorerData(dir);
     context.onTestFinished(() => explored.close());

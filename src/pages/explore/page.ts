@@ -43,7 +43,7 @@ function describeOperations({ operations, every, runs, summarised }: FlatCounts)
   const count = operations.toLocaleString('en-US');
   const summary = `${every === 1 ? `All ${count} operations` : `One in ${every} of ${count} operations`} of ${counted(runs, 'run')}.`;
   if (summarised === 0) return html`${summary}`;
-  return html`${summary} To save space, the dataset leaves out the operations of ${counted(summarised, 'other run')}, and keeps what was computed from them: <a href="#own">query these results with SQL</a>.`;
+  return html`${summary} The dataset lacks the operations of ${counted(summarised, 'other run')}, but has what was computed from them: <a href="#own">query these results with SQL</a>.`;
 }
 
 const OPERATIONS = { field: 'n', aggregate: 'sum', type: 'quantitative' } as const;

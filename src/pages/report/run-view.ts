@@ -1,4 +1,5 @@
 import { runOutcomeWords } from '../../answers/impact-words.js';
+import { seriesSentences } from '../../answers/series-words.js';
 import { countText } from '../../answers/units.js';
 import { commaList, faultVariantWords, round } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
@@ -16,6 +17,7 @@ import {
   type TimedRequest,
 } from '../../results/runs/over-time.js';
 import { allRuns, faultWindow } from '../../results/runs/run.js';
+import { seriesByRun } from '../../results/runs/series-summary.js';
 import { NO_LEADER, SILENT_LEADER } from '../../vocabulary/events.js';
 import type { Tabular } from './tabular.js';
 
@@ -67,8 +69,16 @@ export async function runViews(
   if (unknown !== undefined) throw new UserError(`unknown run: ${unknown}`);
   const impacts = await impactByRun(data);
   const courses = await runsOverTime(data, ids, maxRequests);
-  return ids.map((id, i) => viewOf(runs.get(id)!, impacts.get(id), courses[i]!));
+  const series = await seriesByRun(data);
+  const views = ids.map((id, i) => viewOf(runs.get(id)!, impacts.get(id), courses[i]!));
+  for (const { id, notes } of views) {
+    const summary = series.get(id);
+    if (summary) notes.push(...seriesSentences(summary), SERIES_HINT);
+  }
+  return views;
 }
+
+const SERIES_HINT = 'This run is a time series, so it has no single requests to draw.';
 
 const toMs = (seconds: number) => Number(seconds.toFixed(3));
 

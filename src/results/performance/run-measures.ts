@@ -90,7 +90,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       block: trial.in_block,
       kind,
       ...(values as Record<TimeMeasure, number | null>),
-      step_s: series?.step_s,
+      step_s: series?.worst.step_s,
       served: row.throughput_per_s,
       onTime: level && isOpen ? (level.within_1s ?? 0) / (level.offered || 1) : null,
       // that none was lost is not known of writes that could not be read
@@ -107,8 +107,9 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
 
 function gapOfSeries(series: SeriesSummary | undefined, kind: Kind): Time {
   if (!series || (kind === 'read' && series.kinds.at(-1)?.kind !== 'read')) return null;
-  const mayBeInMissingRows = series.is_lower_bound && !series.ends_at_zero;
-  return mayBeInMissingRows ? null : { time: series.longest_gap_s, censored: series.ends_at_zero };
+  const mayBeInMissingRows = series.kinds.some((row) => row.is_lower_bound && !row.ends_at_zero);
+  const censored = series.kinds.some((row) => row.ends_at_zero);
+  return mayBeInMissingRows ? null : { time: series.worst.longest_gap_s, censored };
 }
 
 function failedRuns(configuration: Mean): MeasuredValues[] {

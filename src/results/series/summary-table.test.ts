@@ -9,6 +9,7 @@ import { openDataset } from '../../compat/open.js';
 import type { Dataset } from '../../dataset/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import type { RunOptions } from '../../ingest/told-run.js';
+import { runViews } from '../../pages/report/run-view.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { SUMMARY_WITH_TOTALS_SQL } from '../derived/summary.js';
 
@@ -122,4 +123,9 @@ test('a series without a zero passes no limit', async (context) => {
     assert.equal(passed, false);
     assert.match(text, /inconclusive, because a time series does not show/);
   }
+});
+
+test('the page of a run says what its series shows', async (context) => {
+  const [view] = await runViews(await importMinute(context, zeroBetween(20, 26)), ['minute'], 100);
+  assert.match(view?.notes.join(' ') ?? '', /at zero throughput: 6 s .* no single requests to draw/);
 });
