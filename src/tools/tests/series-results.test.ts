@@ -10,8 +10,8 @@ import type { Dataset } from '../../dataset/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import type { RunOptions } from '../../ingest/told-run.js';
 import { runViews } from '../../pages/report/run-view.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { SUMMARY_WITH_TOTALS_SQL } from '../derived/summary.js';
+import { SUMMARY_WITH_TOTALS_SQL } from '../../results/derived/summary.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
 
 /** 2027-01-15T08:00:00Z */
 const START_S = 1_800_000_000;
