@@ -7,6 +7,7 @@ import type { Flag } from '../vocabulary/flags.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { RunLocation } from './find-runs.js';
 import type { Log } from './logs/log.js';
+import { labelledSettings } from './logs/run-labels.js';
 import { findSettings, type Mapping } from './mapping.js';
 import { packedSettings } from './packed-runs.js';
 import { IMPORTED_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
@@ -24,16 +25,19 @@ export function describeImportedRun(
   told: { shared: RunSettings; unmapped: RunSettings },
 ): RunToIngest {
   const { folder, name } = location;
-  const settings =
+  const given =
     findSettings(location, mapping) ??
     (told.unmapped.fault ? told.unmapped : undefined) ??
     (location.kind === 'log' ? packedSettings(location.log) : undefined);
-  const { stated, facts, ...columns } = { ...told.shared, ...settings };
+  const labelled = labelledSettings(location, mapping, given);
+  const settings = labelled?.fault ? labelled : given;
+  const { stated, facts, ...columns } = { ...told.shared, ...given, ...labelled };
   const isOwnLoad = location.kind !== 'benchmark';
   const log = location.kind === 'log' ? location.log : undefined;
   // a log that stands alone is taken to have no fault; beside mapped ones, it must not become their baseline by accident
   const isUnknown =
-    !settings && (!isOwnLoad || (log !== undefined && (mapping.size > 0 || log.runName !== undefined)));
+    !settings &&
+    (!isOwnLoad || (log !== undefined && (mapping.size > 0 || (log.runName !== undefined && !log.labels))));
   const files = isOwnLoad ? [] : location.files;
   const row: Row<'runs'> = {
     ...IMPORTED_COLUMNS,

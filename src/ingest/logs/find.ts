@@ -14,6 +14,7 @@ import type { Log } from './log.js';
 import { type LogOptions, parseLogOptions, type Told } from './options.js';
 import { plainFileOf } from './plain-file.js';
 import { type LogFile, recognise } from './recognise.js';
+import { runsInLog } from './runs-in-log.js';
 import { sourceSql } from './source-sql.js';
 import { splitLog } from './split.js';
 import { surveyed } from './survey.js';
@@ -82,6 +83,9 @@ export async function runsOfLogs(
   for (const [i, [folder, group]] of [...groups].entries()) {
     const files = withoutProbes(group.map(({ file }) => file));
     const name = names[i] ?? folder;
+    const labelled = await runsInLog(files, { oneRun, split });
+    for (const log of labelled) locations.push({ kind: 'log', folder, name: `${name}/${log.runName}`, log });
+    if (labelled.length > 0) continue;
     const hasRunColumn = files[0]!.layout.fields.run !== undefined;
     const runNames = hasRunColumn ? await runNamesIn(files[0]!) : split ? await splitAll(files, split) : [];
     if (runNames.length === 0)

@@ -55,7 +55,8 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
     const layout = read(head, told);
     if (!layout) continue;
     const hasFixedColumns = 'tool' in layout && layout.tool && layout.tool !== 'JMeter';
-    if (hasFixedColumns && Object.keys(told.columns).some((role) => role !== 'lag' && role !== 'retries'))
+    const usedRoles = 'otherColumns' in layout ? ['run'] : ['lag', 'retries'];
+    if (hasFixedColumns && Object.keys(told.columns).some((role) => !usedRoles.includes(role)))
       layout.notes.push(`the columns of ${layout.tool} are known, so --columns is not used for it`);
     return layout;
   }

@@ -1,20 +1,15 @@
 // Applies the rule for parameters to the columns that vary within one table.
 
-import { UserError } from '../../common/errors.js';
-import { plainName } from '../logs/column-names.js';
 import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
-import type { Told } from '../logs/options.js';
 import type { Columns } from './columns.js';
 import { areBlocksConfigurations } from './data-blocks.js';
 import { withoutTrial } from './fault-words.js';
 import type { Grid } from './grid.js';
-import { type Description, headingNamed } from './headings.js';
+import type { Description } from './headings.js';
 import { unitPairs } from './numbers.js';
 import { askForParameters, classifyColumns, type ExtraColumn, type Observation } from './parameters.js';
-import { EXAMPLE_TABLE } from './refusal.js';
 import { textOf } from './row-settings.js';
 import { requireMeasuredLatency } from './swept-latency.js';
-import { isClock, MIN_TICKS, ticksEvenly } from './time-series.js';
 
 const OF_CURVE: readonly Description[] = [
   'database',
@@ -29,12 +24,7 @@ const OF_CURVE: readonly Description[] = [
 ];
 
 /** Constant columns stay among the others, because they may differ between tables. @throws UserError if a column is ambiguous */
-export function withParameters(
-  grid: Grid,
-  columns: Columns,
-  told: Told,
-): { columns: Columns; parameters: string[] } {
-  refuseTimeSeries(grid, columns, told);
+export function withParameters(grid: Grid, columns: Columns): { columns: Columns; parameters: string[] } {
   const { others, measures, described, toldParameters } = columns;
   if (toldParameters || described.setting) return { columns, parameters: toldParameters ?? [] };
   const rows = grid.rows.map((row): Observation => {
@@ -73,32 +63,4 @@ export function withParameters(
       unused: [...columns.unused, ...results.map(({ name }) => name)],
     },
   };
-}
-
-function refuseTimeSeries(
-  { path, headings, rows }: Grid,
-  { described, toldParameters = [] }: Columns,
-  told: Told,
-): void {
-  const { kind = '', database = '' } = described;
-  const ofOneSeries = rows.filter(({ fields }) =>
-    [kind, database].every((heading) => fields[heading] === rows[0]?.fields[heading]),
-  );
-  const valuesIn = (heading: string) =>
-    ofOneSeries.slice(0, MIN_TICKS).map(({ fields }) => fields[heading] ?? '');
-  if (Object.values(described).some((heading) => new Set(valuesIn(heading)).size > 1)) return;
-  const exempt = [...toldParameters, ...(told.totalsColumns?.['ignore']?.name.split('+') ?? [])].map((name) =>
-    headingNamed(headings, name),
-  );
-  const toldTime = (told.columns.start ?? told.columns.end)?.name;
-  const clock = headings.find(
-    (heading) =>
-      (isClock(heading) || heading === toldTime) &&
-      !exempt.includes(heading) &&
-      ticksEvenly(heading, valuesIn(heading)),
-  );
-  if (clock)
-    throw new UserError(
-      `${path} has totals for each interval of a run, as its column ${clock} shows. If its rows are whole runs after all, add --columns ignore=${plainName(clock)}\n${EXAMPLE_TABLE}`,
-    );
 }

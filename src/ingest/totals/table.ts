@@ -9,6 +9,7 @@ import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
 import type { RunSettings } from '../told-run.js';
 import { type Columns, columnsOf, type MeasureColumn } from './columns.js';
+import { doubtNumbers } from './doubt-numbers.js';
 import { withParameters } from './extra-columns.js';
 import { type Grid, type GridRow, readGrid } from './grid.js';
 import { isPlainLatency, isResult } from './headings.js';
@@ -41,7 +42,7 @@ export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; 
   const kept = { ...ofRuns, rows: ofRuns.rows.filter((row) => isRun(row, found)) };
   const { grid, filled } =
     table.source.format === 'csv' ? fillMergedCells(kept, found) : { grid: kept, filled: [] };
-  const { columns, parameters } = withParameters(grid, found, told);
+  const { columns, parameters } = withParameters(grid, found);
   if (told.values.baseline && !grid.rows.some((row) => isToldBaseline(row, columns, told)))
     throw new UserError(
       `--values: no fault or level in ${grid.path} is ${told.values.baseline.join(' or ')}: give the value as the table spells it`,
@@ -75,6 +76,7 @@ export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; 
     columns,
     measures.filter((column) => !(dropsSum && overall.includes(column))),
   );
+  notes.push(...doubtNumbers(grid, { ...columns, measures }));
   const lines = new Set(rows.map(({ row }) => row.line));
   const leftOut = whole.rows.map(({ line }) => line).filter((line) => !lines.has(line));
   if (filled.length > 0)

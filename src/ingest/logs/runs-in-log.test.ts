@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { readLog, writeFiles } from '../../tools/testing/logs.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
+
+const UNIX_S = 1_800_000_000;
+const SECONDS = Array.from({ length: 60 }, (_, i) => i / 10);
+
+/** Each part has these cells, and 60 requests in 6 s. */
+function logOf(headings: string, parts: readonly string[], startOf = (_part: number) => 0): string {
+  const rows = parts.flatMap((cells, part) =>
+    SECONDS.map((second) => `${cells},${startOf(part) + second},${part + 1}\n`),
+  );
+  return `${headings},sent_s,latency_ms\n${rows.join('')}`;
+}
+const inTurn = (part: number) => UNIX_S + 9 * part;
+
+test.for([
+  ['trial', () => 0],
+  ['Repetition', inTurn],
+  ['run', inTurn],
+  ['iteration', () => 0],
+] as const)('a column %s separates the trials of one configuration', async ([heading, startOf], context) => {
+  const { runs, column } = await readLog(context, logOf(heading, ['1', '2'], startOf));
+  assert.deepEqual(
+    runs.map((run) => [run.run_id, run.scenario, run.fault]),
+    [1, 2].map((trial) => [`log/${heading}-${trial}`, 'log', 'none']),
+  );
+  assert.deepEqual(column('latencyMs'), [...SECONDS.map(() => 1), ...SECONDS.map(() => 2)]);
+});
+
+test('each system has its own trials', async (context) => {
+  const { runs } = await readLog(context, logOf('trial,system', ['1,etcd', '1,Mine', '2,etcd', '2,Mine']));
+  assert.deepEqual(runs.map((run) => `${run.database} ${run.scenario}`).sort(), [
+    'Mine log/Mine',
+    'Mine log/Mine',
+    'etcd log/etcd',
+    'etcd log/etcd',
+  ]);
+});
+
+test('runs with different faults or loads are no trials', async (context) => {
+  const log = logOf('run,fault,threads', ['1,none,4', '1,none,8', '2,leader_crash,8']);
+  const { runs } = await readLog(context, log, { injectAt: 2 });
+  assert.deepEqual(
+    runs.map((run) => [run.fault, run.target_role, run.workers, run.inject_at_s].join()).sort(),
+    ['crash,leader,8,2', 'none,none,4,', 'none,none,8,'],
+  );
+});
+
+test('a mapping can describe each run of a file', async (context) => {
+  const rows = 'folder,scenario,fault\nlog.csv/trial-1,calm,none\nlog.csv/trial-2,slow,cpu-limit\n';
+  const mapping = join(writeFiles(context, { 'map.csv': rows }), 'map.csv');
+  const { runs } = await readLog(context, logOf('trial', ['1', '2']), { mapping });
+  assert.deepEqual(
+    runs.map(({ scenario }) => scenario),
+    ['calm', 'slow'],
+  );
+});
+
+test('trials are found in JSON Lines that are sorted by time', async (context) => {
+  const rows = SECONDS.flatMap((sent_s) =>
+    [1, 2].map((trial) => `${JSON.stringify({ trial, sent_s, latency_ms: 4 })}\n`),
+  );
+  const { runs, notes } = await readLog(context, rows.join(''));
+  assert.equal(runs.length, 2);
+  assert.doesNotMatch(notes, /not used/);
+});
+
+test('a clock that restarts with an unknown column stops the import, and both suggestions work', async (context) => {
+  const log = logOf('trial,mode', ['1,a', '1,b', '2,a', '2,b']);
+  await assertUserError(readLog(context, log), /clock restarts.*run=trial\+mode.*client=mode/s);
+  assert.equal((await readLog(context, log, { columns: 'run=trial+mode' })).runs.length, 4);
+  assert.equal((await readLog(context, log, { columns: 'client=mode' })).runs.length, 2);
+});
+
+test('the blocks of a log for gnuplot are not overlaid', async (context) => {
+  const log = '# sent_s latency_ms\n0 4\n1 4\n2 4\n\n\n0 5\n1 5\n2 5\n';
+  await assertUserError(readLog(context, log), /run=data_block/);
+  assert.equal((await readLog(context, log, { columns: 'run=data_block' })).runs.length, 2);
+});
+
+test.for(
+  Object.entries({
+    'a constant trial': logOf('trial', ['1']),
+    'clients in turn': logOf('client,host', ['1,a', '2,b']),
+    'connections in turn': logOf('conn_id', ['1', '2']),
+    'reads, then writes': logOf('label', ['read', 'write']),
+    'hosts at the same Unix time': logOf('host', ['a', 'b'], () => UNIX_S),
+    'a failover to another node': logOf('db', ['pg1', 'pg2'], inTurn),
+    'a new election round': logOf('round', ['1', '2'], inTurn),
+    'a trial for each request': `trial,sent_s,latency_ms\n${SECONDS.map((second, i) => `${i},${second},4\n`).join('')}`,
+  }),
+)('a log with %s is one run', async ([, log], context) => {
+  assert.deepEqual(
+    (await readLog(context, log)).runs.map(({ run_id }) => run_id),
+    ['log'],
+  );
+});
+
+test.for([{ oneRun: true }, { columns: 'run=none' }])('%j joins trials', async (options, context) => {
+  assert.equal((await readLog(context, logOf('trial', ['1', '2']), options)).runs.length, 1);
+});
+
+test('a pause at which a column changes gets a note, and so does a restart at which none does', async (context) => {
+  assert.match((await readLog(context, logOf('mode', ['a', 'b'], inTurn))).notes, /--columns run=mode/);
+  assert.match((await readLog(context, logOf('mode', ['a', 'a']))).notes, /clock restarts, and its 2 parts/);
+});
+
+test('named attacks of vegeta are runs, unless they ran at the same time', async (context) => {
+  const attack = (name: string, startS: number) =>
+    SECONDS.map((_, i) => `${startS * 10 + i}00000000,200,4000000,0,0,,,${name},${i},GET,http://a/,\n`).join(
+      '',
+    );
+  const { runs } = await readLog(context, attack('slow', UNIX_S) + attack('fast', UNIX_S + 9));
+  assert.deepEqual(runs.map((run) => run.client_settings).sort(), ['{"attack":"fast"}', '{"attack":"slow"}']);
+  const mixed = attack('slow', UNIX_S) + attack('fast', UNIX_S + 1);
+  assert.equal((await readLog(context, mixed)).runs.length, 1);
+  assert.equal((await readLog(context, mixed, { columns: 'run=attack' })).runs.length, 2);
+});
