@@ -46,7 +46,7 @@ function bodyOf(lines: readonly string[], gap: Body['gap']): Body | undefined {
   const hasOpenQuote = content.some((line) => line.split('"').length % 2 === 0);
   const isCsv =
     gap !== 'tab' &&
-    /[;|]|\D,|,\D/.test(
+    /[;|]|\D,|,\D|\/\d{2,4} [\d:]+,/.test(
       cellsOf(first, gap)
         .join(' ')
         .replace(/"[^"]*"/g, ''),

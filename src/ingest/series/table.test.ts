@@ -51,6 +51,7 @@ test.for(
     dates: `date,qps\n${rows((i, rate) => `2027-01-15 09:00:0${i}+01:00,${rate}`)}`,
     'times of day across midnight': `time,qps\n${rows((i, rate) => `${i < 2 ? `23:59:5${8 + i}` : `00:00:0${i - 2}`},${rate}`)}`,
     'American dates': `time,qps\n${rows((i, rate) => `1/15/2027 9:00:0${i} PM,${rate}`)}`,
+    'dates with slashes': `time,qps\n${rows((i, rate) => `15/01/2027 09:00:0${i},${rate}`)}`,
     'the newest row first': `time,tps\n${rows((i) => `${5 - i},${RATES[5 - i]}`)}`,
     'decimal commas': `Failover\n\nTime (s);TPS\n${rows((i, rate) => `${i},0;${rate},0`)}`,
     'a table for gnuplot': `# time   tps\n${rows((i, rate) => `   ${i}   ${rate}`)}`,
@@ -187,7 +188,7 @@ test.for(
     'a timestamp and a load': `timestamp,threads,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
     'a timestamp and a trial': `unix_ts,trial,tps\n${rows((i) => `${UNIX + 5 * i},${i + 1},90${i}`)}`,
     'a timestamp and a size': `unix_ts,bytes,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
-    'a swept amount of work': `records,elapsed_s,tps\n${rows((i) => `${360 * (i + 1)},${0.4 * (i + 1)},90${i}`)}`,
+    'a swept amount of work': `records,elapsed_s,tps\n${rows((i) => `${2160 * (i + 1)},${2.4 * (i + 1)},90${i}`)}`,
     'only a timestamp': `unix_ts,tps\n${rows((i) => `${UNIX + 63 * i},90${i}`)}`,
   }),
 )('a table of runs with %s is no series', async ([, text], context) => {
