@@ -2,6 +2,7 @@ import type { FaultKind } from '../../src/vocabulary/faults.js';
 import allKilled from './all-killed.js';
 import close from './close.js';
 import cpuContention from './cpu-contention.js';
+import cpuContentionHost from './cpu-contention-host.js';
 import cpuContentionPinned from './cpu-contention-pinned.js';
 import cpuLimit from './cpu-limit.js';
 import crash from './crash.js';
@@ -44,6 +45,7 @@ export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
   'all-killed': allKilled,
   close,
   'cpu-contention': cpuContention,
+  'cpu-contention-host': cpuContentionHost,
   'cpu-contention-pinned': cpuContentionPinned,
   'cpu-limit': cpuLimit,
   crash,

@@ -13,8 +13,12 @@ type Effect = [changes: string[], severity?: number | 'memory in use', role?: 'n
  * All that each fault changes. The rest must stay as it was, on each node: its process, cores, limits on CPU, memory and disk, its disk,
  * its loopback, and its links to the other nodes and to the client. The target is a follower.
  * A stack's own fault is not ours to know. The tests beside this one have the faults that need other images.
+ * Hogs on one host need several hosts.
  */
-const EFFECTS: Record<Exclude<FaultKind, 'own' | 'crash-server' | 'upgrade'>, Effect> = {
+const EFFECTS: Record<
+  Exclude<FaultKind, 'own' | 'crash-server' | 'upgrade' | 'cpu-contention-host'>,
+  Effect
+> = {
   'cpu-contention': [[], 1],
   'cpu-contention-pinned': [['target: cores'], 1],
   'cpu-limit': [['target: CPU limit'], 0.01],

@@ -9,6 +9,7 @@ export type Capability =
   | 'members'
   | 'releases'
   | 'cpu-hogs'
+  | 'host-hogs'
   | 'freezer'
   | 'pinning'
   | 'cpu-limit'

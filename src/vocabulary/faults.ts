@@ -44,6 +44,13 @@ const FAULT_ENTRIES = {
     unit: 'burners',
     evidence: ['burner_cpu_time', 'cpu_left'],
   },
+  'cpu-contention-host': {
+    label: 'CPU hogs on its host',
+    done: 'on one host with %s',
+    about: 'CPU hogs run on the node’s host, and on no other; it needs --hosts',
+    unit: 'burners',
+    evidence: ['burner_cpu_time', 'cpu_left'],
+  },
   'cpu-contention-pinned': {
     label: 'CPU contention, pinned',
     done: 'on one core with %s',
