@@ -67,7 +67,8 @@ export const COLUMNS_FROM_INGEST = [
   'consistency_witness',
 ] as const;
 
-export type CapturedRun = Omit<Row<'runs'>, (typeof COLUMNS_FROM_INGEST)[number]>;
+export type CapturedRun = Omit<Row<'runs'>, (typeof COLUMNS_FROM_INGEST)[number] | 'machines'> &
+  Partial<Pick<Row<'runs'>, 'machines'>>;
 
 export type Manifest = Omit<z.infer<typeof manifestSchema>, 'run'> & { run: CapturedRun };
 

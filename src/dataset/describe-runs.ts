@@ -94,8 +94,10 @@ function describeCluster(runs: readonly Row<'runs'>[]): string {
 }
 
 const COLUMNS = TABLES.runs.columns.map(({ name }) => name);
-const ENVIRONMENT = COLUMNS.slice(COLUMNS.indexOf('debian_release')).filter((name) => name !== 'host');
-/** The columns that record how runs were made. `host` is left out, because the name of a machine means nothing to readers. */
+const ENVIRONMENT = COLUMNS.slice(COLUMNS.indexOf('debian_release')).filter(
+  (name) => name !== 'host' && name !== 'machines',
+);
+/** The columns that record how runs were made. `host` and `machines` are left out, because the name of a machine means nothing to readers. */
 const PROVENANCE_COLUMNS = ['seed', ...ENVIRONMENT] as const;
 
 function provenanceOf(runs: readonly Row<'runs'>[]): object {
