@@ -29,6 +29,8 @@ export function baseImage(release: string): Requirement {
       say(`pulling ${image} …`);
       const pullError = await pull(host, image);
       if (pullError === null) return undefined;
+      if (host.platform !== 'linux')
+        return `docker pull ${image} failed: ${pullError}\nfix this problem, and repeat the command`;
       if (!host.isRoot || !(which(host, 'mmdebstrap') || canInstall(host)))
         return `docker pull ${image} failed: ${pullError}
 fix this problem, or avoid the registry: install mmdebstrap, and repeat the command as root`;

@@ -1,14 +1,14 @@
-import { UserError } from '../common/errors.js';
 import { firstAvailable, queryDocker } from './command.js';
 import { type Host, which } from './host.js';
-import type { Requirement } from './satisfy.js';
+import type { Requirement, Say } from './satisfy.js';
 import { startEngine } from './start-engine.js';
 
 export const dockerEngine: Requirement = {
   name: 'Docker engine',
   check: async (host) => (await engineStatus(host)).version,
   packages: async (host) => {
-    const packages = process.env['DOCKER_HOST'] || which(host, 'dockerd') ? [] : ['docker.io'];
+    const hasEngine = process.env['DOCKER_HOST'] || which(host, 'dockerd') || (await otherContext(host));
+    const packages = hasEngine ? [] : ['docker.io'];
     // newer Debian releases have a separate package for the client
     if (!which(host, 'docker')) packages.push((await firstAvailable(host, ['docker-cli'])) ?? 'docker.io');
     return [...new Set(packages)];
@@ -18,18 +18,28 @@ export const dockerEngine: Requirement = {
     const { DOCKER_HOST } = process.env;
     if (DOCKER_HOST && which(host, 'docker'))
       return `no engine answers at DOCKER_HOST=${DOCKER_HOST}: ${reason}\nstart the engine there, or unset DOCKER_HOST to use the engine of this machine`;
-    if (/permission denied/i.test(reason))
-      return `this user has no right to use the engine. Run this command, and then log in again: sudo usermod -aG docker "$USER"`;
-    if (!which(host, 'docker') || (host.platform === 'linux' && !which(host, 'dockerd')))
-      return `not installed: ${howToGetDocker(host)}`;
-    if (host.platform !== 'linux') return 'not running: start Docker Desktop';
-    if (!host.isRoot)
-      return `not running: sudo ${host.hasSystemd ? 'systemctl start docker' : 'service docker start'}`;
-    say('starting the Docker engine …');
-    await startEngine(host, async () => (await engineStatus(host)).version !== null);
-    return undefined;
+    const context = await otherContext(host);
+    if (context)
+      return `no engine answers in the Docker context ${context}: ${reason}\n${howToStart(context)}, or choose another context with: docker context use NAME`;
+    if (host.platform !== 'linux')
+      return which(host, 'docker')
+        ? `not running: ${howToStart(which(host, 'colima') ? 'colima' : 'desktop-linux')}`
+        : `not installed: ${howToGetDocker(host)}`;
+    return startSystemEngine(host, reason, say);
   },
 };
+
+/** Returns what the user must do if the engine cannot be started for them. */
+async function startSystemEngine(host: Host, reason: string, say: Say): Promise<string | undefined> {
+  if (/permission denied/i.test(reason))
+    return `this user has no right to use the engine. Run this command, and then log in again: sudo usermod -aG docker "$USER"`;
+  if (!which(host, 'docker') || !which(host, 'dockerd')) return `not installed: ${howToGetDocker(host)}`;
+  if (!host.isRoot)
+    return `not running: sudo ${host.hasSystemd ? 'systemctl start docker' : 'service docker start'}`;
+  say('starting the Docker engine …');
+  await startEngine(host, async () => (await engineStatus(host)).version !== null);
+  return undefined;
+}
 
 async function engineStatus(host: Host): Promise<{ version: string | null; reason: string }> {
   const result = await queryDocker(host, 'version', '--format', '{{.Server.Version}}');
@@ -37,10 +47,34 @@ async function engineStatus(host: Host): Promise<{ version: string | null; reaso
   return { version, reason: result.stderr?.trim() || result.shortMessage || 'no answer' };
 }
 
+/** Returns the name of the user's Docker context, unless it leads to the system's engine. */
+async function otherContext(host: Host): Promise<string | undefined> {
+  const result = await queryDocker(
+    host,
+    'context',
+    'inspect',
+    '--format',
+    '{{.Name}} {{.Endpoints.docker.Host}}',
+  );
+  if (result.failed) return undefined;
+  const [name, endpoint] = result.stdout.trim().split(' ');
+  if (!endpoint || name === 'default') return undefined;
+  return /^unix:\/\/(\/var)?\/run\/docker\.sock$/.test(endpoint) ? undefined : name;
+}
+
+function howToStart(context: string): string {
+  if (context === 'desktop-linux') return 'start Docker Desktop';
+  // Colima names the context of a profile `colima-PROFILE`
+  const colima = /^colima(?:-(.+))?$/.exec(context);
+  if (!colima) return 'start that engine';
+  return colima[1] ? `run "colima start ${colima[1]}"` : 'run "colima start"';
+}
+
 function howToGetDocker(host: Host): string {
   if (host.isDebian) return 'sudo apt-get install docker.io';
   if (host.platform === 'linux') return 'https://docs.docker.com/engine/install/';
-  return 'https://docs.docker.com/desktop/';
+  const colima = host.platform === 'darwin' ? ', or brew install colima docker docker-compose' : '';
+  return `https://docs.docker.com/desktop/${colima}`;
 }
 
 /** The names of the Compose package on Ubuntu, in Docker's own archive, and on Debian, in this order. */
@@ -56,52 +90,9 @@ export const compose: Requirement = {
     return which(host, 'docker-compose') ?? null;
   },
   packages: async (host) => [(await firstAvailable(host, COMPOSE_PACKAGES)) ?? 'docker-compose'],
-  fixOrExplain: async (host) =>
-    host.isDebian
-      ? 'not found: sudo apt-get install docker-compose (on Ubuntu docker-compose-v2)'
-      : 'not found: https://docs.docker.com/compose/install/',
+  fixOrExplain: async (host) => {
+    if (host.isDebian) return 'not found: sudo apt-get install docker-compose (on Ubuntu docker-compose-v2)';
+    const homebrew = host.platform === 'darwin' ? ', or brew install docker-compose' : '';
+    return `not found: https://docs.docker.com/compose/install/${homebrew}`;
+  },
 };
-
-/** Describes the engines whose containers cannot be reached at their own IP addresses. Each key is a text that `docker info` prints. */
-const ISOLATED_ENGINES = {
-  'name=rootless': 'is rootless',
-  'Docker Desktop': 'is Docker Desktop, which runs in a virtual machine',
-};
-
-const OTHER_ENGINE = "use the system's engine: export DOCKER_HOST=unix:///var/run/docker.sock";
-
-/** Required because campaigns connect to the nodes at the IP addresses of their containers. */
-export const reachableContainers: Requirement = {
-  name: 'Containers that can be reached',
-  check: async (host) => ((await whyUnreachable(host)) ? null : 'at their own addresses'),
-  packages: async () => [],
-  fixOrExplain: async (host) =>
-    `this Docker engine ${await whyUnreachable(host)}, so campaigns cannot reach the containers
-choose --runtime process for campaigns, or ${OTHER_ENGINE}`,
-};
-
-/** The containers of a stack must also be able to enter private folders of the user. @throws UserError that names the engine */
-export async function requireEngineForStacks(host: Host): Promise<void> {
-  const why = await whyUnreachable(host, { ...ISOLATED_ENGINES, 'name=userns': 'has userns-remap' });
-  if (!why) return;
-  throw new UserError(
-    `this Docker engine ${why}, so it cannot run an isolated copy of your Compose file
-Start the system yourself, and give the stack its faults as functions: see “A cluster of your own” in docs/reference/recipes.md. That needs no Docker
-On Linux, you can also ${OTHER_ENGINE}`,
-  );
-}
-
-async function whyUnreachable(
-  host: Host,
-  engines: Readonly<Record<string, string>> = ISOLATED_ENGINES,
-): Promise<string | undefined> {
-  const format = '{{.SecurityOptions}} {{.OperatingSystem}}';
-  const { stdout, failed } = await queryDocker(host, 'info', '--format', format);
-  if (failed) {
-    // Podman has other fields than Docker. Any other failure is ignored, because `dockerEngine` already reports a missing engine
-    const podman = await queryDocker(host, 'info', '--format', '{{.Host.Security.Rootless}}');
-    return podman.stdout?.trim() === 'true' ? 'is Podman without root' : undefined;
-  }
-  const known = Object.entries(engines).find(([word]) => stdout?.includes(word))?.[1];
-  return known ?? (host.platform === 'linux' ? undefined : 'runs in a virtual machine');
-}

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { fakeHost } from '../tools/testing/fake-host.js';
-import { assertUserError } from '../tools/testing/rejects.js';
 import { baseImage } from './base-image.js';
-import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
+import { compose, dockerEngine } from './docker.js';
 import type { Host } from './host.js';
 import { jupyter } from './jupyter.js';
 import { programs, ssh } from './programs.js';
@@ -33,28 +32,31 @@ test('without apt, one error names everything missing and how to get it', async 
   assert.match(message, /Jupyter\n {2}not found.*: uv, python3, micromamba, mamba, conda\n {2}install uv/);
 });
 
-test('an engine with unreachable containers is refused, with the alternatives', async (t) => {
-  const engine = (info: string) => fakeHost(t, { docker: `[ "$1" = info ] && echo '${info}'` });
-  const refused = (info: string) => complaint(engine(info), [reachableContainers]);
-  const rootless = '[name=seccomp,profile=builtin name=rootless] Debian GNU/Linux 13 (trixie)';
-  assert.match(await refused(rootless), /is rootless.*\n.*--runtime process.*DOCKER_HOST=unix:/);
-  assert.match(await refused('[name=seccomp,profile=unconfined] Docker Desktop'), /virtual machine/);
-  const podman = fakeHost(t, { docker: 'case "$3" in *Rootless*) echo true ;; *) exit 125 ;; esac' });
-  assert.match(await complaint(podman, [reachableContainers]), /is Podman without root/);
-  const system = engine('[name=seccomp,profile=builtin] Debian GNU/Linux 13 (trixie)');
-  assert.equal((await satisfy([reachableContainers], system, silent)).length, 1);
+test.for([
+  ['colima', 'darwin', /run "colima start"/],
+  ['colima-big', 'linux', /run "colima start big"/],
+  ['desktop-linux', 'linux', /start Docker Desktop/],
+  ['orbstack', 'darwin', /context orbstack.*\n.*start that engine/],
+] as const)(
+  'a stopped engine in the context %s gets its own advice, and no second engine',
+  async ([name, platform, advice], t) => {
+    const docker = `[ "$1" = context ] && echo "${name} unix://$FOLDER/docker.sock"`;
+    const host = fakeHost(t, { docker }, { platform });
+    assert.match(await complaint(host, [dockerEngine]), advice);
+    assert.deepEqual(await dockerEngine.packages(host), []);
+  },
+);
+
+test('a Mac whose Colima has stopped, and so has removed its context, is told to start it', async (t) => {
+  const host = fakeHost(t, { docker: 'exit 1', colima: '' }, { platform: 'darwin' });
+  assert.match(await complaint(host, [dockerEngine]), /not running: run "colima start"/);
 });
 
-test('an engine that cannot run a stack is named, with the way that needs none', async (t) => {
-  const engine = (info: string, host = {}) =>
-    fakeHost(t, { docker: `[ "$1" = info ] && echo '${info}'` }, host);
-  const refused = (host: Host, why: string) =>
-    assertUserError(requireEngineForStacks(host), new RegExp(`${why}.*\\n.*A cluster of your own`));
-  await refused(engine('[name=rootless] Debian'), 'is rootless');
-  await refused(engine('[name=seccomp] Docker Desktop'), 'is Docker Desktop');
-  await refused(engine('[name=seccomp name=userns] Debian'), 'userns-remap');
-  await refused(engine('[name=seccomp] OrbStack', { platform: 'darwin' }), 'virtual machine');
-  await requireEngineForStacks(engine('[name=seccomp name=cgroupns] Debian'));
+test('a Mac that lacks Compose and cannot pull an image is not advised to use Linux tools', async (t) => {
+  const host = fakeHost(t, { docker: '[ "$1" = version ] && echo 28.5' }, { platform: 'darwin' });
+  const message = await complaint(host, [compose, baseImage('trixie')]);
+  assert.match(message, /brew install docker-compose.*docker pull/s);
+  assert.doesNotMatch(message, /mmdebstrap|apt/);
 });
 
 test('on Debian without root, the error names the packages', async (t) => {

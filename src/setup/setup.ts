@@ -5,7 +5,8 @@ import { RUNTIMES, type RuntimeName } from '../vocabulary/runtimes.js';
 import { WORKLOADS, type WorkloadName } from '../vocabulary/workloads.js';
 import { baseImage } from './base-image.js';
 import { chromium } from './chromium.js';
-import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
+import { compose, dockerEngine } from './docker.js';
+import { requireEngineForStacks, supportedEngine } from './engine-support.js';
 import { thisHost } from './host.js';
 import { jupyter, jupyterLab } from './jupyter.js';
 import { pandas } from './pandas.js';
@@ -15,7 +16,7 @@ import { addSwap, removeSwap } from './swap.js';
 
 /** The values of `setup --for`. `test` is for `npm run test:all`, and `long` for `npm run test:long`. */
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
-  collect: (releases) => [dockerEngine, reachableContainers, compose, ...releases.map(baseImage)],
+  collect: (releases) => [dockerEngine, supportedEngine, compose, ...releases.map(baseImage)],
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],
   process: () => [dqlite, benchmarkSource],
   jupyter: () => [jupyter],

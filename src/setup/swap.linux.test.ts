@@ -95,3 +95,10 @@ test('a command takes over the swap file of a killed command, but not that of a 
   await addSwap(host, 64, say, paths);
   assert.equal(await borrowSwap(host, 64, say, paths), false);
 });
+
+test('a Mac gets no swap file, but is told where Docker’s swap is set', async (t) => {
+  const host = fakeHost(t, COMMANDS, { isRoot: true, platform: 'darwin' });
+  const { paths, say } = machine(host);
+  await assert.rejects(borrowSwap(host, 64, say, paths), /swap of Docker’s virtual machine/);
+  assert.ok(!existsSync(paths.file));
+});

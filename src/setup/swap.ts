@@ -16,6 +16,10 @@ const PATHS = { file: '/var/lib/dqlite-reliability/swap', list: '/proc/swaps' };
  * memory limit slow a node down instead of killing it.
  */
 export async function addSwap(host: Host, megabytes: number, say: Say, paths = PATHS): Promise<boolean> {
+  if (host.platform !== 'linux')
+    throw new UserError(
+      'containers use the swap of Docker’s virtual machine, so add it there. Docker Desktop has it under Settings > Resources',
+    );
   const existingAreas = activeSwapAreas(paths);
   if (existingAreas.length > 0) {
     say(`this machine already has swap (${existingAreas.join(', ')}), so no swap file was made`);

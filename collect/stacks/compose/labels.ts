@@ -1,4 +1,4 @@
-import { readlinkSync } from 'node:fs';
+import { existsSync, readlinkSync } from 'node:fs';
 import { isAlive, processIdentity } from '../../../src/common/lock.js';
 
 export const CAMPAIGN_LABEL = 'dqlite-reliability.campaign';
@@ -20,7 +20,9 @@ export function labelsOf(label: string): Record<string, string> {
   };
 }
 
+/** Without /proc, as on macOS, this is only the PID. */
 export function thisOwner(): string {
+  if (!existsSync('/proc/self')) return String(process.pid);
   return `${processIdentity(process.pid)} ${readlinkSync('/proc/self/ns/pid')}`;
 }
 
@@ -28,7 +30,7 @@ export function thisOwner(): string {
 export function isGone(owner: string): boolean {
   const [pid, start, boot, namespace] = owner.split(' ');
   const [, , thisBoot, thisNamespace] = thisOwner().split(' ');
-  if (namespace === undefined) return false;
+  if (namespace === undefined || thisNamespace === undefined) return false;
   if (boot !== thisBoot) return true;
   // a process in another container that shares the engine cannot be seen from here
   if (namespace !== thisNamespace) return false;
