@@ -5,7 +5,6 @@ import { parseClockErrorMs } from '../../vocabulary/clock-offset.js';
 import { assertConfirmedAndEnded, runFault, timeOf } from '../testing/fault-trial.js';
 import { startSimulatedHosts } from '../testing/hosts-bed.js';
 
-const HOSTS = [1, 2, 3, 4];
 let bed: Awaited<ReturnType<typeof startSimulatedHosts>>;
 let hosts: { hosts: string };
 
@@ -38,10 +37,10 @@ test('the CPU of a node on a host of its own is limited', async () => {
 
 // nothing may be left on the hosts
 afterEach(async () => {
-  for (const host of HOSTS) {
+  for (const host of bed.hosts) {
     const engine = ['-H', `unix://${bed.socket(host)}`];
     const { stdout: containers } = await execa('docker', [...engine, 'ps', '-aq']);
-    const { stdout: rules } = await execa('nsenter', [`--net=/run/netns/dr-h${host}`, 'iptables', '-S']);
+    const rules = await bed.run(host, ['iptables', '-S']);
     assert.deepEqual({ containers, ours: /DQLITE/.test(rules) }, { containers: '', ours: false });
   }
 });
