@@ -70,6 +70,19 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm test -- --kind ${{ matrix.kind }}
+  # simulated hosts need root
+  machines:
+    continue-on-error: true
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm run build # installs as the user who has the cache
+      - run: sudo --preserve-env=PATH npm test -- --kind machines
   # the commands of the README, without root
   laptop:
     continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}

@@ -51,21 +51,25 @@ export const benchmarkSource = programs(
 
 export const ssh = programs('ssh', { ssh: 'openssh-client' }, 'install openssh');
 
+/** For tests that simulate hosts in network namespaces. */
+export const testHostTools = programs(
+  'Tools for test hosts',
+  { ssh: 'openssh-client', sshd: 'openssh-server', ip: 'iproute2', iptables: 'iptables', pgrep: 'procps' },
+  'install openssh, iproute2, iptables and procps',
+);
+
 /** For tests of campaigns on several machines. The tests simulate all of the machines on this one. */
 export const multiMachineTools = programs(
-  'ssh, GNU parallel, Slurm',
+  'GNU parallel, Slurm',
   {
-    ssh: 'openssh-client',
-    sshd: 'openssh-server',
     rsync: 'rsync',
     parallel: 'parallel',
     sbatch: 'slurm-client',
     slurmctld: 'slurmctld',
     slurmd: 'slurmd',
     munged: 'munge',
-    ip: 'iproute2',
   },
-  'install openssh, rsync, parallel, slurm, munge and iproute2',
+  'install rsync, parallel, slurm and munge',
 );
 
 /** For a test that runs the collector in an emulated machine. */

@@ -10,13 +10,21 @@ import { requireEngineForStacks, supportedEngine } from './engine-support.js';
 import { thisHost } from './host.js';
 import { jupyter, jupyterLab } from './jupyter.js';
 import { pandas } from './pandas.js';
-import { benchmarkSource, dqlite, emulator, latex, multiMachineTools, ssh } from './programs.js';
+import {
+  benchmarkSource,
+  dqlite,
+  emulator,
+  latex,
+  multiMachineTools,
+  ssh,
+  testHostTools,
+} from './programs.js';
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 
 /** The values of `setup --for`. `test` is for `npm run test:all`, and `long` for `npm run test:long`. */
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
-  collect: (releases) => [dockerEngine, supportedEngine, compose, ...releases.map(baseImage)],
+  collect: forContainers,
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],
   process: () => [dqlite, benchmarkSource],
   jupyter: () => [jupyter],
@@ -24,8 +32,10 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
   chromium: () => [chromium],
   pandas: () => [pandas],
   latex: () => [latex],
+  machines: (releases) => [...forContainers(releases), testHostTools],
   test: (releases) => [
-    ...PURPOSES['collect']!(releases),
+    ...forContainers(releases),
+    testHostTools,
     dqlite,
     benchmarkSource,
     jupyter,
@@ -36,6 +46,10 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
   ],
   long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, emulator],
 };
+
+function forContainers(releases: readonly string[]): Requirement[] {
+  return [dockerEngine, supportedEngine, compose, ...releases.map(baseImage)];
+}
 
 export async function setUp(purpose: string, releases: readonly string[] = [DEFAULT_RELEASE]) {
   if (!Object.hasOwn(PURPOSES, purpose)) throw unknownName('purpose', purpose, Object.keys(PURPOSES));

@@ -37,6 +37,7 @@ Purposes:
   chromium  the tests that use a browser
   pandas    the tests that compare frames with pandas
   latex     the example paper
+  machines  the tests on simulated hosts
   test      npm run test:all
   long      npm run test:long`,
     )

@@ -26,6 +26,12 @@ export const TEST_KINDS = {
   cluster: { about: 'dqlite in Docker', needs: ['collect'], alone: true },
   shipped: { about: 'the datasets in data/, and their figures', extra: true },
   database: { about: 'other databases in Docker', needs: ['collect'], alone: true, extra: true },
+  machines: {
+    about: 'studies on simulated hosts and a simulated Mac, as root',
+    needs: ['machines'],
+    alone: true,
+    extra: true,
+  },
   long: { about: 'tests that take hours', needs: ['long'], alone: true, extra: true },
 } as const satisfies Record<string, TestKind>;
 

@@ -14,7 +14,7 @@ export default async function setUpTests(project: TestProject) {
   await execa(process.execPath, [packagePath('src/bootstrap.mjs'), 'build'], { stdio: 'inherit' });
   await installFor(kind);
   const { needs = [] } = describeKind(kind);
-  if (needs.includes('collect') || needs.includes('long'))
+  if (needs.includes('collect') || needs.includes('machines') || needs.includes('long'))
     await (await import('./first-builds.js')).buildImages();
   if (needs.includes('process') || needs.includes('long'))
     await (await import('./first-builds.js')).buildPrograms();

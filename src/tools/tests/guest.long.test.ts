@@ -1,16 +1,19 @@
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
 import { withDataset } from '../../compat/open.js';
 import type { Row } from '../../dataset/schema.js';
 import { ingest } from '../../ingest/ingest.js';
 import { installSystem, makeDisks } from '../testing/guest/disk.js';
 import { startGuest } from '../testing/guest/guest.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
+import { completeRuns, confirmedFaults } from '../testing/small-study.js';
 
 const COLLECT =
   'node toolkit/dist/src/cli/main.js collect nodes.yml disks.yml --trials 1 --duration 5 --retries 0';
+const REPRODUCE = 'node toolkit/dist/src/cli/main.js reproduce small.yml';
 const LEFTOVERS = [
   'docker ps --all --format "{{.Names}}"',
   'docker volume ls --quiet',
@@ -19,12 +22,7 @@ const LEFTOVERS = [
 ].join(' && ');
 
 test('without root, on cgroup v2 with systemd and AppArmor, a fault of each family is confirmed', async (t) => {
-  t.skip(process.arch !== 'x64', 'the guest runs the programs and images of this machine');
-  const folder = temporaryFolder(t);
-  await installSystem(folder);
-  await makeDisks(folder);
-  const guest = await startGuest(folder);
-  t.onTestFinished(guest.stop);
+  const { guest, folder } = await bootGuest(t);
 
   const engine = await guest.run('docker info --format "{{.CgroupDriver}} {{.SecurityOptions}}"');
   assert.match(engine.stdout, /^systemd .*name=apparmor/);
@@ -51,3 +49,32 @@ test('without root, on cgroup v2 with systemd and AppArmor, a fault of each fami
   assert.ok(events.some(({ detail }) => detail === 'network-delay by netem'));
   assert.ok(!evidence.some(({ metric }) => metric === 'memory_kills'), 'with swap, the node survives');
 });
+
+test('without root, on cgroup v2, a small study confirms its faults', async (t) => {
+  const { guest, folder } = await bootGuest(t);
+
+  console.log((await guest.run(`${REPRODUCE} --out study 2>&1`)).stdout);
+  assert.equal((await guest.run(LEFTOVERS)).stdout, '');
+
+  await guest.run('tar -c study/dataset study/figures').pipe(execa('tar', ['-x', '-C', folder]));
+  const runs = await completeRuns(join(folder, 'study/dataset'));
+  assert.deepEqual(confirmedFaults(runs), {
+    'cpu-contention': ['leader'],
+    'cpu-limit': ['leader'],
+    'memory-limit': ['leader'],
+    'network-delay': ['leader'],
+    crash: ['leader'],
+  });
+  for (const run of runs) assert.equal(run.cgroup_version, 2);
+  assert.ok(existsSync(join(folder, 'study/figures/leader-throughput.png')));
+});
+
+async function bootGuest(context: TestContext) {
+  context.skip(process.arch !== 'x64', 'the guest runs the programs and images of this machine');
+  const folder = temporaryFolder(context);
+  await installSystem(folder);
+  await makeDisks(folder);
+  const guest = await startGuest(folder);
+  context.onTestFinished(guest.stop);
+  return { guest, folder };
+}

@@ -15,6 +15,16 @@ const PACKAGES = [
   'systemd-sysv libpam-systemd dbus dbus-user-session apparmor nftables iproute2 procps openssh-server',
   'docker.io docker-cli docker-compose nodejs',
 ].join(' ');
+const TOOLKIT_FILES = [
+  'package.json',
+  'dist',
+  'collect',
+  'node_modules',
+  'docs',
+  'data/README.md',
+  'data/published-2022.csv',
+  'data/recomputed-2022.csv',
+];
 const IMAGE_TARGETS = ['client', 'network-tools'] as const;
 
 /** The options of unshare with which no mount and no process of a command outlives it. */
@@ -58,8 +68,8 @@ export async function makeDisks(folder: string): Promise<void> {
   const home = join(root, 'home/user');
   const toolkit = join(home, 'toolkit');
   mkdirSync(toolkit, { recursive: true });
-  await run('cp', ['-a', 'package.json', 'dist', 'collect', 'node_modules', toolkit], { cwd: packagePath() });
-  for (const scenario of ['nodes.yml', 'disks.yml']) cpSync(join(SCRIPTS, scenario), join(home, scenario));
+  await run('cp', ['-a', '--parents', ...TOOLKIT_FILES, toolkit], { cwd: packagePath() });
+  for (const file of ['nodes.yml', 'disks.yml', 'small.yml']) cpSync(join(SCRIPTS, file), join(home, file));
   await run('chown', ['-R', '1000:1000', home]);
 
   await run('mkfs.ext4', ['-qF', '-E', 'lazy_itable_init=0', '-d', root, join(folder, 'disk'), '16G']);

@@ -1,0 +1,29 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { packagePath } from '../../common/paths.js';
+import { debianMirror } from '../../setup/base-image.js';
+import { thisHost } from '../../setup/host.js';
+import type { Cleanup } from './made-up-runs.js';
+
+const SCRIPT = packagePath('src/tools/testing/second-engine.sh');
+
+/**
+ * Starts Docker 28 or later in a network of its own, and returns the path of its socket. Needs root.
+ * @param images are copied from this machine's engine, because the new one can download nothing
+ */
+export async function startSecondEngine(context: Cleanup, images: readonly string[]): Promise<string> {
+  const host = thisHost();
+  const folder = mkdtempSync(join(tmpdir(), 'engine-'));
+  const runScript = async (action: string, ...args: string[]) => {
+    await execa('sh', [SCRIPT, action, folder, ...args], { env: { PATH: host.path } });
+  };
+  context.onTestFinished(() => runScript('down'));
+  await runScript('download', (await debianMirror(host)) ?? 'http://deb.debian.org/debian');
+  await runScript('up');
+  const socket = join(folder, 'docker.sock');
+  const archive = execa('docker', ['save', ...images], { buffer: { stdout: false } });
+  await archive.pipe('docker', ['-H', `unix://${socket}`, 'load']);
+  return socket;
+}
