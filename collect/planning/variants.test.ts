@@ -81,3 +81,9 @@ test('settings of the client on the command line override those of the scenario'
   assert.throws(() => loadScenario('crash-leader', { polcy: 'lxd' }), /polcy \(did you mean policy\?\)/);
   assert.throws(() => loadScenario('2022/baseline', { policy: 'lxd' }), /has no client settings/);
 });
+
+test('every-fault has hogs on one host only if there are several hosts', () => {
+  const onOneMachine = everyFaultScenarios('compose');
+  const onlyOnHosts = everyFaultScenarios('hosts').filter((name) => !onOneMachine.includes(name));
+  assert.deepEqual(onlyOnHosts, ['cpu-host-follower', 'cpu-host-leader']);
+});

@@ -1,4 +1,5 @@
 import { severityRank } from '../../src/vocabulary/faults.js';
+import { DEFAULT_RUNTIME, type RuntimeName } from '../../src/vocabulary/runtimes.js';
 import type { WorkloadName } from '../../src/vocabulary/workloads.js';
 import type { ClientSettings } from '../model/client-settings.js';
 import { loadScenario, scenarioNames } from '../reading/read-scenario.js';
@@ -40,13 +41,14 @@ export function variantsOf(scenario: Scenario, variation: Variation): Scenario[]
 const MAX_CONFIGURATIONS = 4;
 
 /** Lists the scenarios of --every-fault: those with a fault, the workload `registers` and an open loop, unless they measure a curve. */
-export function everyFaultScenarios(): string[] {
+export function everyFaultScenarios(runtime: RuntimeName = DEFAULT_RUNTIME): string[] {
   const sample = { releases: ['trixie'], trials: 1, durationS: 60, seed: 0 };
   return scenarioNames().filter((name) => {
     if (name.includes('/')) return false; // a scenario in a subfolder belongs to a particular campaign
     const scenario = loadScenario(name);
     const { workload, faults, client } = scenario;
     if (workload !== 'registers') return false;
+    if (runtime !== 'hosts' && faults.some(({ kind }) => kind === 'cpu-contention-host')) return false;
     // leave out a scenario with several targets, such as `pause`, because `pause-leader` and `pause-follower` are kept in its place
     if (faults.length === 0 || faults.some(({ target }) => target.length > 1)) return false;
     // leave out closed loops, whose rate cannot be chosen, and scenarios that repeat a fault with another version of the client

@@ -1,4 +1,4 @@
-import { unknownName } from '../common/errors.js';
+import { UserError, unknownName } from '../common/errors.js';
 import { say } from '../common/say.js';
 import { DEFAULT_RELEASE } from '../vocabulary/releases.js';
 import { RUNTIMES, type RuntimeName } from '../vocabulary/runtimes.js';
@@ -26,7 +26,11 @@ import { addSwap, removeSwap } from './swap.js';
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
   collect: forContainers,
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],
-  process: () => [dqlite, benchmarkSource],
+  process: () => {
+    if (thisHost().platform !== 'linux')
+      throw new UserError('nodes can run as processes only on Linux: use Docker, with --runtime compose');
+    return [dqlite, benchmarkSource];
+  },
   jupyter: () => [jupyter],
   lab: () => [jupyterLab],
   chromium: () => [chromium],

@@ -4,6 +4,7 @@ import { createCampaign } from '../../collect/campaign/create-campaign.js';
 import type { Stacks } from '../../collect/campaign/stacks.js';
 import { type CollectOptions, collect, planOnly } from '../../collect/collect.js';
 import { UserError } from '../common/errors.js';
+import { withOutput } from '../common/output.js';
 import { requireReplaceable } from '../dataset/create.js';
 import { type IngestReport, ingest } from '../ingest/ingest.js';
 import { writtenKeys } from '../ingest/logs/written-keys.js';
@@ -79,6 +80,12 @@ export async function measureOnce(
 /** Returns the runs that `measure` would make, as text. */
 export function describePlan(plan: Plan, { campaign }: Folders): Promise<string> {
   return planOnly({ ...plan, ...COMMON, out: campaign, resume: false, hasFixedScenarios: true });
+}
+
+/** Prints no notes, because `measure` will. @throws UserError if `measure` would refuse the plan on every machine */
+export async function checkPlan(plan: Plan, folders: Folders): Promise<void> {
+  const discard = { write: () => {} };
+  await withOutput({ stdout: discard, stderr: discard }, () => describePlan(plan, folders));
 }
 
 /** Returns the campaign that `measure` would begin. It installs nothing. @throws UserError if a system does not support a run */

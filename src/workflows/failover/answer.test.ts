@@ -277,3 +277,13 @@ test('nor is it asked of an own load without keys', async (context) => {
   );
   assert.equal((await withDataset(folder, (data) => answerOf(data, {}))).passed, true);
 });
+
+test('a fault that the machine cannot inject is listed, and keeps limits from passing', async (context) => {
+  const data = await openDatasetOfLoads(context, { killed: killed() });
+  const leftOut = ['lost-leader/cut-off: this kernel refuses iptables'];
+  const withoutLimits = await answerOf(data, {}, '', undefined, leftOut);
+  assert.match(withoutLimits.text, /Left out, .*\n.*refuses iptables/);
+  const withLimits = await answerOf(data, { maxLost: 0 }, '', undefined, leftOut);
+  assert.match(withLimits.text, /Not passed, .*\n.*refuses iptables/);
+  assert.deepEqual([withoutLimits.passed, withLimits.passed], [true, false]);
+});

@@ -22,12 +22,14 @@ const LEGEND =
 /**
  * @param lastLine ends the tables
  * @param stop why the campaign has stopped before its last run
+ * @param leftOut the faults that the machine cannot inject, with the reasons. Limits cannot pass without them
  */
 export async function answerOf(
   data: Queryable,
   limits: Limits,
   lastLine = '',
   stop?: string,
+  leftOut: readonly string[] = [],
 ): Promise<Answer> {
   const systems = await runsBySystem(data);
   const runs = systems.flatMap((one) => one.runs);
@@ -39,6 +41,9 @@ export async function answerOf(
   const { passed, text } = await judgeLimits(data, limits);
   const untold = unproven.filter((line) => !text.includes(line));
   const advice = await adviceOn(data, runs);
+  const hasLimits = text !== '';
+  const lacksFaults = leftOut.length > 0 && hasLimits;
+  const isIncomplete = Boolean(stop) || lacksFaults;
   return {
     text:
       (await failoverTables(data)) +
@@ -46,7 +51,11 @@ export async function answerOf(
       latenessNote(limits) +
       section('What to try', advice) +
       lastLine +
-      (stop && passed ? '' : text) +
+      (isIncomplete && passed ? '' : text) +
+      section(
+        `${lacksFaults ? 'Not passed' : 'Left out'}, because this machine cannot inject these faults`,
+        leftOut,
+      ) +
       section('Not passed, because these runs lack evidence', untold) +
       section('Not passed, because these systems have no usable run', unmeasured.map(systemWords)) +
       section(
@@ -54,7 +63,7 @@ export async function answerOf(
         invalid.map(({ run_id }) => run_id),
       ) +
       (stop ? `\n${stop}\n` : ''),
-    passed: !stop && passed && unmeasured.length + invalid.length + unproven.length === 0,
+    passed: !isIncomplete && passed && unmeasured.length + invalid.length + unproven.length === 0,
   };
 }
 

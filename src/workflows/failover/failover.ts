@@ -21,6 +21,7 @@ import { readSystems } from '../systems.js';
 import { type Answer, answerOf } from './answer.js';
 import { chosenLosses, chosenOwnFaults, type FaultChoice, intentWords } from './faults.js';
 import { defaultFolder, placeOf, type ResultPaths, resultPaths } from './folder.js';
+import { withInjectableFaults } from './injectable.js';
 
 export interface FailoverOptions {
   out?: string;
@@ -62,8 +63,9 @@ export async function failover(
   const { trials, rate, lateAfterS, name } = plan;
   const request = { systems: names, fingerprints, faults, trials, rate, lateAfterS, name };
   using claim = await claimPlace(placeOf(folder), { request });
+  const { plan: injectablePlan, leftOut } = await withInjectableFaults(plan, paths);
   let stop: CampaignStopped | undefined;
-  await measure(plan, paths, claim).catch((error) => {
+  await measure(injectablePlan, paths, claim).catch((error) => {
     if (!(error instanceof CampaignStopped)) throw error;
     // the run that has left the cluster in this state is the one to look at
     stop = error;
@@ -72,7 +74,7 @@ export async function failover(
   const lastLine =
     options.faults || intent ? '' : `\nNot tried: ${ALL_NODES.join(', ')}. Add --faults all for these too.\n`;
   const answer = await withLateness(paths.dataset, latenessOf(options.limits), (data) =>
-    answerOf(data, options.limits, lastLine, stop?.message),
+    answerOf(data, options.limits, lastLine, stop?.message, leftOut),
   );
   await writeFileWhole(paths.table, answer.text);
   await onAnswer(answer);
