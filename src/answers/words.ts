@@ -43,12 +43,20 @@ export function levelLabel(level: FaultSeverity): string {
   return amount ? `${fraction} (${amount})` : fraction;
 }
 
+const ON_ITS_HOST = 'on its host';
+
+/** Where the CPU hogs of a fault run. */
+export const HOG_PLACES: ReadonlyMap<string, string> = new Map([
+  ['cpu-contention', '(whole host)'],
+  ['cpu-contention-host', ON_ITS_HOST],
+]);
+
 const isHogCount = ({ fault, severity, severity_unit }: FaultSeverity): boolean =>
-  fault === 'cpu-contention' && severity !== null && Boolean(severity_unit?.startsWith('burners'));
+  HOG_PLACES.has(fault) && severity !== null && Boolean(severity_unit?.startsWith('burners'));
 
 /** A fault with its level, as every text and figure names it: `Network delay, 10 ms` or `3 CPU hogs (whole host)`. */
 export function faultLabel(fault: FaultVariant & FaultSeverity): string {
-  if (isHogCount(fault)) return `${levelLabel(fault)} (whole host)`;
+  if (isHogCount(fault)) return `${levelLabel(fault)} ${HOG_PLACES.get(fault.fault)}`;
   return commaList(faultVariantWords(fault), levelLabel(fault));
 }
 
@@ -60,6 +68,12 @@ export function onRole(role: string): string {
     several: 'on several nodes',
   };
   return phrases[role] ?? 'on a node';
+}
+
+/** Returns `Packet loss on a follower` or `3 CPU hogs on the leader’s host`. */
+export function labelOnRole(label: string, role: string): string {
+  if (!label.includes(ON_ITS_HOST)) return `${label} ${onRole(role)}`;
+  return label.replace(ON_ITS_HOST, role === 'several' ? 'on several hosts' : `${onRole(role)}’s host`);
 }
 
 /** Returns a fault with its severity and role: `Freeze of the leader` or `Memory limit, 24 MB, on a follower`. */
@@ -76,6 +90,7 @@ export function faultOnRole(target: FaultOnRole): string {
   if (label.startsWith('Cut off')) return label.replace('Cut off', `Network cut ${ofNode}`);
   // a label with a comma needs a second one: `Network cut, inbound, of the leader`
   if (description?.unavailable) return `${label.replace(/,.*/, '$&,')} ${ofNode}`;
+  if (target.fault === 'cpu-contention-host') return labelOnRole(faultLabel(target), target.target_role);
   if (isHogCount(target)) return faultLabel(target);
   return `${capitalize(faultLabel(target))}${levelLabel(target) && ','} ${onRole(target.target_role)}`;
 }

@@ -3,6 +3,7 @@ import {
   durationWords,
   faultOnRole,
   faultVariantWords,
+  labelOnRole,
   onRole,
   round,
 } from '../../answers/words.js';
@@ -35,10 +36,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
   const systemOf: Namer = (fault) =>
     bySystem(available.means).length > 1 ? systemLabel(fault, available.means, choices) : '';
   const nameOf: Namer = (fault) =>
-    commaList(
-      fault.baseline ? `${labelOf(fault)} ${onRole(roleOf(fault))}` : labelOf(fault),
-      systemOf(fault),
-    );
+    commaList(fault.baseline ? labelOnRole(labelOf(fault), roleOf(fault)) : labelOf(fault), systemOf(fault));
   const hasTrials = drawn.some(({ trials }) => trials.length > 1);
   const trials = hasTrials ? `Geometric means of ${trialCount(drawn)}.` : 'One trial each.';
   const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
@@ -89,7 +87,7 @@ function omissions(
   };
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   return [
-    list('for lack of room', withoutRoom, (fault) => `${faultVariantWords(fault)} ${onRole(roleOf(fault))}`),
+    list('for lack of room', withoutRoom, (fault) => labelOnRole(faultVariantWords(fault), roleOf(fault))),
     list(
       'for lack of a baseline with the same load',
       unusable.filter(({ baseline }) => !baseline),

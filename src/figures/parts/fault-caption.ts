@@ -7,7 +7,7 @@ import {
   someLostWords,
   trialsWordsOf,
 } from '../../answers/impact-words.js';
-import { commaList, isUnclear, levelLabel, onRole } from '../../answers/words.js';
+import { commaList, isUnclear, labelOnRole, levelLabel } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { counted } from '../../common/counted.js';
 import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
@@ -52,11 +52,9 @@ export function faultCaption(
   const hasSystems = bySystem(all).length > 1;
   const hasRoles = ROLES.filter((role) => all.some((item) => roleOf(item) === role)).length > 1;
   const nameOf = (item: Mean | Remark) => {
-    const role =
-      hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault)
-        ? ` ${onRole(roleOf(item))}`
-        : '';
-    return commaList(labelOf(item) + role, hasSystems && systemLabel(item, all, choices));
+    const namesRole = hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault);
+    const label = namesRole ? labelOnRole(labelOf(item), roleOf(item)) : labelOf(item);
+    return commaList(label, hasSystems && systemLabel(item, all, choices));
   };
   const [loss] = outages.toSorted(worstFirst);
   const findings = [

@@ -1,7 +1,7 @@
 import { withThreshold } from '../../answers/disruption-words.js';
 import { formatRatio, ratioUnitOf } from '../../answers/format-ratio.js';
 import { meanTrialsWords } from '../../answers/impact-words.js';
-import { commaList, onRole } from '../../answers/words.js';
+import { commaList, labelOnRole } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
@@ -131,7 +131,7 @@ function fullLabel(item: Mean | Remark, faults: ChosenFaults, labelOf: LabelOf):
   const namesRole = ['leader', 'follower'].includes(roleOf(item)) && hasSeveralRoles(faults);
   return commaList(
     systemName(item, faults),
-    labelOf(item) + (namesRole ? ` ${onRole(item.target_role)}` : ''),
+    namesRole ? labelOnRole(labelOf(item), item.target_role) : labelOf(item),
   );
 }
 

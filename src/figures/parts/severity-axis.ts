@@ -1,6 +1,6 @@
 // The severity of a fault as an x axis.
 
-import { faultVariantWords, round } from '../../answers/words.js';
+import { faultVariantWords, HOG_PLACES, round } from '../../answers/words.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { faultDescription } from '../../vocabulary/faults.js';
 import { type Choices, labelFor } from './choices.js';
@@ -23,8 +23,8 @@ export function severityLevel({ severity, severity_share, severity_unit }: Confi
 export function severityTitle(configuration: Configuration, choices: Choices = {}): string {
   const ownName = labelFor(choices, faultNames(configuration));
   const unit = unitOf(configuration);
-  if (!ownName && configuration.fault === 'cpu-contention' && unit === 'CPU hogs')
-    return 'CPU hogs (whole host)';
+  const hogPlace = HOG_PLACES.get(configuration.fault);
+  if (!ownName && hogPlace && unit === 'CPU hogs') return `${unit} ${hogPlace}`;
   const name = ownName ?? faultVariantWords(configuration);
   return unit ? `${name} (${unit})` : name;
 }

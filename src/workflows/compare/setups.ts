@@ -1,4 +1,4 @@
-import { hostOf } from '../../answers/setup/machines.js';
+import { hostOf, recordedMachines } from '../../answers/setup/machines.js';
 import { describeSystems } from '../../answers/setup/systems.js';
 import { listNumbers, listValues, type Run } from '../../answers/setup/values.js';
 import type { Side } from './sides.js';
@@ -22,14 +22,22 @@ export function setupOf({ name, runs: measured }: Side, allRuns: readonly Run[])
   const counts = listNumbers(
     (withRatio.length > 0 ? withRatio : configurations).map(({ rows }) => rows.length),
   );
-  const withMachine = runs.filter((run) => run.host_cpu_model);
+  const withMachine = runs.filter((run) => run.host_cpu_model || run.machines);
   return {
     name,
     system: describeSystems(runs)['Database'] ?? '',
     hardware: listValues(runs, hostOf),
     trials: `${counts} ${counts === '1' ? 'trial' : 'trials'}`,
-    machines: new Set(withMachine.map((run) => [run.host, run.host_cpu_model, run.host_cpus].join())),
+    machines: new Set(withMachine.map(machineKey)),
   };
+}
+
+function machineKey(run: Run): string {
+  const machines = run.machines ? recordedMachines(run) : [run];
+  return machines
+    .map(({ host, host_cpu_model, host_cpus }) => [host, host_cpu_model, host_cpus].join())
+    .sort()
+    .join('\n');
 }
 
 /** False if the machine of a side is not known. */
