@@ -15,6 +15,7 @@ import {
   writeCampaign,
 } from './campaign/campaign.js';
 import { createCampaign } from './campaign/create-campaign.js';
+import { needsOverlay } from './campaign/machines.js';
 import type { CollectOptions } from './campaign/options.js';
 import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
 import { whyNotResumable } from './campaign/resume.js';
@@ -63,6 +64,7 @@ export async function collect(
   const cutsPower = campaign.runs.some(({ faults }) => faults.some(({ kind }) => kind === 'power-cut'));
   const runtimeOptions = {
     hosts,
+    hasOverlay: needsOverlay(campaign),
     network,
     builds: campaign.builds,
     stacks,

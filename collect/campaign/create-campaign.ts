@@ -5,7 +5,7 @@ import { DEFAULT_RUNTIME } from '../../src/vocabulary/runtimes.js';
 import { readOwnBuilds } from '../image/own-build.js';
 import { scenarioClientSchema } from '../model/client-settings.js';
 import type { PlannedRun } from '../model/planned-run.js';
-import type { Runtime } from '../model/runtime.js';
+import type { Runtime, RuntimeOptions } from '../model/runtime.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
 import { obstaclesOf } from '../planning/obstacles.js';
 import { takePart } from '../planning/part.js';
@@ -39,7 +39,7 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
   // Trials that --after adds must count as a new session. A session is identified by its campaign and seed, so change the seed
   const seed = options.seed + Math.max(0, ...after.flat().map(({ block }) => block));
   const until = options.until && createUntil(options.until.reach, options.trials, options.until.most);
-  const builds = await readOwnBuilds(options.builds, runtime);
+  const builds = await readOwnBuilds(options.builds);
   const releases = releasesOf(options, Object.keys(builds), Object.keys(stacks));
   const descriptions = Object.values(stacks).map(({ description }) => description);
   const running = Object.values(stacks).find(({ description }) => description.cluster);
@@ -54,7 +54,7 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     await options.setUp(withDebianReleases({ runtime, releases, workloads }, { ...builds, ...stacks }));
     // a stack's usual way to lose writes, a cut from the peers, has no scenario outside of lost-leader/
     const candidates = [
-      ...everyFaultScenarios(),
+      ...everyFaultScenarios(runtime),
       ...(descriptions.length > 0 ? ['lost-leader/cut-off-from-peers'] : []),
     ];
     const { scenarios, refused } = await runnableScenarios(candidates, runtime, options.hosts);
@@ -148,13 +148,35 @@ function possibleRuns(runs: readonly PlannedRun[], leavesOut: boolean): PlannedR
 }
 
 /** Returns the scenarios that a runtime can run on this machine. `refused` says why each other scenario cannot run. */
-export async function runnableScenarios(names: readonly string[], runtime: Runtime['name'], hosts?: string) {
-  const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, say, { hosts });
-  const sample = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
+export function runnableScenarios(names: readonly string[], runtime: Runtime['name'], hosts?: string) {
+  return withTrialRuntime(runtime, { hosts }, (instance) => scenariosRunnableBy(instance, names));
+}
+
+/** Opens a runtime only to ask what it can do. */
+export async function withTrialRuntime<T>(
+  name: Runtime['name'],
+  options: RuntimeOptions,
+  ask: (runtime: Runtime) => Promise<T>,
+): Promise<T> {
+  const runtime = RUNTIME_KINDS[name].open(`trial-${process.pid}`, say, options);
+  try {
+    return await ask(runtime);
+  } finally {
+    await runtime.close?.();
+  }
+}
+
+export async function scenariosRunnableBy(runtime: Runtime, names: readonly string[]) {
+  const sample = {
+    releases: RUNTIME_KINDS[runtime.name].releases(undefined),
+    trials: 1,
+    durationS: 60,
+    seed: 0,
+  };
   const result = { scenarios: [] as string[], refused: [] as string[] };
   for (const name of names) {
     const runs = planCampaign({ ...sample, scenarios: [loadScenario(name)] });
-    const reasons = await runtimeObstacles(runs, instance);
+    const reasons = await runtimeObstacles(runs, runtime);
     if (reasons.length === 0) result.scenarios.push(name);
     else result.refused.push(`${name}: ${reasons.map((reason) => reason.trim()).join('; ')}`);
   }

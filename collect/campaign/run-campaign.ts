@@ -20,7 +20,7 @@ import { makeRun, type RunOptions } from '../run/run.js';
 import { planForTry, readCapacity, whyUncertain } from './calibration.js';
 import { type Campaign, CampaignStopped, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
-import { hostFacts } from './host-facts.js';
+import { machineColumns, resourcesOf } from './machines.js';
 import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
 import { runStudy } from './run-study.js';
@@ -52,7 +52,7 @@ export interface CampaignRunOptions {
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
 export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
-  const { runtime, machine, retries, progress, signal } = options;
+  const { runtime, retries, progress, signal } = options;
   const { until } = campaign;
   const { captures } = campaignPaths(folder);
   const cleanUp = async () => {
@@ -75,15 +75,18 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   const reasons = await runtimeObstacles([...campaign.runs, ...faultsOfStudy(campaign)], runtime);
   if (reasons.length > 0) throw new UserError(`this machine cannot run the campaign:\n${reasons.join('\n')}`);
 
+  const remoteMachines = (await runtime.remoteMachines?.()) ?? [];
+  const machine = resourcesOf(options.machine, remoteMachines);
+
   await options.beforeFirstRun?.();
   await mkdir(captures, { recursive: true });
   const unfinished = (await readdir(captures)).filter((name) => name.endsWith('.tmp'));
   for (const name of unfinished) await rm(join(captures, name), { recursive: true });
 
   const provenanceOf = ({ release, workload }: PlannedRun) => provenance.get(`${release} ${workload}`)!;
-  if (campaign.study) await runStudy(campaign, campaign.study, folder, { ...options, provenanceOf });
+  if (campaign.study)
+    await runStudy(campaign, campaign.study, folder, { ...options, machine, remoteMachines, provenanceOf });
 
-  const host = hostFacts();
   const capturedRuns: CapturedRun[] = [];
   let made = 0;
   progress.begin(campaign.runs);
@@ -149,7 +152,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         ...plannedColumns(run, campaign),
         ...findingColumns,
         status_reason: findingColumns.status_reason ?? uncertainty ?? null,
-        ...host,
+        ...machineColumns(run, remoteMachines),
         offered_per_s: load?.ratePerS ?? null,
         capacity_per_s: capacity,
         // whether the IP address of a node disappears when the node exits

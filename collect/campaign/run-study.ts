@@ -7,9 +7,10 @@ import { UserError } from '../../src/common/errors.js';
 import { writeFileWhole } from '../../src/common/files.js';
 import { createRandom } from '../../src/common/random.js';
 import type { PlannedRun } from '../model/planned-run.js';
-import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
+import type { MachineFacts, Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { localMachine, type Machine } from '../observe/machine.js';
+import { whyNoSwap } from '../runtimes/parts/swap.js';
 import { writeCaptures } from '../study/capture.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
 import { countClusters, type Study, settingsOf } from '../study/settings.js';
@@ -17,7 +18,7 @@ import { ClusterSlots, findUsualUse, makeTrial, slicedSettings, type TrialOption
 import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
 import { expectedDurationS, formatDuration, type Progress } from './progress.js';
-import { studyColumns } from './study-columns.js';
+import { faultsOfStudy, studyColumns } from './study-columns.js';
 import { TimeLeft } from './study-size.js';
 
 /** For a study of 0.5.0, which did not record what a cluster uses. */
@@ -27,6 +28,8 @@ interface StudyRunOptions {
   readonly runtime: Runtime;
   /** Default: this one. */
   readonly machine?: Machine;
+  /** Default: none. */
+  readonly remoteMachines?: readonly MachineFacts[];
   readonly retries: number;
   readonly progress: Pick<Progress, 'note' | 'status'>;
   readonly signal: AbortSignal;
@@ -77,6 +80,7 @@ export async function runStudy(
   const missing = systems
     .flatMap((system) => missingTrials(system, context))
     .sort((a, b) => a.trial - b.trial);
+  if (missing.length > 0) requireSwap(campaign, options.remoteMachines ?? []);
   const wholeRuns = campaign.runs.filter(({ run_id }) => !existsSync(join(captures, run_id)));
   const wholeRunsS = expectedDurationS(wholeRuns);
   const estimates = new Map(
@@ -96,6 +100,13 @@ export async function runStudy(
   } finally {
     await context.slots.end();
   }
+}
+
+/** A host that has restarted may have lost the swap that the study began with. Its nodes would then be killed, and not slowed. */
+function requireSwap(campaign: Campaign, machines: readonly MachineFacts[]): void {
+  const faults = faultsOfStudy(campaign).flatMap((run) => run.faults);
+  const problem = faults.some(({ kind }) => kind === 'memory-limit') && whyNoSwap(machines);
+  if (problem) throw new UserError(`the study has memory limits, but ${problem}\n${RESUME_ADVICE}`);
 }
 
 export const systemsOf = ({ runs }: Campaign): PlannedRun[] => [
@@ -152,7 +163,11 @@ async function makeWithRetries(planned: PlannedTrial, context: Context, reportin
         );
       progress.note(`trying trial ${planned.trial} again: ${message}`);
       await slots.end();
-      await runtime.removeLeftovers();
+      await runtime.removeLeftovers().catch((cause) => {
+        throw new UserError(`${rethrowBugs(cause).message}\nAll finished trials are kept. ${RESUME_ADVICE}`, {
+          cause,
+        });
+      });
     }
   }
 }
@@ -195,7 +210,7 @@ async function makeAndStore(
     stepStartMs = Date.now();
     const outcomes = await makeTrial(jobs, options);
     const rows = await writeCaptures(outcomes, scratch, (one) =>
-      studyColumns(one, { ...system, trial }, campaign, provenanceOf(system)),
+      studyColumns(one, { ...system, trial }, campaign, provenanceOf(system), context.remoteMachines ?? []),
     );
     await rm(ofClusters, { recursive: true });
     await writeCampaign(campaign, folder); // it now has the amounts of the limits

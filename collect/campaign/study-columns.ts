@@ -1,14 +1,14 @@
 import { CONTROL_FAULT, FAULTS } from '../../src/vocabulary/faults.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
-import type { RuntimeProvenance } from '../model/runtime.js';
+import type { MachineFacts, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import type { KnownColumns } from '../study/capture.js';
 import { clientSettingsOf, type Design } from '../study/design.js';
 import type { Outcome } from '../study/measure-clusters.js';
 import { designOf, type Setting, settingsOf } from '../study/settings.js';
 import type { Campaign } from './campaign.js';
-import { hostFacts } from './host-facts.js';
+import { machineColumns } from './machines.js';
 import { plannedColumns } from './planned-columns.js';
 
 /** Describes a trial of a setting as a run, whose fault lasts throughout. A trial of the study is a block. */
@@ -17,6 +17,7 @@ export function studyColumns(
   system: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
   campaign: Campaign,
   provenance: RuntimeProvenance,
+  remoteMachines: readonly MachineFacts[],
 ): KnownColumns {
   const design = designOf(campaign.study ?? {});
   const planned = plannedRunOf(setting, severity, system, design);
@@ -24,7 +25,7 @@ export function studyColumns(
     ...provenance,
     ...plannedColumns(planned, campaign),
     ...(setting.scenario === CONTROL_FAULT && { fault: CONTROL_FAULT }),
-    ...hostFacts(),
+    ...machineColumns(planned, remoteMachines),
     position: null,
     return_at_s: null,
     offered_per_s: null,

@@ -1,41 +1,82 @@
+import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { createContainer } from '../docker/containers.js';
 import type { CpuHogs } from '../model/cluster.js';
-import { cgroupUsage } from '../observe/cgroup.js';
+import type { Node } from '../model/node.js';
+import type { CgroupFolders } from '../observe/cgroup.js';
 import type { Machine } from './machine.js';
 
-/** Starts CPU hogs in containers, as in the 2022 evaluation. Each container has the CPU weight of a node, and is frozen at first. */
+interface HogPlace {
+  readonly nodes: readonly Node[];
+  readonly machineOf: (node: Node) => Machine;
+  readonly image: string;
+  readonly label: string;
+}
+
+interface Hog {
+  readonly machine: Machine;
+  readonly id: string;
+  readonly pid: number;
+  readonly group: CgroupFolders;
+}
+
+/**
+ * Starts frozen CPU hogs in containers. As in the 2022 evaluation, each has the CPU weight of a node. The target is not known yet, so every
+ * machine with a node gets `count` hogs, and only those on the target's machine are run.
+ */
 export async function containerCpuHogs(
   count: number,
   cpu: number | string | undefined,
-  { machine, image, label }: { machine: Machine; image: string; label: string },
+  place: HogPlace,
 ): Promise<CpuHogs> {
-  const { engine } = machine;
-  const start = async () => {
-    const id = await createContainer(engine, label, {
-      Image: image,
-      Entrypoint: ['sh', '-c', 'while :; do :; done'],
-      // CPU hogs need no network of their own, and creating networks would double the time to start
-      HostConfig: { NetworkMode: 'host', CpusetCpus: cpu?.toString() },
-    });
-    await engine.call('POST', `/containers/${id}/start`);
-    const { State } = await engine.call<{ State: { Pid: number } }>('GET', `/containers/${id}/json`);
-    const group = await machine.groupOf(State.Pid);
-    if (!group) throw new Error('a CPU hog has ended at its start');
-    await machine.cgroups.freeze(group, true);
-    return { id, group };
-  };
-  const hogs = await Promise.all(Array.from({ length: count }, start));
-  const freeze = async (frozen: boolean) => {
-    await Promise.all(hogs.map(({ group }) => machine.cgroups.freeze(group, frozen)));
-  };
+  const machines = [...new Set(place.nodes.map(place.machineOf))];
+  const startOnEachMachine = () => allOrFirstError(machines.map((machine) => startHog(machine, cpu, place)));
+  const copiesOfEachHog = await allOrFirstError(Array.from({ length: count }, startOnEachMachine));
+  const all = copiesOfEachHog.flat();
+  let running: Hog[] = [];
   return {
-    run: () => freeze(false),
-    pause: () => freeze(true),
-    cpuNs: async () => hogs.map(({ group }) => Number(cgroupUsage(group)?.cpu_ns ?? 0n)),
+    run(target) {
+      running = all.filter(({ machine }) => machine === place.machineOf(target));
+      return freeze(running, false);
+    },
+    pause: () => freeze(running, true),
+    cpuNs: () => Promise.all(copiesOfEachHog.map(totalCpuNs)),
     async end() {
-      // thaw first, because a frozen container cannot be killed
-      await freeze(false);
-      await Promise.all(hogs.map(({ id }) => engine.call('DELETE', `/containers/${id}?force=1&v=1`)));
+      await allOrFirstError(all.map(removeHog));
     },
   };
+}
+
+async function startHog(
+  machine: Machine,
+  cpu: number | string | undefined,
+  { image, label }: HogPlace,
+): Promise<Hog> {
+  const { engine } = machine;
+  const id = await createContainer(engine, label, {
+    Image: image,
+    Entrypoint: ['sh', '-c', 'while :; do :; done'],
+    // CPU hogs need no network of their own, and creating networks would double the time to start
+    HostConfig: { NetworkMode: 'host', CpusetCpus: cpu?.toString() },
+  });
+  await engine.call('POST', `/containers/${id}/start`);
+  const { State } = await engine.call<{ State: { Pid: number } }>('GET', `/containers/${id}/json`);
+  const group = await machine.groupOf(State.Pid);
+  if (!group) throw new Error('a CPU hog has ended at its start');
+  await machine.cgroups.freeze(group, true);
+  return { machine, id, pid: State.Pid, group };
+}
+
+async function freeze(hogs: readonly Hog[], frozen: boolean): Promise<void> {
+  await Promise.all(hogs.map(({ machine, group }) => machine.cgroups.freeze(group, frozen)));
+}
+
+async function totalCpuNs(hogs: readonly Hog[]): Promise<number> {
+  const usages = await Promise.all(hogs.map(({ machine, id, pid, group }) => machine.usage(id, pid, group)));
+  return usages.reduce((sum, usage) => sum + Number(usage?.cpu_ns ?? 0n), 0);
+}
+
+async function removeHog({ machine, id, group }: Hog): Promise<void> {
+  // a frozen container cannot be killed
+  await machine.cgroups.freeze(group, false);
+  await machine.engine.call('DELETE', `/containers/${id}?force=1`);
 }

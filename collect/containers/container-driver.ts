@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { copyOut } from '../docker/containers.js';
 import type { DriverProcess } from '../model/cluster.js';
 import { addressOf, CLIENT_NODE, type Node } from '../model/node.js';
+import { convertDriverTimes } from '../observe/host-clock.js';
 import type { Containers } from './containers.js';
 
 /** Where a client writes its files, in its container. */
@@ -31,14 +32,16 @@ export function containerDriver(
     attach() {
       // with `detached`, Ctrl-C reaches only this program. If the container is gone, `exit` tells
       const options = { detached: true, reject: false, buffer: false, stderr: 'ignore' } as const;
-      return execa('docker', ['attach', '--sig-proxy=false', containers.of(node).id], options);
+      const { machine, id } = containers.of(node);
+      return execa('docker', [...machine.engine.cliOptions, 'attach', '--sig-proxy=false', id], options);
     },
     async copyOutput(folder) {
       const { machine, id } = containers.of(node);
       const output = isClient ? CLIENT_OUTPUT : `/tmp/dqlite-benchmark/${addressOf(node)}/results`;
       await copyOut(machine.engine, id, output, folder);
+      if (!machine.remote) return;
       const filesWithTimes = isClient ? ['client.json'] : await readdir(folder);
-      for (const name of filesWithTimes) await machine.convertTimes?.(join(folder, name));
+      for (const name of filesWithTimes) await convertDriverTimes(join(folder, name), machine.remote.clock);
     },
   };
 }

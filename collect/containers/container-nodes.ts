@@ -3,7 +3,7 @@ import { openTraceShell } from '../docker/network-shell.js';
 import { LimitRemoved, type Nodes } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
-import { diskLimitIn, diskOfNode } from '../observe/disk.js';
+import { diskLimitIn, diskOfVolume } from '../observe/disk.js';
 import type { Cgroups } from './cgroups.js';
 import { containerCpuHogs } from './container-cpu-hogs.js';
 import { type Containers, EXIT_TIMEOUT_MS } from './containers.js';
@@ -25,9 +25,14 @@ interface ContainerNodesOptions {
 /** Starts, ends, limits and observes nodes in containers. It needs nothing of their images, not even a shell. */
 export function containerNodes(containers: Containers, options: ContainerNodesOptions): Nodes {
   const { nodes, disks, label } = options;
-  const infoOf = (node: Node) => containers.of(node).machine.info;
-  const diskFor = (node: Node) => diskOfNode(disks?.volumes.get(node.name), infoOf(node).DockerRootDir);
-  const toLocalMs = (node: Node, ms: number) => containers.of(node).machine.toLocalMs?.(ms) ?? ms;
+  const machineOf = (node: Node) => containers.of(node).machine;
+  const diskFor = (node: Node) => {
+    const volume = disks?.volumes.get(node.name);
+    return volume
+      ? machineOf(node).read((read) => diskOfVolume(volume, read))
+      : machineOf(node).containerDisk();
+  };
+  const toLocalMs = (node: Node, ms: number) => machineOf(node).remote?.clock.toLocalMs(ms) ?? ms;
   /** A node that has ended has no control group, and so no limits. */
   const change = async (node: Node, action: (cgroups: Cgroups, group: CgroupFolders) => Promise<void>) => {
     const { machine, group } = containers.of(node);
@@ -89,7 +94,7 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
       else frozenNodes.delete(node.name);
       return change(node, (cgroups, group) => cgroups.freeze(group, frozen));
     },
-    pin: (node, cpu) => change(node, (cgroups, group) => cgroups.pin(group, cpu, infoOf(node).NCPU)),
+    pin: (node, cpu) => change(node, (cgroups, group) => cgroups.pin(group, cpu, machineOf(node).info.NCPU)),
     limitCpu(node, cpus, periodMs) {
       if (cpus === null) throttledNodes.delete(node.name);
       else throttledNodes.add(node.name);
@@ -98,11 +103,14 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     limitMemory: (node, bytes) =>
       changeLimit(node, 'memory', (cgroups, group) => cgroups.limitMemory(group, bytes)),
     limitDisk: (node, bytesPerS) =>
-      change(node, (cgroups, group) => cgroups.limitDisk(group, diskFor(node), bytesPerS)),
+      change(node, async (cgroups, group) => cgroups.limitDisk(group, await diskFor(node), bytesPerS)),
     async diskLimit(node) {
-      const { group } = containers.of(node);
-      return group ? diskLimitIn(group('blkio'), diskFor(node)) : null;
+      const { machine, group } = containers.of(node);
+      if (!group) return null;
+      const disk = await diskFor(node);
+      return machine.read((read) => diskLimitIn(group('blkio'), disk, read));
     },
+    readKernelFile: (node, path) => machineOf(node).read((read) => read(path)),
     async networkShell(node) {
       const { machine, id, pid } = containers.of(node);
       const shell = await machine.networkShell(id);
@@ -111,13 +119,14 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     },
     traceShell(node) {
       const { machine, id } = containers.of(node);
-      return openTraceShell(id, options.toolsImage, label, machine.engine.cpus);
+      return openTraceShell(machine.engine, id, options.toolsImage, label);
     },
     ...diskControls(disks),
     usage: () => containers.usage(),
     startCpuHogs: (count, cpu) =>
       containerCpuHogs(count, cpu, {
-        machine: containers.of(nodes[0]!).machine,
+        nodes,
+        machineOf,
         image: options.hogImage,
         label,
       }),

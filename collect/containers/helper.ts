@@ -3,7 +3,7 @@ import { openShell, quoted, type Shell } from '../docker/network-shell.js';
 import type { EndingSignal } from '../model/cluster.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
 
-const HELPER_OPTIONS = [
+export const HELPER_OPTIONS = [
   ...['--pid', 'host', '--cgroupns', 'host', '-v', '/sys/fs/cgroup:/sys/fs/cgroup'],
   // AppArmor lets a container signal only those that have the same profile
   ...['--security-opt', 'apparmor=unconfined', '--security-opt', 'label=disable'],

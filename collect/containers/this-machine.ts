@@ -1,7 +1,9 @@
+import { readIfThere } from '../../src/common/read-if-there.js';
 import type { Engine } from '../docker/api.js';
 import { openNetworkShell } from '../docker/network-shell.js';
 import { cgroupOf, cgroupUsage, cgroupVersion, networkUsage } from '../observe/cgroup.js';
 import { nowNs } from '../observe/clock.js';
+import { diskOf } from '../observe/disk.js';
 import { Cgroups } from './cgroups.js';
 import { openHelperShell } from './helper.js';
 import type { EngineInfo, Machine } from './machine.js';
@@ -22,9 +24,12 @@ export async function thisMachine(
     '--entrypoint',
     '',
   ]);
+  const info = await engine.call<EngineInfo>('GET', '/info');
   return {
     engine,
-    info: await engine.call<EngineInfo>('GET', '/info'),
+    info,
+    read: async (parse) => parse(readIfThere),
+    containerDisk: async () => diskOf(info.DockerRootDir),
     groupOf: async (pid) => cgroupOf(pid),
     async usage(node, pid, group) {
       const time_ns = nowNs();
@@ -33,6 +38,6 @@ export async function thisMachine(
     },
     run: runBuffered,
     cgroups: new Cgroups(runBuffered, cgroupVersion),
-    networkShell: (container) => openNetworkShell(container, images.tools, label, engine.cpus),
+    networkShell: (container) => openNetworkShell(engine, container, images.tools, label),
   };
 }

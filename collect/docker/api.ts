@@ -19,10 +19,12 @@ export class Engine {
   /**
    * @param findSocketPath is called once, before the first request
    * @param host the name of the host that has the engine, if that is not this machine
+   * @param cliOptions make the command `docker` use this engine. Without any, it follows the user's context
    */
   constructor(
     private readonly findSocketPath: () => Promise<string>,
     private readonly host?: string,
+    readonly cliOptions: readonly string[] = [],
   ) {}
 
   async call<T = unknown>(method: string, path: string, body?: unknown): Promise<T> {
@@ -115,6 +117,6 @@ async function findSocket(): Promise<string> {
   const host = process.env['DOCKER_HOST'] || (await hostOfContext()) || 'unix:///var/run/docker.sock';
   if (host.startsWith('unix://')) return host.slice('unix://'.length);
   throw new UserError(
-    `the Docker engine is at ${host}, but faults need an engine on this machine (unix://…): unset DOCKER_HOST, or choose a local engine (docker context use)`,
+    `the Docker engine is at ${host}, but faults need an engine on this machine (unix://…): unset DOCKER_HOST, or choose a local engine (docker context use). For nodes on other machines, then add --hosts FILE`,
   );
 }

@@ -10,6 +10,14 @@ interface ContainerSummary {
   Labels: Record<string, string>;
 }
 
+export const CAMPAIGN_LABEL = 'dqlite-reliability.campaign';
+
+/** Each job is a campaign to Docker, so that it is removed by itself. The name of a user's campaign has no underscore. */
+export function placeOfJob(campaign: string, job = 0): { campaign: string; label: string } {
+  const name = job === 0 ? campaign : `${campaign}_job${job}`;
+  return { campaign: name, label: `${CAMPAIGN_LABEL}=${name}` };
+}
+
 export const labelFilter = (label: string) => encodeURIComponent(JSON.stringify({ label: [label] }));
 
 /** Lists the containers that have the given label, written as `name=value`. */

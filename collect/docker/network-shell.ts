@@ -1,34 +1,35 @@
 import { execa } from 'execa';
 import type { NetworkShell, TraceShell } from '../model/cluster.js';
+import type { Engine } from './api.js';
 
 /**
  * Opens a shell in a container's network namespace. The shell runs in a second container, which has the network tools. All commands share
  * the shell, because starting one for each command would take too long.
  */
 export function openNetworkShell(
+  { cpus, cliOptions }: Engine,
   container: string,
   image: string,
   label: string,
-  cpus?: string,
 ): Promise<NetworkShell> {
   const options = ['--network', `container:${container}`, '--cap-add', 'NET_ADMIN', '--label', label];
   // the shell gets the largest CPU weight, so that nfq-delay, which runs in it, delays packets precisely even if the host is busy
   options.push('--cpu-shares', '262144');
   if (cpus) options.push('--cpuset-cpus', cpus);
-  return openShell('docker', ['run', '--rm', '-i', ...options, image, 'sh']);
+  return openShell('docker', [...cliOptions, 'run', '--rm', '-i', ...options, image, 'sh']);
 }
 
 /** Opens a shell that can see and trace the processes of a container. The shell runs in a second container. */
 export async function openTraceShell(
+  { cpus, cliOptions }: Engine,
   container: string,
   image: string,
   label: string,
-  cpus?: string,
 ): Promise<TraceShell> {
   const options = ['--network', 'none', '--pid', `container:${container}`, '--cap-add', 'SYS_PTRACE'];
   options.push('--label', label, '--tmpfs', '/trace');
   if (cpus) options.push('--cpuset-cpus', cpus);
-  const shell = await openShell('docker', ['run', '--rm', '-i', ...options, image, 'sh']);
+  const shell = await openShell('docker', [...cliOptions, 'run', '--rm', '-i', ...options, image, 'sh']);
   return {
     ...shell,
     folder: '/trace',

@@ -1,6 +1,7 @@
 import { usageOf } from '../model/cluster.js';
 import type { NodeUsage } from '../model/node.js';
 import type { Fault, Measurement } from './parts/fault.js';
+import { readOnEachMachine } from './parts/kernel-file.js';
 import { describeSwap } from './parts/swap-devices.js';
 
 const MIB = 2 ** 20;
@@ -16,12 +17,15 @@ export default {
   async prepare({ cluster, severity }) {
     const limitBytes = Math.round((severity * MIB) / PAGE_BYTES) * PAGE_BYTES;
     let atInjection: NodeUsage | undefined;
+    const swapTableOf = await readOnEachMachine(cluster, '/proc/swaps');
+    let swap = '';
     return {
       async inject(node) {
+        swap = describeSwap(swapTableOf(node));
         atInjection = await usageOf(cluster, node);
         await cluster.limitMemory(node, limitBytes);
       },
-      describeInjection: () => describeSwap(cluster),
+      describeInjection: () => swap,
       async measure(node) {
         const common = { node: node.name, before: null, threshold: 1 };
         const { running, killedForMemory } = await cluster.state(node);

@@ -48,7 +48,7 @@ async function injected(
   const cluster = {
     nodes,
     state: async () => ({ running: true }),
-    networkShell: (node: Node) => openNetworkShell(node.name, IMAGE, LABEL),
+    networkShell: (node: Node) => openNetworkShell(localEngine(), node.name, IMAGE, LABEL),
   } as unknown as Cluster;
   const setting = { cluster, severity } as unknown as FaultContext;
   const injection = await MECHANICS[kind].prepare(setting);

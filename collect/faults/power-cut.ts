@@ -1,11 +1,11 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
-import { readIfThere } from '../../src/common/read-if-there.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import { writeBackWords } from '../../src/vocabulary/restarts.js';
 import { runningNodes } from '../model/cluster.js';
 import { TEST_BYTES, type TestBytes } from '../model/disks.js';
 import type { Node } from '../model/node.js';
 import type { Fault, Measurement } from './parts/fault.js';
+import { readOnEachMachine } from './parts/kernel-file.js';
 
 /**
  * Cuts the power of all nodes at once: freezes them, stops their file systems, and only then kills them, so that nothing reaches a disk at
@@ -21,6 +21,7 @@ export default {
     // a cluster in use has had its tables on disk for long. Without this, the cut would take the whole set-up with it
     await Promise.all(disks.map((one) => one.sync()));
     const syncedAtMs = Date.now();
+    const writeBackDelayOf = await readOnEachMachine(cluster, '/proc/sys/vm/dirty_expire_centisecs');
     let hit: readonly Node[] = [];
     let testBytes: Promise<TestBytes[]> = Promise.resolve([]);
     let survivor: Promise<string | undefined> | undefined;
@@ -48,7 +49,7 @@ export default {
         survivor = undefined;
       },
       describeInjection() {
-        const centiseconds = readIfThere('/proc/sys/vm/dirty_expire_centisecs');
+        const [centiseconds] = cluster.nodes.map(writeBackDelayOf);
         return centiseconds ? writeBackWords(Number(centiseconds) / 100) : '';
       },
       async measure({ name }) {

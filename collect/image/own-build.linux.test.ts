@@ -20,12 +20,9 @@ test('a build is identified by its sources, not by the output of builds or by it
   await assert.rejects(packUnchangedBuild(one!), /one has changed since the campaign was planned/);
 });
 
-test('a folder without a dqlite is refused, and so is the runtime hosts', async (t) => {
+test('a folder without a dqlite is refused', async (t) => {
   const mine = temporaryFolder(t);
-  await assert.rejects(
-    readOwnBuilds({ mine }, 'compose'),
-    /your own build: expected a source tree of dqlite/,
-  );
+  await assert.rejects(readOwnBuilds({ mine }), /your own build: expected a source tree of dqlite/);
   writeFileSync(join(mine, 'libdqlite0.deb'), '');
-  await assert.rejects(readOwnBuilds({ mine }, 'hosts'), /expected --runtime compose or process/);
+  assert.equal((await readOwnBuilds({ mine }))['mine']?.path, mine);
 });

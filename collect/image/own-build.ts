@@ -4,7 +4,6 @@ import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
-import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 import type { OwnBuild } from '../model/runtime.js';
 
 export async function readOwnBuild(folder: string): Promise<OwnBuild> {
@@ -18,12 +17,11 @@ export async function readOwnBuild(folder: string): Promise<OwnBuild> {
   return { path, content: digestOf(await packFolder(path)) };
 }
 
-/** @throws UserError if a folder has no dqlite, or if the runtime is `hosts`, which supports only Debian's releases */
-export async function readOwnBuilds(folders: Readonly<Record<string, string>> = {}, runtime: RuntimeName) {
+/** @throws UserError if a folder has no dqlite */
+export async function readOwnBuilds(folders: Readonly<Record<string, string>> = {}) {
   const builds: Record<string, OwnBuild> = {};
   for (const [name, folder] of Object.entries(folders)) builds[name] = await readOwnBuild(folder);
-  if (runtime !== 'hosts' || Object.keys(builds).length === 0) return builds;
-  throw new UserError('--build: expected --runtime compose or process, received hosts');
+  return builds;
 }
 
 /** Packs what a build needs as a tar. @throws UserError if the files have changed since the plan was made */
@@ -43,7 +41,15 @@ async function packFolder(path: string): Promise<Buffer> {
   const sources = ['--transform=s,^\\.,source,S', '-C', path, '.'];
   const script = ['-C', packagePath('collect', 'image'), 'build-dqlite.sh', 'own.Dockerfile'];
   const args = ['-c', '--exclude-vcs', ...excludes, ...reproducibleArgs, ...sources, ...script];
-  return Buffer.from((await execa('tar', args, { encoding: 'buffer' })).stdout);
+  // the tar of macOS lacks these options
+  const gnuTar = process.platform === 'darwin' ? 'gtar' : 'tar';
+  const { stdout } = await execa(gnuTar, args, { encoding: 'buffer' }).catch((error) => {
+    if (error.code !== 'ENOENT') throw error;
+    throw new UserError(
+      `your own build needs GNU tar, but ${gnuTar} was not found. On macOS: brew install gnu-tar`,
+    );
+  });
+  return Buffer.from(stdout);
 }
 
 const digestOf = (tar: Buffer) => createHash('sha256').update(tar).digest('hex').slice(0, 16);

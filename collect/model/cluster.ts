@@ -45,7 +45,8 @@ export interface NetworkShell {
 
 /** CPU hogs start out paused, so that `run` takes effect at once. */
 export interface CpuHogs {
-  run(): Promise<void>;
+  /** Runs them on the machine of a node. */
+  run(target: Node): Promise<void>;
   pause(): Promise<void>;
   cpuNs(): Promise<readonly number[]>;
   end(): Promise<void>;
@@ -137,6 +138,8 @@ export interface Nodes {
   diskLimit(node: Node): Promise<number | null>;
   /** Starts paused CPU hogs. If possible, each has the CPU weight of a node. With `cpu`, they are all pinned to that core. */
   startCpuHogs(count: number, cpu?: number | string): Promise<CpuHogs>;
+  /** Reads a file in /proc or /sys of a node's machine. Default: the nodes run on this machine. */
+  readKernelFile?(node: Node, path: string): Promise<string | undefined>;
   networkShell(node: Node): Promise<NetworkShell>;
   traceShell(node: Node): Promise<TraceShell>;
   /** Returns the node's own file system. Only `volumeMB` in the cluster's spec makes sure that it has one. */
@@ -186,11 +189,11 @@ export interface Cluster extends Nodes {
   /** Returns which host was lost, and why; undefined while all hosts answer. */
   whyHostLost?(): string | undefined;
   /**
-   * Returns how far the clock of each host is ahead of this machine's clock. Only a cluster on several hosts has this method. Callers need
+   * Returns how far the clock of each host is ahead of this machine's clock. Only a cluster on other machines has this method. Callers need
    * the offsets for times in logs; all other times are already converted to this machine's clock.
    */
   clocks?(): readonly { node: string; offsetNs: bigint; errorNs: bigint }[];
-  /** Returns the busy CPU time (`usedNs`) and the busy plus idle time (`totalNs`), each summed over all hosts. Absent on one machine. */
+  /** Returns the busy CPU time (`usedNs`) and the busy plus idle time (`totalNs`), each summed over all hosts. Absent on this machine. */
   hostCpu?(): Promise<{ usedNs: number; totalNs: number }>;
   /** Removes the cluster. `isReusable` says that the nodes are intact, so that the cluster can be kept for another run instead. */
   down(isReusable?: boolean): Promise<void>;

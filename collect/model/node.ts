@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import type { Row } from '../../src/dataset/schema.js';
 import type { DatabaseName } from '../../src/vocabulary/databases.js';
 import { databaseDescription } from '../../src/vocabulary/databases.js';
@@ -31,11 +32,14 @@ export const nodeNamed = (name: string): Node => ({ name, address: { host: name,
 
 export const CLIENT_NODE = nodeNamed(CLIENT);
 
+/** Opens a TCP connection from the machine of a node. */
+export type Dial = (host: string, port: number) => Duplex;
+
 export interface Address {
   host: string;
   port: number;
-  /** For a node on another host: the local Unix socket that ssh forwards to the node. */
-  socket?: string;
+  /** Default: the node is reached directly. */
+  dial?: Dial | undefined;
   /** The database that the node runs. Default: dqlite. */
   database?: DatabaseName;
 }

@@ -1,4 +1,5 @@
 import type { Row } from '../../src/dataset/schema.js';
+import type { HostColumns } from '../../src/vocabulary/machines.js';
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 import type { Cluster, ClusterSpec } from './cluster.js';
 import type { ReadKeys, StackFile, TryResults } from './stack.js';
@@ -43,8 +44,10 @@ export type RuntimeProvenance = Pick<
 
 export interface RuntimeOptions {
   readonly hosts?: string | undefined;
+  /** Whether the nodes on hosts get a network of their own. Default: they use that of their hosts. */
+  readonly hasOverlay?: boolean | undefined;
   readonly network?: string | undefined;
-  /** Confines everything that a cluster runs to these CPUs, such as `0,2`. Default: all. */
+  /** Confines everything that a cluster runs to these CPUs, such as `0,2`. Another machine uses as many of its own. Default: all. */
   readonly cpus?: string | undefined;
   readonly builds?: Readonly<Record<string, OwnBuild>> | undefined;
   /** The user's stacks, by release. */
@@ -57,6 +60,16 @@ export interface RuntimeOptions {
   readonly tryResults?: TryResults | undefined;
   /** Reads the keys that a stack's own load has written, for the final reads. */
   readonly readKeys?: ReadKeys | undefined;
+}
+
+export interface MachineFacts {
+  readonly name: string;
+  /** Docker's virtual machine runs all nodes and the client. */
+  readonly role: 'node' | 'client' | 'docker-vm';
+  readonly columns: HostColumns;
+  readonly freeMemoryBytes: number;
+  /** The CPUs to which clusters are confined. Default: all. */
+  readonly cpuset: string | undefined;
 }
 
 /** A kind of runtime, such as containers. Its name is in `src/vocabulary/runtimes.ts`. */
@@ -81,6 +94,8 @@ export interface Runtime {
   whyTooManyNodes?(count: number): string | undefined;
   /** Whether clusters of a release can run side by side, each with its own `job`. Default: they cannot. */
   allowsJobs?(release: string): boolean;
+  /** Describes the machines that run the containers. Missing or empty if that is the collector's own. */
+  remoteMachines?(): Promise<readonly MachineFacts[]>;
   up(spec: ClusterSpec): Promise<Cluster>;
   /** Removes what an earlier campaign of the same name has left behind. Returns what was removed, for example `process 123`. */
   removeLeftovers(): Promise<string[]>;

@@ -9,7 +9,7 @@ export type CgroupFolders = (
 ) => string;
 
 /** Reads a file in /proc or /sys; undefined if it does not exist. It is a parameter, so that tests and remote hosts can supply files. */
-type ReadFile = (path: string) => string | undefined;
+export type ReadFile = (path: string) => string | undefined;
 
 /** Returns the cgroup of a container's process; undefined if the process has ended, or is exiting. */
 export function cgroupOf(

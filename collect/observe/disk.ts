@@ -1,40 +1,57 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { cgroupVersion } from './cgroup.js';
+import { readIfThere } from '../../src/common/read-if-there.js';
+import { cgroupVersion, type ReadFile } from './cgroup.js';
 
-/** Returns the device number (major:minor) of the whole disk that holds a path, because a partition cannot be limited on its own. */
-function diskOf(path: string): string {
+/** Returns the device number (major:minor) of the disk that holds a path. */
+export function diskOf(path: string): string {
   const { dev } = statSync(path);
   const major = (dev >> 8) & 0xfff;
   const minor = (dev & 0xff) | ((dev >> 12) & 0xfff00);
-  const folder = `/sys/dev/block/${major}:${minor}`;
-  if (!existsSync(`${folder}/partition`)) return `${major}:${minor}`;
-  return readFileSync(`${folder}/../dev`, 'utf8').trim();
+  return wholeDisk(`${major}:${minor}`, readIfThere);
+}
+
+/** From within a container, returns the disk of the engine's files. The container's /etc/hostname is one of them. */
+export function diskOfOwnContainer(read: ReadFile): string {
+  const [, device = ''] =
+    /^\d+ \d+ (\d+:\d+) \S+ \/etc\/hostname /m.exec(read('/proc/self/mountinfo') ?? '') ?? [];
+  return wholeDisk(device, read);
+}
+
+/** A partition cannot be limited on its own. */
+function wholeDisk(device: string, read: ReadFile): string {
+  const folder = `/sys/dev/block/${device}`;
+  if (read(`${folder}/partition`) === undefined) return device;
+  return read(`${folder}/../dev`)?.trim() ?? device;
+}
+
+export function diskOfVolume({ device }: { device: string }, read: ReadFile = readIfThere): string {
+  return read(`/sys/block/${basename(device)}/dev`)?.trim() ?? device;
 }
 
 /** Returns the disk to which a node writes: its own, if it has one, and else that of `folder`. */
 export function diskOfNode(volume: { device: string } | undefined, folder: string): string {
-  if (!volume) return diskOf(folder);
-  return readFileSync(`/sys/block/${basename(volume.device)}/dev`, 'utf8').trim();
+  return volume ? diskOfVolume(volume) : diskOf(folder);
 }
 
 /** Returns the write limit of the cgroup in `folder` for one disk, in bytes per second; null if there is none. */
-export function diskLimitIn(folder: string, disk: string): number | null {
-  const file = cgroupVersion === 2 ? 'io.max' : 'blkio.throttle.write_bps_device';
-  const limits = readFileSync(`${folder}/${file}`, 'utf8');
+export function diskLimitIn(folder: string, disk: string, read: ReadFile = readIfThere): number | null {
+  const limits = read(`${folder}/io.max`) ?? read(`${folder}/blkio.throttle.write_bps_device`) ?? '';
   const limit = new RegExp(`^${disk} (?:.*wbps=)?(\\d+)`, 'm').exec(limits);
   return limit && Number(limit[1]);
 }
 
-export function whyNoDiskLimit(path: string): string | undefined {
-  const folder = cgroupVersion === 2 ? '/sys/fs/cgroup' : '/sys/fs/cgroup/blkio';
-  if (!existsSync(folder)) return `disks cannot be limited here, because ${folder} does not exist`;
-  if (cgroupVersion === 1 && !existsSync(`${folder}/blkio.throttle.write_bps_device`)) {
+export function whyNoDiskController(read: ReadFile, version: 1 | 2): string | undefined {
+  if (version === 1 && read('/sys/fs/cgroup/blkio/blkio.throttle.write_bps_device') === undefined)
     return 'disks cannot be limited here, because the control groups have no blkio.throttle';
-  }
-  if (cgroupVersion === 2 && !/\bio\b/.test(readFileSync(`${folder}/cgroup.controllers`, 'utf8'))) {
+  if (version === 2 && !/\bio\b/.test(read('/sys/fs/cgroup/cgroup.controllers') ?? ''))
     return 'disks cannot be limited here, because the control groups have no controller io';
-  }
+  return undefined;
+}
+
+export function whyNoDiskLimit(path: string): string | undefined {
+  const whyNoController = whyNoDiskController(readIfThere, cgroupVersion);
+  if (whyNoController) return whyNoController;
   if (!existsSync(path))
     return `the disk of ${path} cannot be found, because this user may not enter the folder above it`;
   if (!existsSync(`/sys/dev/block/${diskOf(path)}`)) {

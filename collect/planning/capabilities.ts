@@ -23,7 +23,11 @@ export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Run
 }
 
 /** Yields each fault or setting of a run that needs a capability of the runtime, together with that capability. */
-function* neededCapabilities({ faults, nodeSettings, client }: PlannedRun): Generator<[string, Capability]> {
+export function* neededCapabilities({
+  faults,
+  nodeSettings,
+  client,
+}: PlannedRun): Generator<[string, Capability]> {
   for (const { kind } of faults) {
     for (const capability of MECHANICS[kind].needs) yield [kind, capability];
   }

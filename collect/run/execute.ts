@@ -66,7 +66,9 @@ export async function execute(command: Command, context: CommandContext): Promis
       const isNodeDown = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
       // Network faults and CPU hogs outlive the node's process, and would disturb later runs. So `lift` is called even if the node is down.
       // The run then records no event for the lift.
-      const outlivesNode = MECHANICS[kind].needs.some((one) => one === 'network' || one === 'cpu-hogs');
+      const outlivesNode = MECHANICS[kind].needs.some((need) =>
+        ['network', 'cpu-hogs', 'host-hogs'].includes(need),
+      );
       if (!isNodeDown) await injections[command.fault]!.lift(target);
       else if (outlivesNode) await injections[command.fault]!.lift(target).catch(rethrowBugs);
       return doneResult(!isNodeDown);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { release } from 'node:os';
 import { type TestContext, test } from 'vitest';
 import { fakeHost } from '../../src/tools/testing/fake-host.js';
 import { mockEngine } from '../../src/tools/testing/mock-engine.js';
@@ -67,6 +68,7 @@ async function runtimeWith(t: TestContext, up: string, place: RuntimeOptions = {
   });
   process.env['PATH'] = path;
   const { engine } = await mockEngine(t, {
+    '/info': { KernelVersion: release(), OperatingSystem: 'Debian' },
     '/containers/json': [],
     '/networks': [],
     '/volumes': { Volumes: [] },

@@ -37,6 +37,7 @@ interface Entry {
 const ENTRIES = {
   // hogs load the whole host. Their runs are stored with the role that 2022 gave them
   'cpu-contention': { usual: { amount: 3 }, isSwitched: true, onlyOn: 'leader', stem: 'slow-cpu' },
+  'cpu-contention-host': { usual: { amount: 3 }, isSwitched: true },
   'cpu-limit': { usual: { amount: 0.1 }, shareOf: 'cpus', isSwitched: true },
   'memory-limit': { usual: { share: 0.5 }, shareOf: 'MB', stem: 'memory' },
   'network-delay': { usual: { amount: 10 } },
@@ -76,6 +77,13 @@ export function parseFaultLevel(text: string): FaultLevel {
 export function formatFaultLevel({ kind, amount, share }: FaultLevel): string {
   if (share !== undefined) return `${kind}:${Number((100 * share).toPrecision(12))}%`;
   return amount === undefined ? kind : `${kind}:${amount}`;
+}
+
+export const hasHogs = ({ kind }: FaultLevel): boolean => FAULTS[kind].unit === 'burners';
+
+/** Nodes on hosts share no machine, so there the hogs of a study hit the host of one node. */
+export function onOwnHost(level: FaultLevel): FaultLevel {
+  return hasHogs(level) ? { ...level, kind: 'cpu-contention-host' } : level;
 }
 
 /** Puts each fault on the roles that the system has. An injector that costs time by itself also gets its zero level. */

@@ -107,7 +107,11 @@ export async function measureClusters(
         new Map(slices),
         folder,
       );
-      return outcomes.map((outcome) => ({ ...outcome, otherCpuFraction, cpus: design.cpus }));
+      return outcomes.map((outcome) => ({
+        ...outcome,
+        otherCpuFraction,
+        cpus: cluster.cluster.cpus ?? design.cpus,
+      }));
     });
     return (await allOrFirstError(finishing)).flat();
   };
@@ -151,8 +155,11 @@ async function finishCluster(
 async function readCpu(loaded: readonly Loaded[], faults: readonly HeldFault[]) {
   const ofFaults = await Promise.all(faults.map((fault) => fault.cpuNs()));
   const ofClusters = await cpuNsOf(loaded.map(({ cluster }) => cluster));
-  const host = (await loaded[0]?.cluster.hostCpu?.()) ?? hostCpu();
-  return { host, ownNs: ofFaults.reduce((sum, ns) => sum + ns, ofClusters + ownCpuNs()) };
+  const containersNs = ofFaults.reduce((sum, ns) => sum + ns, ofClusters);
+  const remoteCpu = await loaded[0]?.cluster.hostCpu?.();
+  // this program takes no CPU time from another machine
+  if (remoteCpu) return { host: remoteCpu, ownNs: containersNs };
+  return { host: hostCpu(), ownNs: containersNs + ownCpuNs() };
 }
 
 async function startLoad(

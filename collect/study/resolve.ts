@@ -6,7 +6,7 @@ import { packagePath } from '../../src/common/paths.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
 import { type NodeSettings, nodeSettingsSchema } from '../model/node-settings.js';
 import type { StudyClient } from './design.js';
-import { type FaultLevel, formatFaultLevel, parseFaultLevel } from './fault-table.js';
+import { type FaultLevel, formatFaultLevel, onOwnHost, parseFaultLevel } from './fault-table.js';
 import type { Kind, Study } from './settings.js';
 import { readStudyFile, type StudyFile } from './study-file.js';
 
@@ -92,20 +92,23 @@ interface Surroundings {
   cpus: readonly number[];
   /** How many nodes each system has by itself. */
   nodeCounts: readonly number[];
+  /** Whether each node has its own host. Default: false. */
+  isOnHosts?: boolean;
 }
 
 /** Returns what the collector measures. @throws UserError if the machine lacks the CPUs, or no cluster has so many nodes */
-export function toStudy(resolved: ResolvedStudy, { cpus, nodeCounts }: Surroundings): Study {
+export function toStudy(resolved: ResolvedStudy, { cpus, nodeCounts, isOnHosts }: Surroundings): Study {
   const { trials, workers, client, curve, dqlite, crash } = resolved;
   if (resolved.cpus !== 'all' && resolved.cpus > cpus.length)
     throw new UserError(
-      `cpus: expected at most the ${cpus.length} of this machine, or all, received ${resolved.cpus}`,
+      `cpus: expected at most the ${cpus.length} of ${isOnHosts ? 'the smallest host' : 'this machine'}, or all, received ${resolved.cpus}`,
     );
+  const toLevel = (text: string) => (isOnHosts ? onOwnHost(parseFaultLevel(text)) : parseFaultLevel(text));
   return {
     trials,
     seconds: { read: resolved.read_seconds, write: resolved.write_seconds },
     unbroken: ['write'],
-    faults: resolved.faults.map(parseFaultLevel),
+    faults: resolved.faults.map(toLevel),
     kind: client.mix ? 'write' : resolved.kind,
     without: [],
     design: {
@@ -114,7 +117,7 @@ export function toStudy(resolved: ResolvedStudy, { cpus, nodeCounts }: Surroundi
       curve,
       writeCurve: resolved.write_curve,
       client,
-      dqlite: { writeCurve: dqlite.write_curve, readFaults: dqlite.read_faults.map(parseFaultLevel) },
+      dqlite: { writeCurve: dqlite.write_curve, readFaults: dqlite.read_faults.map(toLevel) },
       crash,
       cpus: resolved.cpus === 'all' ? undefined : cpus.slice(0, resolved.cpus).join(),
     },

@@ -3,7 +3,14 @@ import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
 import type { System } from '../model/system.js';
 import type { Design } from './design.js';
 import { earlierDesign, UNSTORED_DESIGN, UNSTORED_FAULTS } from './earlier-design.js';
-import { type FaultLevel, onRoles, type Role, STUDY_FAULTS, type StudyFault } from './fault-table.js';
+import {
+  type FaultLevel,
+  hasHogs,
+  onRoles,
+  type Role,
+  STUDY_FAULTS,
+  type StudyFault,
+} from './fault-table.js';
 
 /** The part of a campaign that measures throughput and latency under steady faults. docs/method.md describes it. */
 export interface Study {
@@ -141,7 +148,7 @@ export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers):
   const scenario = `${stem}-${role}`;
   const level = share
     ? `${Number((100 * share).toPrecision(6))}pct`
-    : amount && `${amount}${kind === 'cpu-contention' ? 'hogs' : ''}`;
+    : amount && `${amount}${hasHogs(fault) ? 'hogs' : ''}`;
   const name = level ? `${scenario}-${level}` : scenario;
   return {
     name,

@@ -197,14 +197,22 @@ async function withClusters<T>(
       return { ...plan, cluster };
     });
     const result = await use(await allOrFirstError(starts));
+    requireHosts(started);
     isIntact = true;
     return result;
   } catch (error) {
     if (error instanceof StartError) await writeLogs(logFolder, error.logs);
     for (const [i, cluster] of started.entries())
       await writeLogs(join(logFolder, `cluster${i + 1}`), await readLogs(cluster));
+    requireHosts(started);
     throw error;
   } finally {
     await Promise.all(started.map((cluster) => cluster.down(isIntact).catch(rethrowBugs)));
   }
+}
+
+/** What a lost host did to a run must not be stored as the effect of its fault. */
+function requireHosts(clusters: readonly Cluster[]): void {
+  const reason = clusters.map((cluster) => cluster.whyHostLost?.()).find(Boolean);
+  if (reason) throw new UserError(reason);
 }

@@ -101,7 +101,7 @@ function mayFollow(previous: Setting | undefined, next: Setting, hasTwins: boole
   return !hasHogs(previous) && !(hasTwins && previous.cluster === next.cluster);
 }
 
-const hasHogs = ({ fault }: Setting) => fault?.kind === 'cpu-contention';
+const hasHogs = ({ fault }: Setting) => fault?.kind.startsWith('cpu-contention') ?? false;
 
 function isServing({ turns }: { turns: readonly Turn[] }): boolean {
   return turns.length < MAX_IDLE_SLICES || turns.slice(-MAX_IDLE_SLICES).some(({ report }) => report.ok > 0);

@@ -19,6 +19,8 @@ export async function withUse(cluster: Cluster, slice: () => Promise<SliceReport
   const [before, start] = [await cluster.usage(), performance.now()];
   const report = await slice();
   const [after, end] = [await cluster.usage(), performance.now()];
+  // on another machine, the nodes are idle while samples and orders travel
+  const spanMs = cluster.clocks ? (report.end_ns - report.start_ns) / 1e6 : end - start;
   const find = (all: readonly NodeUsage[], node?: Pick<Node, 'name'>) =>
     all.find((one) => one.node === node?.name);
   const growth = (counter: 'cpu_ns' | 'major_faults', node?: Pick<Node, 'name'>) => {
@@ -27,7 +29,7 @@ export async function withUse(cluster: Cluster, slice: () => Promise<SliceReport
   };
   const coresOf: Use['coresOf'] = (node) => {
     const ns = growth('cpu_ns', node);
-    return ns === null ? null : ns / 1e6 / (end - start);
+    return ns === null ? null : ns / 1e6 / spanMs;
   };
   const servers = after.filter(({ node }) => node !== CLIENT);
   const use: Use = {

@@ -38,7 +38,7 @@ test('a wrong choice of databases is refused, with what to type', () => {
     /cannot be combined.*etcd-sid/,
   );
   assert.throws(
-    () => chosenReleases({ databases: ['etcd'] }, 'hosts'),
-    /hosts can only run dqlite, and not etcd/,
+    () => chosenReleases({ databases: ['etcd'] }, 'process'),
+    /process can only run dqlite, and not etcd/,
   );
 });

@@ -36,7 +36,7 @@ function toRelease(name: string, runtime: RuntimeName, builds: readonly string[]
   if (!release && releaseOfDatabase(`dqlite-${name}`))
     throw new UserError(`${name} is a Debian release. For its dqlite, type: --databases dqlite-${name}`);
   if (!release) throw unknownName('database', name, [...DATABASE_NAMES, ...builds]);
-  if (runtime !== 'compose' && parseRelease(release).database !== 'dqlite')
+  if (runtime !== 'compose' && runtime !== 'hosts' && parseRelease(release).database !== 'dqlite')
     throw new UserError(
       `the runtime ${runtime} can only run dqlite, and not ${name}: leave it out of --databases, or measure it in containers on this machine, with --runtime compose`,
     );

@@ -1,4 +1,5 @@
-import { connect, type Socket } from 'node:net';
+import { connect } from 'node:net';
+import type { Duplex } from 'node:stream';
 import type { Address } from '../../model/node.js';
 import { MEMBER_ROLES, type MemberRole } from '../../model/node-roles.js';
 import type { NodeClient } from '../parts/database.js';
@@ -21,7 +22,7 @@ const FORMAT_WITH_ROLES = 1n;
 
 /** A connection to a dqlite node. Changes of membership and SQL queries must be sent to the leader. */
 export class DqliteClient implements NodeClient {
-  private socket: Socket | undefined;
+  private socket: Duplex | undefined;
   private unparsedBytes: Buffer = Buffer.alloc(0);
   private pendingCalls: { resolve: (message: Message) => void; reject: (error: Error) => void }[] = [];
 
@@ -105,10 +106,10 @@ export class DqliteClient implements NodeClient {
     throw new Error(readText(message.body, 8).value);
   }
 
-  private open(): Socket {
+  private open(): Duplex {
     if (this.socket) return this.socket;
-    const { host, port, socket: path } = this.address;
-    const socket = connect(path ? { path } : { host, port, noDelay: true });
+    const { host, port, dial } = this.address;
+    const socket = dial?.(host, port) ?? connect({ host, port, noDelay: true });
     this.socket = socket;
     socket.write(encodeWord(1n)); // the handshake: the version of the protocol
     socket.on('data', (bytes) => {

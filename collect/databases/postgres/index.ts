@@ -26,10 +26,10 @@ export default {
 } satisfies Database;
 
 /** Reads Patroni's state from the node's etcd member. Patroni's own API is not polled, because it queries PostgreSQL for each answer. */
-function connect({ host, port, database }: Address, timeoutMs: number): NodeClient {
+function connect({ host, port, dial, database }: Address, timeoutMs: number): NodeClient {
   /** Returns the value of the key `from`. With `to`, returns the values of all keys from `from` up to, but not including, `to`. */
   const readValues = async (from: string, to?: string): Promise<string[]> => {
-    const etcd = { host, port: ETCD_PORT };
+    const etcd = { host, port: ETCD_PORT, dial };
     const range = { key: btoa(KEY_PREFIX + from), ...(to && { range_end: btoa(KEY_PREFIX + to) }) };
     const body = { ...range, serializable: true };
     const { kvs } = await postJson<{ kvs?: { value: string }[] }>(etcd, '/v3/kv/range', timeoutMs, body);
@@ -48,7 +48,11 @@ function connect({ host, port, database }: Address, timeoutMs: number): NodeClie
     },
     /** A primary that was frozen takes writes until Patroni's next round, although its etcd member already names the new leader. */
     async takesWrites() {
-      const { state, role } = await fetchJson<Member>({ host, port: PATRONI_PORT }, '/patroni', timeoutMs);
+      const { state, role } = await fetchJson<Member>(
+        { host, port: PATRONI_PORT, dial },
+        '/patroni',
+        timeoutMs,
+      );
       return state === 'running' && role === 'primary';
     },
     /** Uses dqlite's names for roles: `voter` is a member that is ready, and `standby` one that is not ready yet. */

@@ -29,7 +29,7 @@ export function cpuHogInjection(cluster: Nodes, hogs: CpuHogs) {
         atInjection,
         MIN_LEAD_NS,
       );
-      await hogs.run();
+      await hogs.run(node);
     },
     async measure(node: Node) {
       const rows = hogMeasurements(await usedSeconds());

@@ -9,7 +9,7 @@ import { checkHosts } from './check.js';
 test('if the check of one host fails, its report has the reason, and the other host is checked', async (t) => {
   const machine = fakeHost(t, {
     // in place of ssh: links the forwarded socket to the simulated engine of the host
-    setpriv: `for a; do case $a in */engine:*) ln -s "\${a#*:}" "\${a%%:*}" ;; esac; done; exec sleep 60`,
+    ssh: `for a; do case $a in */engine:*) ln -s "\${a#*:}" "\${a%%:*}" ;; esac; done; exec sleep 60`,
   });
   const hosts = ['good', 'broken'].map((name, i) => {
     return { name, ssh: name, address: `127.0.0.${i + 1}`, socket: join(machine.folder, name) };
@@ -29,7 +29,9 @@ test('if the check of one host fails, its report has the reason, and the other h
   t.onTestFinished(() => void Object.assign(process.env, { PATH: usualPath }));
   process.env['PATH'] = machine.path;
 
-  const [good, broken] = await checkHosts(file, 'trixie');
+  const { reports, warnings } = await checkHosts(file, 'trixie');
+  const [good, broken] = reports;
+  assert.match(warnings.join(), /network and swap were not checked on good, broken/);
   assert.equal(good!.problem, undefined);
   assert.equal(Object(good!.facts).cores, '4');
   assert.equal(broken!.host.name, 'broken');

@@ -1,85 +1,81 @@
-import { WORKLOADS } from '../../../src/vocabulary/workloads.js';
+import { allOrFirstError } from '../../../src/common/all-or-first-error.js';
+import { UserError } from '../../../src/common/errors.js';
+import { parseRelease } from '../../../src/vocabulary/databases.js';
 import { createContainer } from '../../docker/containers.js';
-import { imageName } from '../../image/build.js';
 import type { Cluster, ClusterSpec } from '../../model/cluster.js';
-import { CLIENT } from '../../model/node.js';
+import type { Node } from '../../model/node.js';
 import { nodeNames } from '../../model/node-roles.js';
-import { type HostCpu, hostCpu } from '../../observe/host-cpu.js';
 import { containerCluster } from '../parts/container-cluster.js';
 import { nodeArguments } from '../parts/node-arguments.js';
 import { NODE_PORT } from './firewall.js';
-import type { Helper } from './helper.js';
-import type { Tunnel } from './tunnel.js';
+import type { ClusterNetwork, ConnectedHost } from './network.js';
 
-/** A host, and its helper: a container that makes changes and measurements there. */
-type OpenHost = Tunnel & { readonly helper: Helper };
+interface HostsPlace {
+  readonly hosts: readonly ConnectedHost[];
+  readonly network: ClusterNetwork;
+  readonly label: string;
+  readonly toolsImage: string;
+  readonly imageOf: (release: string) => string;
+  readonly down: () => Promise<void>;
+}
 
-/**
- * Runs a node on each host. If there is a client, the last host runs only the client. Nodes use the network of their host, because dqlite
- * must bind to the address to which the other hosts connect.
- */
-export async function hostsCluster(
-  hosts: readonly OpenHost[],
-  spec: ClusterSpec,
-  label: string,
-  down: () => Promise<void>,
-): Promise<Cluster> {
-  const imageOf = (release: string) => imageName(WORKLOADS[spec.workload].program, release);
-  const nodes = nodeNames(spec.nodeSettings).map((name, i) => {
-    const { host, nodeSocket } = hosts[i]!;
-    return { name, address: { host: host.address, port: NODE_PORT, socket: nodeSocket } };
-  });
-  const containers = await Promise.all(
-    nodes.map(async (node, i) => {
-      const { engine, helper } = hosts[i]!;
-      const id = await createContainer(engine, label, {
+/** Runs each node on its own host, in the order of the hosts file, and the client on the host with that role. */
+export async function hostsCluster(spec: ClusterSpec, place: HostsPlace): Promise<Cluster> {
+  const { hosts, network, label, toolsImage, imageOf } = place;
+  const { database } = parseRelease(spec.release);
+  const attach = (host: ConnectedHost, tcpRetries: number | undefined) =>
+    network.attach(host, { job: spec.job ?? 0, label, toolsImage, tcpRetries });
+
+  const placed = await allOrFirstError(
+    nodeNames(spec.nodeSettings).map(async (name, i) => {
+      const endpoint = await attach(requireHost(hosts, 'node', i), spec.nodeSettings?.tcp_retries2);
+      const dial = endpoint.machine.remote?.dial;
+      const node: Node = { name, address: { host: endpoint.address, port: NODE_PORT, database, dial } };
+      return { ...endpoint, node };
+    }),
+  );
+  const nodes = placed.map(({ node }) => node);
+  const containers = await allOrFirstError(
+    placed.map(async ({ node, machine, networkMode }) => {
+      const id = await createContainer(machine.engine, label, {
         Image: imageOf(spec.release),
         Cmd: nodeArguments(node, nodes, spec),
         Labels: { 'dqlite-reliability.node': node.name },
-        HostConfig: { NetworkMode: 'host', Init: true },
+        HostConfig: { NetworkMode: networkMode, Init: true },
       });
-      return [node.name, { machine: helper, id }] as const;
+      return [node.name, { machine, id }] as const;
     }),
   );
-  let lossReason: string | undefined;
-  const hostLoss = Promise.race(
-    hosts.map(async ({ host, helper, whyUnusable }): Promise<never> => {
-      await helper.ended;
-      lossReason ??= `host ${host.name} was lost: ${(await whyUnusable()) ?? 'its connection was cut'}`;
-      throw new Error(lossReason);
-    }),
-  );
-  hostLoss.catch(() => {}); // avoids an unhandled rejection if the cluster does not start
+  const client =
+    spec.load && (await attach(requireHost(hosts, 'client', 0), spec.load.settings.tcp_retries2));
   return containerCluster({
+    ...place,
+    ...watchForLoss(hosts),
     nodes,
     spec,
-    imageOf,
-    label,
-    down,
-    hostLoss,
     containers: new Map(containers),
-    client: { machine: hosts.at(-1)!.helper, network: 'host' },
-    toolsImage: imageName('network-tools', spec.release),
-    multiHostMethods: {
-      whyHostLost: () => lossReason,
-      async hostCpu() {
-        const cpuTimes = await Promise.all(
-          hosts.map(async ({ helper }) => hostCpu(await helper.run('head -1 /proc/stat'))),
-        );
-        const sum = (key: keyof HostCpu) => cpuTimes.reduce((total, one) => total + (one[key] ?? 0), 0);
-        return {
-          usedNs: sum('usedNs'),
-          totalNs: sum('totalNs'),
-          stealNs: sum('stealNs'),
-          ioWaitNs: sum('ioWaitNs'),
-        };
-      },
-      clocks: () =>
-        hosts.map(({ helper: { clock } }, i) => ({
-          node: nodes[i]?.name ?? CLIENT,
-          offsetNs: clock.offsets.at(-1)!.offsetNs,
-          errorNs: clock.errorNs(),
-        })),
-    },
+    client: client ? { machine: client.machine, network: client.networkMode } : undefined,
   });
+}
+
+function requireHost(hosts: readonly ConnectedHost[], role: 'node' | 'client', index: number): ConnectedHost {
+  const found = hosts.filter(({ host }) => host.role === role)[index];
+  if (!found)
+    throw new UserError(`the hosts file has too few hosts with the role ${role}: expected ${index + 1}`);
+  return found;
+}
+
+function watchForLoss(hosts: readonly ConnectedHost[]): {
+  hostLoss: Promise<never>;
+  whyHostLost(): string | undefined;
+} {
+  const whyHostLost = () => {
+    const lost = hosts.find(({ remote }) => remote.hasEnded);
+    return lost && `host ${lost.host.name} was lost: its Docker engine or its ssh connection has stopped`;
+  };
+  const hostLoss = Promise.race(hosts.map(({ remote }) => remote.ended)).then(() => {
+    throw new Error(whyHostLost());
+  });
+  hostLoss.catch(() => {}); // avoids an unhandled rejection if the cluster does not start
+  return { hostLoss, whyHostLost };
 }

@@ -6,10 +6,9 @@ import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { Engine } from '../../docker/api.js';
 import { pollUntil } from '../../observe/clock.js';
-import { NODE_PORT } from './firewall.js';
 import { type Host, readHosts } from './hosts-file.js';
 
-/** An ssh connection to a host. It forwards the host's Docker engine and the port of its node to local Unix sockets. */
+/** An ssh connection to a host. It forwards the host's Docker engine to a local Unix socket. */
 export type Tunnel = Awaited<ReturnType<typeof openTunnel>>;
 
 const RECONNECT_MS = 500;
@@ -25,6 +24,11 @@ const SSH_OPTIONS = {
   ServerAliveCountMax: '3',
 };
 
+/** If this program is killed, the input ends. The script then stops ssh, and removes the folder `$0`. */
+const SSH_UNTIL_INPUT_ENDS = `exec 3<&0
+  (read -r line <&3; kill $$ && rm -r "$0") >/dev/null 2>&1 &
+  exec ssh "$@" </dev/null 3<&-`;
+
 export function openTunnels(file: string): Promise<Tunnel[]> {
   const { hosts, ssh_config } = readHosts(file);
   return Promise.all(hosts.map((host) => openTunnel(host, ssh_config)));
@@ -34,14 +38,11 @@ export function openTunnels(file: string): Promise<Tunnel[]> {
 async function openTunnel(host: Host, sshConfig: string | undefined) {
   const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-ssh-'));
   const socket = join(folder, 'engine');
-  const nodeSocket = join(folder, 'node');
   const args = [
     ...(sshConfig ? ['-F', sshConfig] : []),
     ...Object.entries(SSH_OPTIONS).flatMap(([name, value]) => ['-o', `${name}=${value}`]),
     '-L',
     `${socket}:${host.socket}`,
-    '-L',
-    `${nodeSocket}:${host.address}:${NODE_PORT}`,
     '-N',
     host.ssh,
   ];
@@ -49,9 +50,8 @@ async function openTunnel(host: Host, sshConfig: string | undefined) {
   let sshError = '';
   const keepConnected = async () => {
     while (!closing.signal.aborted) {
-      // ssh is detached so that it survives Ctrl-C, because the clean-up needs it. setpriv makes ssh exit when this program exits
-      const ssh = await execa('setpriv', ['--pdeathsig', 'TERM', 'ssh', ...args], {
-        stdin: 'ignore',
+      // ssh is detached so that it survives Ctrl-C, because the clean-up needs it
+      const ssh = await execa('/bin/sh', ['-c', SSH_UNTIL_INPUT_ENDS, folder, ...args], {
         detached: true,
         reject: false,
         all: true,
@@ -63,7 +63,7 @@ async function openTunnel(host: Host, sshConfig: string | undefined) {
     rmSync(folder, { recursive: true, force: true });
   };
   const connectionLoop = keepConnected();
-  const engine = new Engine(async () => socket, host.name);
+  const engine = new Engine(async () => socket, host.name, ['-H', `unix://${socket}`]);
   const whyUnusable = () =>
     engine.bytes('GET', '/_ping').then(
       () => undefined,
@@ -75,7 +75,7 @@ async function openTunnel(host: Host, sshConfig: string | undefined) {
     closing.abort();
     return connectionLoop;
   };
-  return { host, socket, nodeSocket, engine, whyUnusable, close };
+  return { host, engine, whyUnusable, close };
 }
 
 export const reportOn = async ({ host, whyUnusable }: Tunnel) => ({ host, problem: await whyUnusable() });

@@ -1,17 +1,17 @@
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { parseRelease } from '../../../src/vocabulary/databases.js';
+import type { RemoteMachine } from '../../containers/remote-machine.js';
 import { thisMachine } from '../../containers/this-machine.js';
 import type { NodeDisks } from '../../disks/disks.js';
 import { makeDockerDisks } from '../../disks/docker-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { findCompose } from '../../docker/compose-command.js';
-import { listContainers } from '../../docker/containers.js';
+import { CAMPAIGN_LABEL, listContainers } from '../../docker/containers.js';
 import { whyNoRoute } from '../../docker/route.js';
 import { freeSubnets, NO_FREE_SUBNET_ADVICE } from '../../docker/subnet.js';
 import type { Cluster, ClusterSpec } from '../../model/cluster.js';
 import { nodeNames } from '../../model/node-roles.js';
-import { CAMPAIGN_LABEL } from '../../stacks/compose/labels.js';
 import { removeCopy } from '../../stacks/compose/remove.js';
 import { CLIENT_HOLDER, type ComposeOptions, composeFile, holdersOf } from './compose-file.js';
 import { containerCluster } from './container-cluster.js';
@@ -22,14 +22,16 @@ interface ComposePlace {
   readonly label: string;
   /** The address range of the nodes. */
   readonly network: string | undefined;
+  /** Set if the engine runs in a virtual machine. */
+  readonly vm: RemoteMachine | undefined;
   readonly toolsImage: string;
   imageOf(release: string): string;
 }
 
-/** Starts a built-in database in containers of this machine. */
+/** Starts a built-in database in containers of the local engine. */
 export async function composeCluster(
   spec: ClusterSpec,
-  { engine, campaign, label, network, toolsImage, imageOf }: ComposePlace,
+  { engine, campaign, label, network, vm, toolsImage, imageOf }: ComposePlace,
 ): Promise<Cluster> {
   const down = async () => void (await removeCopy(engine, campaign, label));
   const names = nodeNames(spec.nodeSettings);
@@ -45,13 +47,15 @@ export async function composeCluster(
   const volumes = new Map(hasDisks ? names.map((name) => [name, `${prefix}${name}`]) : []);
   const image = imageOf(spec.release);
   const options = { spec, image, campaign, volumes, cpus: engine.cpus };
-  const { nodes, failure } = await createContainers(names, options, reset, network);
+  const { nodes, failure } = await createContainers(names, options, reset, { network, vm });
   if (failure) {
     await down();
     throw new UserError(`the cluster could not be created: ${failure}`);
   }
   const containerList = await listContainers(engine, label);
-  const machine = await thisMachine(engine, { helper: image, tools: toolsImage }, label);
+  const machine = vm
+    ? await vm.forCluster(label, toolsImage)
+    : await thisMachine(engine, { helper: image, tools: toolsImage }, label);
   const containers = new Map(
     containerList.map(({ Id: id, Labels }) => [Labels['dqlite-reliability.node'] ?? '', { machine, id }]),
   );
@@ -64,6 +68,7 @@ export async function composeCluster(
     disks,
     label,
     down,
+    whyHostLost: () => (vm?.hasEnded ? 'the connection to Docker’s virtual machine was lost' : undefined),
     client: { machine, network: `container:${containers.get(CLIENT_HOLDER)?.id}` },
   });
 }
@@ -73,16 +78,16 @@ async function createContainers(
   names: readonly string[],
   options: Omit<ComposeOptions, 'nodes' | 'subnet'>,
   cleanUp: () => Promise<unknown>,
-  network: string | undefined,
+  { network, vm }: Pick<ComposePlace, 'network' | 'vm'>,
 ) {
   const { spec, campaign } = options;
   const { command } = await findCompose();
-  const subnets = freeSubnets(network);
+  const subnets = freeSubnets(network, await vm?.agent.read((read) => read('/proc/net/route')));
   for (;;) {
     const subnet = subnets.shift()!;
     const { database } = parseRelease(spec.release);
     const nodes = names.map((name, i) => {
-      return { name, address: { host: `${subnet}.${11 + i}`, port: 9001, database } };
+      return { name, address: { host: `${subnet}.${11 + i}`, port: 9001, database, dial: vm?.agent.dial } };
     });
     const input = JSON.stringify(composeFile({ ...options, nodes, subnet }));
     const up = (...extraArgs: string[]) => {
@@ -94,7 +99,7 @@ async function createContainers(
     // holders are idle containers whose networks the nodes and the client join. Compose 1 allows that only if the holders already run
     const holdersResult = holders.length > 0 ? await up('-d', ...holders) : undefined;
     const result = holdersResult?.failed ? holdersResult : await up('--no-start');
-    if (!result.failed) return { nodes, failure: await whyNoRoute(subnet) };
+    if (!result.failed) return { nodes, failure: vm ? undefined : await whyNoRoute(subnet) };
     await cleanUp();
     const hasOverlap = /overlap/i.test(result.all);
     if (hasOverlap && subnets.length > 0) continue;

@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { CLIENT_OUTPUT, containerDriver, WITH_INPUT } from '../../containers/container-driver.js';
 import { containerNodes } from '../../containers/container-nodes.js';
 import { type Container, Containers } from '../../containers/containers.js';
@@ -8,6 +9,7 @@ import { type Cluster, type ClusterSpec, losesAddress } from '../../model/cluste
 import type { Load } from '../../model/load.js';
 import { CLIENT_NODE, type Node } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
+import type { HostCpu } from '../../observe/host-cpu.js';
 import { clientConfigJson } from './node-arguments.js';
 import { replaceContainer } from './replace-container.js';
 import { startInTurn } from './start-in-turn.js';
@@ -19,14 +21,14 @@ interface ContainerClusterOptions {
   /** Returns the name of the image for a release. The client can have another release than the nodes. */
   readonly imageOf: (release: string) => string;
   /** Where the client runs, if there is one: its machine, and the network that it joins. */
-  readonly client: { readonly machine: Machine; readonly network: string };
+  readonly client: { readonly machine: Machine; readonly network: string } | undefined;
   /** The name of the image that has iptables, tc and strace. */
   readonly toolsImage: string;
   readonly disks?: NodeDisks | undefined;
   readonly label: string;
-  /** Rejects when a host is lost. Undefined for a cluster on one machine. */
+  /** Rejects when a host is lost. Undefined for a cluster on this machine. */
   readonly hostLoss?: Promise<never>;
-  readonly multiHostMethods?: Pick<Cluster, 'whyHostLost' | 'hostCpu' | 'clocks'>;
+  readonly whyHostLost?: () => string | undefined;
   readonly down: () => Promise<void>;
 }
 
@@ -48,6 +50,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     containers.set(node, { machine, id: await replaceContainer(id, node, mode, place) });
   };
   const addClient = async (load: Load) => {
+    assert(options.client, 'a cluster with a load needs a place for its client');
     const { machine, network } = options.client;
     const id = await createContainer(machine.engine, label, {
       Image: imageOf(load.settings.release ?? spec.release),
@@ -68,13 +71,15 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
   await startVoters();
   const cluster: Cluster = {
     ...controls,
-    ...options.multiHostMethods,
+    whyHostLost: options.whyHostLost,
+    ...(containers.machines.some(({ remote }) => remote) &&
+      remoteReadings(containers, spec.load ? [...nodes, CLIENT_NODE] : nodes)),
     driver: spec.load ? await addClient(spec.load) : containerDriver(containers, benchmarkNode, hostLoss),
     ...(spec.load && {
       async withLoad(load) {
         await containers.call(CLIENT_NODE, 'DELETE', '?force=1&v=1');
         const driver = await addClient(load);
-        for (const machine of containers.machines) machine.forgetOldClockOffsets?.();
+        for (const machine of containers.machines) machine.remote?.clock.forgetOldOffsets();
         return { ...cluster, driver };
       },
       async renew() {
@@ -92,4 +97,30 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     down: options.down,
   };
   return cluster;
+}
+
+/** The CPU time and the clocks of machines other than the collector's. */
+function remoteReadings(containers: Containers, nodes: readonly Node[]): Pick<Cluster, 'hostCpu' | 'clocks'> {
+  return {
+    async hostCpu() {
+      const remotes = containers.machines.flatMap(({ remote }) => remote ?? []);
+      const byKernel = new Map(remotes.map((remote) => [remote.bootId, remote]));
+      const readings = await Promise.all([...byKernel.values()].map((remote) => remote.hostCpu()));
+      const sum = (key: keyof HostCpu) => readings.reduce((total, reading) => total + (reading[key] ?? 0), 0);
+      return {
+        usedNs: sum('usedNs'),
+        totalNs: sum('totalNs'),
+        stealNs: sum('stealNs'),
+        ioWaitNs: sum('ioWaitNs'),
+      };
+    },
+    clocks: () =>
+      nodes.flatMap((node) => {
+        const clock = containers.of(node).machine.remote?.clock;
+        const latest = clock?.offsets.at(-1);
+        return clock && latest
+          ? { node: node.name, offsetNs: latest.offsetNs, errorNs: clock.errorNs() }
+          : [];
+      }),
+  };
 }

@@ -1,7 +1,6 @@
 import { existsSync, readlinkSync } from 'node:fs';
 import { isAlive, processIdentity } from '../../../src/common/lock.js';
 
-export const CAMPAIGN_LABEL = 'dqlite-reliability.campaign';
 /** Names the process that made a copy. */
 export const OWNER_LABEL = 'dqlite-reliability.owner';
 /** On a container of one of the user's services: the name of the service. */

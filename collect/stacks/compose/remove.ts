@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../../../src/common/errors.js';
 import { lockCampaign } from '../../containers/campaign-lock.js';
 import type { Engine } from '../../docker/api.js';
-import { labelFilter, listContainers, removeLabelled } from '../../docker/containers.js';
-import { CAMPAIGN_LABEL, isGone, OWNER_LABEL } from './labels.js';
+import { CAMPAIGN_LABEL, labelFilter, listContainers, removeLabelled } from '../../docker/containers.js';
+import { isGone, OWNER_LABEL } from './labels.js';
 import { listScratches, removeScratch } from './scratch.js';
 
 interface Labelled {

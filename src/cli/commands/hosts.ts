@@ -1,4 +1,5 @@
 import { adaptCommands } from '../../common/adapt-commands.js';
+import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { isClientWorkload, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import { examples } from '../examples.js';
@@ -9,31 +10,31 @@ export const hosts: DefineCommand = (program) => {
   const group = program.command('hosts').description('check and prepare several hosts for a campaign');
   group
     .command('check')
-    .description('check each host’s Docker, image, kernel, cores, disk, clock and network')
+    .description('check each host’s Docker, image, kernel, cores, swap, disk, clock and network')
     .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
     .option('--release <name>', 'look for the Docker image of this Debian release', 'trixie')
+    .option('--study', 'also fail on what only a study needs: UDP port 9001, an MTU of 1450, and swap')
     .configureHelp(examples('npm run hosts -- check hosts.yml'))
-    .action(async (file: string, { release }: { release: string }) => {
+    .action(async (file: string, { release, study }: { release: string; study?: true }) => {
       const { checkHosts } = await import('../../../collect/runtimes/hosts/check.js');
       const { requireUsableHosts } = await import('../../../collect/runtimes/hosts/tunnel.js');
-      const reports = await checkHosts(file, release);
+      const { reports, warnings } = await checkHosts(file, release);
       for (const { host, problem, facts } of reports) {
         print(`${host.name} (${host.role}, ${host.address})\n`);
         if (problem) print('  cannot be used\n');
         for (const [property, value] of Object.entries(facts))
           print(`  ${property.padEnd(15)} ${adaptCommands(value)}\n`);
       }
+      for (const warning of warnings) say(`Warning: ${warning}`);
       requireUsableHosts(reports);
+      if (study && warnings.length > 0)
+        throw new UserError('the hosts are not ready for a study: fix the warnings above');
     });
   group
     .command('prepare')
-    .description('build the Docker images on this machine, and copy them to the hosts')
+    .description('build the Docker images, and copy them to the hosts')
     .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
-    .option(
-      '--databases <list>',
-      'as for collect, such as dqlite,dqlite-sid. Hosts can only run dqlite',
-      commaList,
-    )
+    .option('--databases <list>', 'as for collect, such as dqlite,etcd', commaList)
     .option('--releases <list>', 'releases of dqlite, such as bookworm,trixie; default: trixie', commaList)
     .configureHelp(examples('npm run hosts -- prepare hosts.yml --releases bookworm,trixie'))
     .action(async (file: string, options: { databases?: string[]; releases?: string[] }) => {

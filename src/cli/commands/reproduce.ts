@@ -47,6 +47,7 @@ export const reproduce: DefineCommand = (program) => {
       '--out <dir>',
       'folder for campaign/, dataset/ and figures/; default: data/quick and figures/quick, and data/study-NAME for NAME.yml',
     )
+    .option('--hosts <file>', 'run each node on its own host, over ssh: see docs/reference/hosts.md')
     .option('--dry-run', 'print the configurations, time and memory, and start nothing')
     .optionsGroup('More options:')
     .option(

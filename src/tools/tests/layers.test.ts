@@ -226,6 +226,7 @@ test('only the command line prints results, and sets the exit status', () => {
     'src/notebook/',
     'src/frames/',
     'collect/stacks/agent/',
+    'collect/containers/agent/program.ts',
   ];
   const filesWith = (pattern: RegExp, allowed: readonly string[]) =>
     ['src', 'collect']

@@ -39,7 +39,7 @@ const hogsOn = (role: 'leader' | 'follower', latencyMs: number): MadeUpSetting =
     ...withoutFault(9),
     name: role,
     scenario: role,
-    fault: { kind: 'cpu-contention-host' as never, role, amount: 3 },
+    fault: { kind: 'cpu-contention-host', role, amount: 3 },
   },
   severity: 3,
   latencyMs: () => latencyMs,

@@ -6,14 +6,13 @@ import { packagePath } from '../../common/paths.js';
 import { readText } from '../../common/read-text.js';
 import { listDatasets } from '../../dataset/places.js';
 import { RELEASES } from '../../vocabulary/releases.js';
-import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { measureOnce } from '../measure.js';
 
 /** Measures two releases or builds in one campaign. Continues a campaign that was stopped, unless a build has changed. */
 export async function measureBoth(args: readonly [string, string]) {
   const [a, b] = [parseReleaseOrBuild(args[0]), parseReleaseOrBuild(args[1])];
   const buildPaths = Object.fromEntries([a, b].flatMap(({ name, path }) => (path ? [[name, path]] : [])));
-  const builds = await readOwnBuilds(buildPaths, DEFAULT_RUNTIME);
+  const builds = await readOwnBuilds(buildPaths);
   const hashes = Object.values(builds).map(({ content }) => content.slice(0, 6));
   // with the hashes in the name, a changed build gets a new campaign
   const name = ['compare', a.name, b.name, ...hashes].join('-').replaceAll('.', '-');

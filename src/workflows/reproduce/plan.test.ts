@@ -26,15 +26,18 @@ function planOf(text?: string, options: PlanOptions = {}) {
 
 async function campaignOf(text?: string, options?: PlanOptions) {
   const plan = await planOf(text, options);
-  const campaign = await draftCampaign({ ...plan.campaign(plan.scenarios), name: 'test', seed: 1 }, {});
+  const campaign = await draftCampaign({ ...plan.campaign(plan), name: 'test', seed: 1 }, {});
   return { ...campaign, study: campaign.study as Study };
 }
 
 const resume = async (study: object | undefined, text?: string, options?: PlanOptions) =>
-  (await planOf(text, options)).campaign([], {
-    study: study && JSON.parse(JSON.stringify(study)),
-    folder: 'mine',
-  });
+  (await planOf(text, options)).campaign(
+    { scenarios: [], faults: [] },
+    {
+      study: study && JSON.parse(JSON.stringify(study)),
+      folder: 'mine',
+    },
+  );
 
 const MINE = `
 nodes: 5
@@ -61,7 +64,7 @@ test('our study file plans the runs of the shipped study', async () => {
   );
   assert.deepEqual([...planned, ...crashes].sort(), shipped.map(({ run }) => run).sort());
   const copied = await planReproduction([packagePath('collect/study.yml')], {}, CPUS);
-  assert.deepEqual(copied.campaign([]).study?.design, campaign.study.design);
+  assert.deepEqual(copied.campaign(copied).study?.design, campaign.study.design);
 });
 
 test('a study is confined to two physical cores, unless its file says otherwise', async () => {
@@ -171,7 +174,8 @@ test('a study from before study files is continued with its options, and keeps i
 });
 
 test('--full and --today make whole runs, one after the other', async () => {
-  const runsOf = async (options: PlanOptions) => (await planOf(undefined, options)).campaign(['a']);
+  const runsOf = async (options: PlanOptions) =>
+    (await planOf(undefined, options)).campaign({ scenarios: ['a'], faults: [] });
   assert.deepEqual(await runsOf({ full: true }), { durationS: 60, trials: 3, scenarios: ['a'] });
   assert.deepEqual(await runsOf({ today: true }), { durationS: 10, trials: 1, scenarios: ['a'] });
   assert.deepEqual(await runsOf({ today: true, full: true, trials: 5 }), {
@@ -184,4 +188,10 @@ test('--full and --today make whole runs, one after the other', async () => {
 test('a campaign that an earlier release began gets no study, and no runs side by side', async () => {
   const { study, jobs, scenarios } = await resume(undefined);
   assert.deepEqual([study, jobs, scenarios], [undefined, undefined, []]);
+});
+
+test('on hosts, CPU hogs hit one host, and the stored study file still runs on one machine', async () => {
+  const { study } = await campaignOf('faults: [cpu-contention:2]', { hosts: 'hosts.yml' });
+  assert.deepEqual(study.faults, [{ kind: 'cpu-contention-host', amount: 2 }]);
+  assert.match(study.file ?? '', /cpu-contention:2/);
 });

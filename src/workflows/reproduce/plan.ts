@@ -16,10 +16,11 @@ import {
   otherStudyError,
   readStudySystems,
   requireSameStudy,
+  type Selection,
   type Systems,
+  selectionOf,
   shortName,
   studyPlan,
-  studyScenarios,
   systemsName,
 } from './study.js';
 
@@ -32,6 +33,8 @@ export interface PlanOptions extends Omit<StudyOptions, 'systems'> {
   /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
   today?: boolean;
   runtime?: StartingRuntime;
+  /** The path of a hosts file. */
+  hosts?: string;
 }
 
 export type CampaignPlan = Omit<Plan, 'name' | 'seed'>;
@@ -39,21 +42,19 @@ export type CampaignPlan = Omit<Plan, 'name' | 'seed'>;
 /** The campaign that is in a folder. */
 type Begun = Pick<Campaign, 'study'> & { folder: string };
 
-export interface ReproductionPlan {
+export interface ReproductionPlan extends Selection {
   /** Of the campaign and its folders. */
   readonly name: string;
   readonly title?: string | undefined;
   readonly systems: Systems;
   /** Undefined if any will do. */
   readonly runtime: StartingRuntime | undefined;
-  /** The scenarios that the machine is tried with. */
-  readonly scenarios: readonly string[];
   readonly notes: readonly string[];
   /**
-   * @param runnable those of `scenarios` that the machine can run
+   * @param possible what the machines can run
    * @throws UserError if another study has begun
    */
-  campaign(runnable: readonly string[], begun?: Begun): CampaignPlan;
+  campaign(possible: Selection, begun?: Begun): CampaignPlan;
 }
 
 /**
@@ -78,9 +79,8 @@ export async function planReproduction(
   );
   const systems = await readStudySystems(resolved.systems, path && named.length === 0 ? dirname(path) : '.');
   const isDqlite = isOnlyDqlite(systems);
-  if (options.runtime === 'process' && !isDqlite)
-    throw new UserError('--runtime process only works with dqlite: leave it out');
-  const surroundings = { cpus, nodeCounts: nodeCountsOf(systems) };
+  const runtime = chooseRuntime(systems, options);
+  const surroundings = { cpus, nodeCounts: nodeCountsOf(systems), isOnHosts: runtime === 'hosts' };
   const study = toStudy(resolved, surroundings);
   /** What the user does not state again stays as it began. */
   const continuing = (begun: Study): Study => {
@@ -92,11 +92,11 @@ export async function planReproduction(
     name: path ? nameOfFile(path) : ['quick', systemsName(systems)].filter(Boolean).join('-'),
     title: resolved.title,
     systems,
-    runtime: isDqlite ? options.runtime : DEFAULT_RUNTIME,
-    scenarios: studyScenarios(study),
+    runtime,
+    ...selectionOf(study),
     notes: limitsOfStacks(systems, study),
-    campaign(runnable, begun) {
-      if (!begun) return studyPlan(systems, study, runnable);
+    campaign(possible, begun) {
+      if (!begun) return studyPlan(systems, study, possible);
       if (options.writeSeconds && !begun.study?.unbroken)
         throw otherStudyError(begun.folder, '--write-seconds');
       if (!begun.study && (file || options.faults || options.kind))
@@ -105,7 +105,7 @@ export async function planReproduction(
       if (!begun.study) return { ...SHORT, trials: options.trials ?? 1, scenarios: [] };
       const wanted = continuing(begun.study);
       requireSameStudy(wanted, begun.study, begun.folder);
-      const plan = studyPlan(systems, wanted, runnable);
+      const plan = studyPlan(systems, wanted, possible);
       // an earlier release may have planned other scenarios. Other systems may have changed, and then start anew
       return isDqlite && !file ? { ...plan, scenarios: [] } : plan;
     },
@@ -113,7 +113,7 @@ export async function planReproduction(
 }
 
 function planWholeRuns(systems: Systems, options: PlanOptions, path: string | undefined): ReproductionPlan {
-  const { full, today, trials, runtime } = options;
+  const { full, today, trials } = options;
   if (!isOnlyDqlite(systems))
     throw new UserError(
       `--${full ? 'full' : 'today'} only works with dqlite: leave it out. For narrower intervals, raise --trials`,
@@ -126,14 +126,28 @@ function planWholeRuns(systems: Systems, options: PlanOptions, path: string | un
   return {
     name: `${full ? 'full' : 'quick'}${today ? '-today' : ''}`,
     systems,
-    runtime,
+    runtime: chooseRuntime(systems, options),
+    faults: [],
     scenarios: today ? SCENARIOS_OPEN_LOOP : SCENARIOS_2022,
     notes: [],
-    campaign: (scenarios, begun) =>
+    campaign: ({ scenarios }, begun) =>
       begun
         ? { ...lengths, trials: trials ?? 1, scenarios: [] }
         : { ...lengths, trials: trials ?? lengths.trials, scenarios },
   };
+}
+
+/** Returns undefined if any will do. */
+function chooseRuntime(systems: Systems, { runtime, hosts }: PlanOptions): StartingRuntime | undefined {
+  if (hosts && runtime) throw new UserError('--hosts and --runtime cannot be combined: leave out --runtime');
+  if (hosts && systems.files.length > 0)
+    throw new UserError(
+      `${systems.files[0]} is a driver, but --hosts only runs built-in databases: leave out --hosts, and run the command on one Linux machine`,
+    );
+  if (hosts) return 'hosts';
+  if (isOnlyDqlite(systems)) return runtime;
+  if (runtime === 'process') throw new UserError('--runtime process only works with dqlite: leave it out');
+  return DEFAULT_RUNTIME;
 }
 
 /** The prefix keeps a file such as sweeps.yml away from the dataset data/sweeps. */

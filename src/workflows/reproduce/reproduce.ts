@@ -1,8 +1,9 @@
 import { dirname, join } from 'node:path';
 import { readCampaign } from '../../../collect/campaign/campaign.js';
+import { requireEnoughHosts } from '../../../collect/campaign/machines.js';
 import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
-import { cpusByCore } from '../../../collect/observe/cores.js';
 import { localMachine } from '../../../collect/observe/machine.js';
+import { findCapacity } from '../../../collect/runtimes/capacity.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
@@ -41,12 +42,12 @@ export interface Reproduction {
  * @param args a study file, drivers and names of built-in databases. Default: our own study
  */
 export async function reproduce(args: readonly string[], options: ReproduceOptions): Promise<Reproduction> {
-  const { out, fresh, network } = options;
+  const { out, fresh, network, hosts } = options;
   const { plan, draft } = await checkPlan(args, options);
   const { systems } = plan;
 
   sayPhase('set-up');
-  const setup = await setUpRuntime(plan.scenarios, plan.runtime);
+  const setup = await setUpRuntime(plan, hosts);
   if (setup.notice) say(setup.notice);
   const fingerprints = await setupFingerprints(systems.stacks);
   for (const [build, { content }] of Object.entries(draft.builds ?? {})) fingerprints[build] = content;
@@ -59,16 +60,17 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
 
   sayPhase('campaign');
   const begun = fresh ? undefined : await findBegun(folders, out && name);
-  const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);
+  const { possible, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup);
   if (swapNotice) say(swapNotice);
   const measure = async () => {
     const campaign = {
-      ...plan.campaign(scenarios, begun),
+      ...plan.campaign(possible, begun),
       name,
       title: plan.title,
       runtime: setup.runtime,
       seed: SEED,
       network,
+      hosts,
     };
     const condition = Object.keys(fingerprints).length > 0 ? ', unless a stack or build has changed' : '';
     if (begun) say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
@@ -92,19 +94,20 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
 
 /** Returns what `reproduce` would measure, as text. Starts and installs nothing. */
 export async function dryRun(args: readonly string[], options: PlanOptions): Promise<string> {
-  const { draft } = await checkPlan(args, options);
-  return describeCampaign(draft, localMachine.freeMemoryBytes());
+  const { draft, memoryBytes } = await checkPlan(args, options);
+  return describeCampaign(draft, memoryBytes ?? localMachine.freeMemoryBytes());
 }
 
-/** @throws UserError for what a system, or the memory of this machine, does not allow */
+/** @throws UserError for what a system, or its machines, do not allow */
 async function checkPlan(args: readonly string[], options: PlanOptions) {
-  const plan = await planReproduction(args, options, cpusByCore());
+  const { cpus, memoryBytes } = await findCapacity(options);
+  const plan = await planReproduction(args, options, cpus);
   for (const note of plan.notes) say(`Note: ${note}`);
-  const campaign = { ...plan.campaign(plan.scenarios), name: plan.name, seed: SEED };
+  const campaign = { ...plan.campaign(plan), name: plan.name, seed: SEED };
   const draft = await draftCampaign(campaign, plan.systems.stacks);
-  // other systems do not count their caches as free
-  if (process.platform === 'linux') requireMemory(draft, localMachine.freeMemoryBytes());
-  return { plan, draft };
+  if (options.hosts) requireEnoughHosts(draft, options.hosts);
+  if (memoryBytes !== undefined) requireMemory(draft, memoryBytes);
+  return { plan, draft, memoryBytes };
 }
 
 /** @param name what the campaign must be called, if the user chose its folder */

@@ -1,32 +1,44 @@
-import { runnableScenarios } from '../../../collect/collect.js';
+import { scenariosRunnableBy, withTrialRuntime } from '../../../collect/campaign/create-campaign.js';
+import { MECHANICS } from '../../../collect/faults/index.js';
+import type { MachineFacts, Runtime } from '../../../collect/model/runtime.js';
+import { whyNoSwap } from '../../../collect/runtimes/parts/swap.js';
 import { UserError } from '../../common/errors.js';
 import { Interrupted } from '../../common/interrupt.js';
 import { indent, say } from '../../common/say.js';
 import { thisHost } from '../../setup/host.js';
 import { setUp } from '../../setup/setup.js';
 import { borrowSwap } from '../../setup/swap.js';
+import type { FaultKind } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME, RUNTIMES, type StartingRuntime } from '../../vocabulary/runtimes.js';
+import type { ReproductionPlan } from './plan.js';
+import type { Selection } from './study.js';
 
-/** How the campaign can run on this machine. */
-interface Setup {
-  runtime: StartingRuntime;
-  scenarios: string[];
+/** How the campaign can run, and what of it. */
+interface Setup extends Selection {
+  readonly runtime: StartingRuntime;
+  /** Empty if the nodes run on this machine. */
+  readonly remoteMachines: readonly MachineFacts[];
   /** A message for the user about what differs from the default, and why. Empty if nothing does. */
-  notice: string;
+  readonly notice: string;
 }
 
-/** The runtimes to try, in this order, if the user names none. */
-const PREFERRED_RUNTIMES: readonly StartingRuntime[] = [DEFAULT_RUNTIME, 'process'];
-
 /** Sets up the runtime that the user wants, or else the first one that works here. */
-export async function setUpRuntime(names: readonly string[], requested?: StartingRuntime): Promise<Setup> {
+export async function setUpRuntime(plan: ReproductionPlan, hosts: string | undefined): Promise<Setup> {
+  // only Linux can run nodes as processes
+  const fallbacks = thisHost().platform === 'linux' ? (['process'] as const) : [];
+  const candidates = plan.runtime ? [plan.runtime] : [DEFAULT_RUNTIME, ...fallbacks];
   const failures: { runtime: StartingRuntime; error: UserError }[] = [];
-  for (const runtime of requested ? [requested] : PREFERRED_RUNTIMES) {
+  for (const runtime of candidates) {
     try {
       await setUp(RUNTIMES[runtime].purpose);
-      return await selectScenarios(names, runtime, failures[0]?.error);
+      const options = { hosts, hasOverlay: true };
+      const { leftOut, ...possible } = await withTrialRuntime(runtime, options, (instance) =>
+        findPossible(plan, instance),
+      );
+      return { ...possible, runtime, notice: formatNotice(runtime, leftOut, failures[0]?.error) };
     } catch (error) {
-      if (requested || !(error instanceof UserError) || error instanceof Interrupted) throw error;
+      if (candidates.length === 1 || !(error instanceof UserError) || error instanceof Interrupted)
+        throw error;
       failures.push({ runtime, error });
     }
   }
@@ -36,40 +48,73 @@ export async function setUpRuntime(names: readonly string[], requested?: Startin
   });
 }
 
-/** Keeps the scenarios that the runtime can run. `failure` says why the default runtime could not be used. */
-async function selectScenarios(names: readonly string[], runtime: StartingRuntime, failure?: UserError) {
-  const { scenarios, refused } = await runnableScenarios(names, runtime);
-  const leftOut = refused.length > 0 ? `Scenarios left out:\n${indent(refused.join('\n'))}\n` : '';
-  if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios, notice: leftOut.trimEnd() };
+/** Keeps the scenarios and faults that the runtime can run. `leftOut` has the reason for each other one. */
+export async function findPossible(
+  wanted: Selection,
+  runtime: Runtime,
+): Promise<Selection & Pick<Setup, 'remoteMachines'> & { leftOut: string[] }> {
+  const remoteMachines = (await runtime.remoteMachines?.()) ?? [];
+  const { scenarios, refused: leftOut } = await scenariosRunnableBy(runtime, wanted.scenarios);
+  const faults: FaultKind[] = [];
+  for (const fault of wanted.faults) {
+    const reason = await whyImpossible(fault, runtime);
+    if (reason) leftOut.push(`${fault}: ${reason}`);
+    else faults.push(fault);
+  }
+  return { scenarios, faults, remoteMachines, leftOut };
+}
+
+async function whyImpossible(fault: FaultKind, runtime: Runtime): Promise<string | undefined> {
+  for (const capability of MECHANICS[fault].needs) {
+    const reason = await runtime.whyUnavailable(capability);
+    if (reason) return reason;
+  }
+  return undefined;
+}
+
+/** @param failure why the default runtime could not be used */
+function formatNotice(runtime: StartingRuntime, reasons: readonly string[], failure?: UserError): string {
+  const leftOut = reasons.length > 0 ? `Scenarios left out:\n${indent(reasons.join('\n'))}\n` : '';
+  if (runtime !== 'process') return leftOut.trimEnd();
   const reason = failure
     ? `, because ${DEFAULT_RUNTIME} cannot be used:\n${indent(failure.message)}\n`
     : '.\n';
-  return {
-    runtime,
-    scenarios,
-    notice:
-      `NOTE: the nodes are ${RUNTIMES[runtime].label}, not ${RUNTIMES[DEFAULT_RUNTIME].label}${reason}${leftOut}` +
-      `Do not compare these results with results from containers. The names of the campaign, dataset and figures contain “${runtime}”.`,
-  };
+  return (
+    `NOTE: the nodes are ${RUNTIMES[runtime].label}, not ${RUNTIMES[DEFAULT_RUNTIME].label}${reason}${leftOut}` +
+    `Do not compare these results with results from containers. The names of the campaign, dataset and figures contain “${runtime}”.`
+  );
 }
 
 /** The size of the temporary swap file. It holds what the limits push out of two nodes of 1 GB. */
 const SWAP_MB = 1024;
 
-/**
- * Creates a swap file if a scenario limits memory, because without swap the limit would kill the node. If that fails, leaves out those
- * scenarios, and returns a notice that says so. If `hasAddedSwap` is true, the caller must remove the file.
- */
-export async function addSwapIfNeeded(scenarios: readonly string[]) {
+interface SwapSetup {
+  readonly possible: Selection;
+  /** If true, the caller must remove the file. */
+  readonly hasAddedSwap?: boolean;
+  readonly swapNotice?: string;
+}
+
+/** Without swap, a memory limit would kill the node. So this machine gets a swap file. Where there can be none, the limits are left out. */
+export async function addSwapIfNeeded(setup: Selection & Pick<Setup, 'remoteMachines'>): Promise<SwapSetup> {
+  const { scenarios, faults, remoteMachines } = setup;
   const needsSwap = (name: string) => name.includes('memory');
+  const leaveOut = (reason: string): SwapSetup => ({
+    possible: {
+      scenarios: scenarios.filter((name) => !needsSwap(name)),
+      faults: faults.filter((name) => !needsSwap(name)),
+    },
+    swapNotice: `NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(reason)}`,
+  });
+  if (![...scenarios, ...faults].some(needsSwap)) return { possible: setup };
+  if (remoteMachines.length > 0) {
+    const reason = whyNoSwap(remoteMachines);
+    return reason ? leaveOut(reason) : { possible: setup };
+  }
   try {
-    return {
-      scenarios,
-      hasAddedSwap: scenarios.some(needsSwap) && (await borrowSwap(thisHost(), SWAP_MB, say)),
-    };
+    return { possible: setup, hasAddedSwap: await borrowSwap(thisHost(), SWAP_MB, say) };
   } catch (error) {
     if (!(error instanceof UserError) || error instanceof Interrupted) throw error;
-    const swapNotice = `NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(error.message)}`;
-    return { scenarios: scenarios.filter((name) => !needsSwap(name)), swapNotice };
+    return leaveOut(error.message);
   }
 }

@@ -6,7 +6,7 @@ import { resolveStudy, toStudy } from '../../../collect/study/resolve.js';
 import { settingsOf } from '../../../collect/study/settings.js';
 import { runCli } from '../../tools/testing/run-cli.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
-import { limitsOfStacks, studyPlan, studyScenarios, systemsName } from './study.js';
+import { limitsOfStacks, selectionOf, studyPlan, systemsName } from './study.js';
 
 const STACK = {
   database: 'mydb',
@@ -53,11 +53,10 @@ test('a system gets the faults that it can have, and is told what it lacks', () 
 test('a machine without swap leaves out the limits on memory', () => {
   const systems = systemsOf({});
   const ours = toStudy(resolveStudy(undefined, {}, 2), { cpus: [0, 1], nodeCounts: [3] });
-  const { study, scenarios } = studyPlan(
-    systems,
-    ours,
-    studyScenarios(ours).filter((name) => !name.includes('memory')),
-  );
+  const { study, scenarios } = studyPlan(systems, ours, {
+    ...selectionOf(ours),
+    faults: selectionOf(ours).faults.filter((fault) => fault !== 'memory-limit'),
+  });
   assert.deepEqual(scenarios, ['reproduce/leader-killed']);
   assert.deepEqual(
     faultsOf({}, study.without),

@@ -46,23 +46,20 @@ export async function readStudySystems(entries: readonly string[], folder: strin
   };
 }
 
-/** A machine that can run one of these scenarios can inject its fault in a study. */
-export const PROBES: Readonly<Record<string, FaultKind>> = {
-  'reproduce/slow-cpu-follower': 'cpu-limit',
-  'reproduce/memory-leader': 'memory-limit',
-  'reproduce/requests-delay': 'network-delay',
-};
+/** The scenarios of a campaign's whole runs, and the fault types of its study. */
+export interface Selection {
+  readonly scenarios: readonly string[];
+  readonly faults: readonly FaultKind[];
+}
+
 const LEADER_CRASH = 'reproduce/leader-killed';
 
 export const isOnlyDqlite = ({ names }: Systems): boolean => names.every((name) => name === 'dqlite');
 
-/** The scenarios to try on the machine: the whole runs, and `PROBES`. */
-export function studyScenarios(study: Study): string[] {
-  const faults = [...(study.faults ?? []), ...designOf(study).dqlite.readFaults];
-  return [
-    LEADER_CRASH,
-    ...Object.keys(PROBES).filter((name) => faults.some(({ kind }) => kind === PROBES[name])),
-  ];
+/** What a study asks of its machines. */
+export function selectionOf(study: Study): Selection {
+  const levels = [...(study.faults ?? []), ...designOf(study).dqlite.readFaults];
+  return { scenarios: [LEADER_CRASH], faults: [...new Set(levels.map(({ kind }) => kind))] };
 }
 
 /** @throws UserError if the file and the options ask for another study than the one that has begun. Only `trials` may differ */
@@ -96,13 +93,13 @@ export function otherStudyError(folder: string, field: string): UserError {
   );
 }
 
-/** @param runnable those of `studyScenarios` that this machine can run */
-export function studyPlan(systems: Systems, study: Study, runnable: readonly string[]) {
+/** @param possible what the machines can run */
+export function studyPlan(systems: Systems, study: Study, possible: Selection) {
   const { releases, files, builds } = systems;
-  const without = Object.entries(PROBES).flatMap(([name, fault]) => (runnable.includes(name) ? [] : fault));
+  const without = selectionOf(study).faults.filter((fault) => !possible.faults.includes(fault));
   return {
     study: { ...study, without },
-    scenarios: runnable.filter((name) => !(name in PROBES)),
+    scenarios: possible.scenarios,
     // the runtime chooses dqlite's release
     ...(!isOnlyDqlite(systems) && releases.length > 0 && { releases }),
     stack: files,

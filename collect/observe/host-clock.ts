@@ -10,12 +10,15 @@ interface Offset {
 /** The Unix time in ms at which `performance.now()` was 0. */
 let originMs = performance.timeOrigin;
 
-/** Returns this machine's Unix time in ns, with a precision of microseconds. */
+/** Returns this machine's Unix time in ns. It is right to within 1 ms, and gets more precise with each call. */
 export function preciseUnixNs(): bigint {
-  // `performance.now()` does not notice when the system's clock is set or the machine sleeps, so correct the origin after such a jump
-  const behindMs = Date.now() - performance.now() - originMs;
-  if (Math.abs(behindMs) > 50) originMs += behindMs;
-  return BigInt(Math.round((originMs + performance.now()) * 1000)) * 1000n;
+  const earliestMs = Date.now();
+  const elapsedMs = performance.now();
+  const latestMs = Date.now() + 1;
+  // the origin is some ms off on a busy machine, and does not move when the system's clock is set or the machine sleeps
+  const nowMs = Math.min(Math.max(originMs + elapsedMs, earliestMs), latestMs);
+  originMs = nowMs - elapsedMs;
+  return BigInt(Math.round(nowMs * 1000)) * 1000n;
 }
 
 /** Returns the offset of a remote clock that was read at some moment between sending a request and receiving its response. */
@@ -55,8 +58,18 @@ export class HostClock {
   add(sentNs: bigint, remoteNs: bigint, receivedNs: bigint): void {
     const offset = offsetOf(sentNs, remoteNs, receivedNs);
     const last = this.offsets.at(-1);
+    if (last?.atNs === offset.atNs) return; // the samples of several containers share one measurement
     const canReuseLast = last && last.errorNs <= offset.errorNs && driftNs(last, offset) === 0n;
     this.offsets.push(canReuseLast ? { ...last, atNs: offset.atNs } : offset);
+  }
+
+  /** Keeps only the newest measurement, so that earlier runs do not affect the precision of the next. */
+  forgetOldOffsets(): void {
+    this.offsets.splice(0, this.offsets.length - 1);
+  }
+
+  toLocalMs(remoteMs: number): number {
+    return Number(this.toLocalNs(BigInt(remoteMs) * 1_000_000n) / 1_000_000n);
   }
 
   toLocalNs(remoteNs: bigint): bigint {

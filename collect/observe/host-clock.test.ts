@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { test } from 'vitest';
-import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
-import { convertDriverTimes, HostClock, measureOffset } from './host-clock.js';
+import { test, vi } from 'vitest';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { convertDriverTimes, HostClock, measureOffset, preciseUnixNs } from './host-clock.js';
 
 const MS = 1_000_000n;
 const SKEW = 2000n * MS;
@@ -99,4 +99,12 @@ test('times that a client has recorded on a host that is 2 s ahead are converted
   await writeFile(file, results(started + SKEW));
   await convertDriverTimes(file, clock);
   assert.equal(await readFile(file, 'utf8'), results(started), 'also in a file of the 2022 benchmark');
+});
+
+test.for([20, -20])('the precise time follows a step of the system’s clock by %i ms', (stepMs, t) => {
+  const steppedMs = Number(preciseUnixNs() / MS) + stepMs;
+  const now = vi.spyOn(Date, 'now').mockReturnValue(steppedMs);
+  t.onTestFinished(() => now.mockRestore());
+  const aheadNs = preciseUnixNs() - BigInt(steppedMs) * MS;
+  assert.ok(aheadNs >= 0n && aheadNs <= MS, `${aheadNs} ns`);
 });
