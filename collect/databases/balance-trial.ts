@@ -58,6 +58,6 @@ async function storeOf(nodes: readonly Node[]): Promise<{ members: Member[]; lea
   return leader && { members, leader };
 }
 
-function ask<T>({ address: { host } }: Node, path: string, body = {}): Promise<T> {
-  return postJson<T>({ host, port: ETCD_PORT }, path, TIMEOUT_MS, body);
+function ask<T>({ address }: Node, path: string, body = {}): Promise<T> {
+  return postJson<T>({ ...address, port: ETCD_PORT }, path, TIMEOUT_MS, body);
 }

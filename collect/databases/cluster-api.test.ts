@@ -1,18 +1,20 @@
 import assert from 'node:assert/strict';
-import { afterEach, test, vi } from 'vitest';
+import { test } from 'vitest';
+import { fakeJsonServers } from '../../src/tools/testing/fake-json-server.js';
 import { agreeOnLeader } from './cluster-api.js';
-
-afterEach(() => vi.unstubAllGlobals());
 
 /** Whether the PostgreSQL nodes a, b and c agree. `named` has the leader in the etcd member of each, or `-`. */
 function agree(named: string, primaries: string) {
-  vi.stubGlobal('fetch', async (url: string) => {
-    const { hostname, pathname } = new URL(url);
-    const role = primaries.includes(hostname) ? 'primary' : 'replica';
-    const leader = named['abc'.indexOf(hostname)]!;
-    const kvs = leader === '-' ? [] : [{ value: btoa(leader) }];
-    return Response.json(pathname === '/patroni' ? { state: 'running', role } : { kvs });
-  });
+  const servers: Record<string, () => object> = {};
+  for (const [i, host] of [...'abc'].entries()) {
+    const leader = named.charAt(i);
+    servers[`${host}:2379`] = () => ({ kvs: leader === '-' ? [] : [{ value: btoa(leader) }] });
+    servers[`${host}:8008`] = () => ({
+      state: 'running',
+      role: primaries.includes(host) ? 'primary' : 'replica',
+    });
+  }
+  fakeJsonServers(servers);
   return agreeOnLeader(
     [...'abc'].map((name) => ({ name, address: { host: name, port: 9001, database: 'postgres' } })),
   );

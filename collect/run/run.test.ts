@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
@@ -113,7 +113,7 @@ test('Ctrl-C ends a run at once while it waits for the first write, or for a nod
 function answerAsNodes(cluster: ScriptedCluster, folder: string): () => void {
   const servers = cluster.nodes.map((node) => {
     const path = join(folder, `${node.name}.sock`);
-    Object.assign(node.address, { socket: path });
+    Object.assign(node.address, { dial: () => connect(path) });
     return createServer((socket) => {
       let greeted = false;
       const asked = messageSplitter((type, _raw, body) => {

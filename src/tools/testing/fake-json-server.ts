@@ -1,13 +1,26 @@
-import { vi } from 'vitest';
+import { once } from 'node:events';
+import { createServer, globalAgent } from 'node:http';
+import { type AddressInfo, connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { onTestFinished, vi } from 'vitest';
 
 /**
- * Answers `fetch` until the test ends, by `host:port`. It is for servers with a fixed port, where a real one would not do: the port may be
- * taken, and macOS has only one loopback address.
+ * Answers HTTP requests for each `host:port` in `servers`, until the test ends. Every connection is led to one server on the loopback,
+ * because a fixed port may be taken, and macOS has only one loopback address.
  */
 export function fakeJsonServers<Body>(servers: Record<string, (body: Body) => object>): void {
-  vi.stubGlobal('fetch', async (url: string, { body }: RequestInit) => {
-    const respond = servers[new URL(url).host];
-    if (!respond) throw new TypeError(`no fake server at ${url}`);
-    return Response.json(respond(JSON.parse(String(body))));
+  const server = createServer(async (request, response) => {
+    const respond = servers[request.headers.host ?? ''];
+    const body = JSON.parse((await text(request)) || '{}');
+    response.writeHead(respond ? 200 : 404, { connection: 'close' }).end(JSON.stringify(respond?.(body)));
+  });
+  const listening = once(server.listen(0, '127.0.0.1'), 'listening');
+  const redirect = vi.spyOn(globalAgent, 'createConnection').mockImplementation((_options, onConnection) => {
+    listening.then(() => onConnection?.(null, connect((server.address() as AddressInfo).port, '127.0.0.1')));
+    return undefined;
+  });
+  onTestFinished(() => {
+    redirect.mockRestore();
+    server.close().closeAllConnections();
   });
 }
