@@ -125,3 +125,12 @@ test('the summary has both answers for each configuration', async () => {
   // 900 writes, of which 300 were refused
   assert.ok(lines.some((line) => / 1 +writes down for 10 s +no write lost, 600 of 600 verified$/.test(line)));
 });
+
+test('the summary names a trial whose outage is far above the mean', async (t) => {
+  const uneven = await openDatasetOfLoads(t, {
+    short: hit('killed', refused(7), { trial: 1 }),
+    long: hit('killed', refused(13), { trial: 2 }),
+  });
+  assert.match((await outageTable(uneven)).notes.join(), /longest outage, 8.0\ss, is in the run long/);
+  assert.deepEqual((await outageTable(data)).notes, []);
+});

@@ -1,4 +1,4 @@
-import { capitalize, commaList, faultWords, onRole } from '../answers/words.js';
+import { capitalize, commaList, faultWords, labelOnRole, onRole } from '../answers/words.js';
 import { uncapitalize } from '../common/capitalize.js';
 import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
 import { campaignAdvice } from '../results/core/setting.js';
@@ -117,7 +117,7 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
       (role): Definition => ({
         name: `${stems[i]}${isUnique ? '' : `-${i + 1}`}-${role}-levels`,
         order: 8.5,
-        title: `${capitalize(faultWords(fault))} ${onRole(role)}, by level`,
+        title: `${labelOnRole(capitalize(faultWords(fault)), role)}, by level`,
         question: `What does each level of this fault ${onRole(role)} cost?`,
         drawnAs: LEVELS_OF_2022.find((one) => one.role === role && plotOf(all, one)?.levelsOf === fault)
           ?.name,

@@ -95,7 +95,8 @@ const loadOf = (row: RunToIngest['row']): string =>
 
 function missingBaselineNotes(runs: readonly RunToIngest[]): string[] {
   const loads = new Set(runs.filter(isHealthy).map(({ row }) => loadOf(row)));
-  const alone = runs.filter(({ row }) => !loads.has(loadOf(row)));
+  // a series has its own baseline: the time before its fault
+  const alone = runs.filter(({ row, series }) => !series && !loads.has(loadOf(row)));
   if (!alone[0]) return [];
   return [
     `no baseline for ${counted(alone.length, 'run')}, such as ${alone[0].row.run_id}: no run without a fault has the same system, workers and settings`,
