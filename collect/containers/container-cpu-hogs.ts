@@ -3,7 +3,11 @@ import { createContainer } from '../docker/containers.js';
 import type { CpuHogs } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
+import { pollUntil } from '../observe/clock.js';
 import type { Machine } from './machine.js';
+
+const LOOP = 'while :; do :; done';
+const START_TIMEOUT_MS = 30_000;
 
 interface HogPlace {
   readonly nodes: readonly Node[];
@@ -54,12 +58,15 @@ async function startHog(
   const { engine } = machine;
   const id = await createContainer(engine, label, {
     Image: image,
-    Entrypoint: ['sh', '-c', 'while :; do :; done'],
+    Entrypoint: ['sh', '-c', LOOP],
     // CPU hogs need no network of their own, and creating networks would double the time to start
     HostConfig: { NetworkMode: 'host', CpusetCpus: cpu?.toString() },
   });
   await engine.call('POST', `/containers/${id}/start`);
   const { State } = await engine.call<{ State: { Pid: number } }>('GET', `/containers/${id}/json`);
+  // the engine responds before the program is loaded. Frozen at that moment, the container could not be removed after a crash
+  const isLoaded = () => machine.read((read) => read(`/proc/${State.Pid}/cmdline`)?.includes(LOOP) ?? true);
+  await pollUntil(isLoaded, { everyMs: 5, forMs: START_TIMEOUT_MS });
   const group = await machine.groupOf(State.Pid);
   if (!group) throw new Error('a CPU hog has ended at its start');
   await machine.cgroups.freeze(group, true);
