@@ -9,7 +9,6 @@ export type {
   Stack,
   Writer,
 } from '../collect/model/stack.js';
-export { severityWords, waitWords } from './answers/words.js';
 export { counted } from './common/counted.js';
 export { UserError } from './common/errors.js';
 export { RESULTS, type Row, TABLES, type TableName } from './compat/old-names.js';
@@ -20,16 +19,17 @@ export type { Dataset, Parameter } from './dataset/open.js';
 export { listDatasets } from './dataset/places.js';
 export { type FigureName, figures } from './figures/index.js';
 export { type Figure, figure } from './figures/parts/figure.js';
+export { severityWords, waitWords } from './format/phrases.js';
 export { type IngestOptions, type IngestReport, ingest } from './ingest/ingest.js';
 export { restoredText } from './ingest/restore.js';
-export { type Data, defaultDataset, openDataset } from './notebook/data.js';
-export type { AnyDrawing as Drawing, PendingDrawing } from './notebook/drawing.js';
-export { type Frame, frame } from './notebook/frame.js';
-export { panels } from './notebook/panels.js';
-export { plot } from './notebook/plot.js';
-export type { Channel, PlotOptions } from './notebook/plot-options.js';
-export { say, show, span } from './notebook/show.js';
-export { vegaLite } from './notebook/vega-lite.js';
+export { type Data, defaultDataset, openDataset } from './notebook/data/data.js';
+export { type Frame, frame } from './notebook/data/frame.js';
+export type { AnyDrawing as Drawing, PendingDrawing } from './notebook/display/drawing.js';
+export { say, show, span } from './notebook/display/show.js';
+export { vegaLite } from './notebook/display/vega-lite.js';
+export type { Channel, PlotOptions } from './notebook/plot/options.js';
+export { panels } from './notebook/plot/panels.js';
+export { plot } from './notebook/plot/plot.js';
 export { baselineOf } from './results/derived/baseline.js';
 export {
   type Configuration,

@@ -11,8 +11,8 @@ import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { OwnBuild, Runtime } from '../model/runtime.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
+import type { Study } from '../study/configurations.js';
 import { contendedCores } from '../study/cpu-faults.js';
-import type { Study } from '../study/settings.js';
 
 export interface Campaign {
   name: string;

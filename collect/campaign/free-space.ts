@@ -1,5 +1,5 @@
 import { UserError } from '../../src/common/errors.js';
-import type { Machine } from '../observe/machine.js';
+import type { Machine } from '../observe/resources.js';
 import { RESUME_ADVICE } from './campaign.js';
 
 const MIN_FREE_BYTES = 500e6;

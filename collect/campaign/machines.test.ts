@@ -11,7 +11,7 @@ import type { FaultContext } from '../faults/parts/fault.js';
 import { clientSchema } from '../model/client-settings.js';
 import { nodeNamed } from '../model/node.js';
 import type { ReadFile } from '../observe/cgroup.js';
-import { localMachine } from '../observe/machine.js';
+import { localMachine } from '../observe/resources.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';

@@ -7,7 +7,7 @@ import { CLIENT } from '../model/node.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts } from '../model/runtime.js';
 import { type OfSystem, systemOf } from '../model/system.js';
-import type { Machine } from '../observe/machine.js';
+import type { Machine } from '../observe/resources.js';
 import { neededCapabilities } from '../planning/capabilities.js';
 import { readHosts } from '../runtimes/hosts/hosts-file.js';
 import { OVERLAY_CAPABILITIES } from '../runtimes/hosts.js';

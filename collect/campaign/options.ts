@@ -3,7 +3,7 @@ import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Variation } from '../planning/variants.js';
 import type { RawClientSettings } from '../reading/read-scenario.js';
-import type { Study } from '../study/settings.js';
+import type { Study } from '../study/configurations.js';
 import type { CampaignNeeds } from './campaign.js';
 import type { CampaignRunOptions } from './run-campaign.js';
 

@@ -11,7 +11,7 @@ import { losesAddress } from '../model/cluster.js';
 import { type Load, requestRateOf } from '../model/load.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
-import type { Machine } from '../observe/machine.js';
+import type { Machine } from '../observe/resources.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
 import { canEndCampaign, type Until } from '../planning/until.js';
 import type { Findings } from '../run/findings.js';

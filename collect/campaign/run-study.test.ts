@@ -10,7 +10,7 @@ import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
-import { designOf, withFault, withoutFault } from '../study/settings.js';
+import { designOf, withFault, withoutFault } from '../study/configurations.js';
 import { clustersThatFit, runStudy } from './run-study.js';
 
 const STACK = {

@@ -1,8 +1,8 @@
 // How much time and memory a study needs.
 
 import { type OfSystem, systemOf } from '../model/system.js';
+import { countClusters, designOf, type Study, settingsOf } from '../study/configurations.js';
 import { clientSettingsOf } from '../study/design.js';
-import { countClusters, designOf, type Study, settingsOf } from '../study/settings.js';
 import { plannedUnbrokenRuns, slicedSettings } from '../study/trial.js';
 
 /** A first guess of the time to start, fill, warm up and save a cluster. A driver also needs Compose and new networks each time. */

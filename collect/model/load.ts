@@ -1,4 +1,4 @@
-import { LATE_AFTER_S } from '../../src/vocabulary/back.js';
+import { LATE_AFTER_S } from '../../src/vocabulary/recovery.js';
 import { MIXES, WORKLOADS, type WorkloadName } from '../../src/vocabulary/workloads.js';
 import { type ClientSettings, shareOfCapacity } from './client-settings.js';
 

@@ -1,5 +1,5 @@
-import { BACK_FOR_S } from '../../src/vocabulary/back.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
+import { BACK_FOR_S } from '../../src/vocabulary/recovery.js';
 import { LIFT_AFTER_S, MAX_RETURN_S, type PlannedRun, STEADY_S } from '../model/planned-run.js';
 import { MAX_INJECT_S } from '../model/stack.js';
 import type { System } from '../model/system.js';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { withFault } from './configurations.js';
 import { repeatingIfDisturbed } from './disturbed.js';
 import type { Outcome } from './measure-clusters.js';
-import { withFault } from './settings.js';
 
 test.for([
   ['a quiet run is not repeated', 'cpu-limit', 0.1, 3],

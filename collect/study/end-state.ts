@@ -1,8 +1,8 @@
 import type { Failure } from '../../src/vocabulary/failures.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
+import type { Setting } from './configurations.js';
 import { findLeader, type Roles } from './members.js';
-import type { Setting } from './settings.js';
 
 /** What became of a cluster during its runs. Empty if it is as it began. */
 export interface EndState {

@@ -10,13 +10,20 @@ import type { Node } from '../model/node.js';
 import { voterCountOf } from '../model/node-roles.js';
 import type { System } from '../model/system.js';
 import { hostCpu, otherCpuShare, ownCpuNs } from '../observe/host-cpu.js';
+import {
+  designOf,
+  type Kind,
+  type Setting,
+  type Study,
+  severityOf,
+  type UsualUse,
+} from './configurations.js';
 import { shortPeriodMs } from './cpu-faults.js';
 import { type EndState, endStateOf } from './end-state.js';
 import { type HeldFault, prepareFault } from './faults.js';
+import type { SliceRunner, Turn } from './interleave.js';
 import { findRoles, type Roles } from './members.js';
-import { designOf, type Kind, type Setting, type Study, severityOf, type UsualUse } from './settings.js';
 import { startSlicedLoad } from './sliced-load.js';
-import type { SliceRunner, Turn } from './turns.js';
 import { cpuNsOf, type MeasuredSlice, withUse } from './usage.js';
 import { type LoadedCluster, warmUpBeforeFaults, warmUpWithFaults } from './warm-up.js';
 

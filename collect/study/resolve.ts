@@ -5,9 +5,9 @@ import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
 import { type NodeSettings, nodeSettingsSchema } from '../model/node-settings.js';
+import type { Kind, Study } from './configurations.js';
 import type { StudyClient } from './design.js';
 import { type FaultLevel, formatFaultLevel, onOwnHost, parseFaultLevel } from './fault-table.js';
-import type { Kind, Study } from './settings.js';
 import { readStudyFile, type StudyFile } from './study-file.js';
 
 export interface StudyOptions {

@@ -11,8 +11,10 @@ import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
 import { KeptClusters } from '../run/kept-clusters.js';
+import { designOf, type Setting, type Study, settingsOf, type UsualUse } from './configurations.js';
 import { clientSettingsOf, maxWorkers } from './design.js';
 import type { Undisturbed } from './disturbed.js';
+import { takeTurns } from './interleave.js';
 import {
   type ClusterWithSettings,
   type MeasureOptions,
@@ -22,8 +24,6 @@ import {
   type Schedule,
 } from './measure-clusters.js';
 import { awaitMembers } from './members.js';
-import { designOf, type Setting, type Study, settingsOf, type UsualUse } from './settings.js';
-import { takeTurns } from './turns.js';
 import { runUnbroken } from './unbroken-run.js';
 
 /** The clusters that run side by side. Each gets new nodes, but may use the network of the one before it in its slot. */

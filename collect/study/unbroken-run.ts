@@ -1,5 +1,5 @@
 import type { SliceOrder, SliceReport } from '../model/load.js';
-import type { Turn } from './turns.js';
+import type { Turn } from './interleave.js';
 
 /** The cost of dqlite's writes has a cycle of about 1,020, and a p99 needs about as many requests. */
 const MIN_REQUESTS = 1050;

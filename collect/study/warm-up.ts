@@ -1,8 +1,8 @@
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import type { Cluster } from '../model/cluster.js';
+import type { Kind, UsualUse } from './configurations.js';
 import { type Design, maxWorkers } from './design.js';
 import type { Roles } from './members.js';
-import type { Kind, UsualUse } from './settings.js';
 import type { SlicedLoad } from './sliced-load.js';
 import { type MeasuredSlice, withUse } from './usage.js';
 

@@ -65,7 +65,7 @@ function pictureStem(path: string, out: string | undefined, taken: Set<string>):
 }
 
 async function drawWitness(history: JepsenHistory, verdict: RunVerdict, path: string, stem: string) {
-  const { historyWitnessSpec } = await import('../figures/parts/witness-bars.js');
+  const { historyWitnessSpec } = await import('../figures/parts/single-run/witness-bars.js');
   const { renderSpec } = await import('../figures/render/render.js');
   const { renderPictures } = await import('../figures/output/draw.js');
   const { hasTimes, numbering, numberOf, operations } = history;

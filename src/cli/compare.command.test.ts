@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, test } from 'vitest';
-import { withFault, withoutFault } from '../../collect/study/settings.js';
+import { withFault, withoutFault } from '../../collect/study/configurations.js';
 import { openDuck, runSql } from '../dataset/duck.js';
 import { ingest } from '../ingest/ingest.js';
 import { afterFile } from '../tools/testing/after-file.js';

@@ -51,8 +51,8 @@ export async function chooseData(options: DataOptions): Promise<ChosenData> {
   }
   const { interruptible } = await import('../common/interrupt.js');
   const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
-  const { withDataset } = await import('../compat/open.js');
-  const { answersOfRuns } = await import('../answers/answers-of-runs.js');
+  const { withDataset } = await import('../open/dataset.js');
+  const { answersOfRuns } = await import('../format/run-results.js');
   const path = options.data;
   const told = Object.fromEntries(
     given.map((one) => [one.attributeName(), Reflect.get(options, one.attributeName())]),

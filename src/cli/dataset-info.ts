@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { fitRows, TABLE_FORMATS, wrapColumns } from '../answers/tables/formats.js';
-import { settingTable } from '../answers/tables/setting.js';
-import { cellText, type FindingsRow, filledColumns } from '../answers/tables/table.js';
 import { adaptCommands } from '../common/adapt-commands.js';
 import { TERMINAL_COLUMNS, textTable } from '../common/table.js';
-import { withDataset } from '../compat/open.js';
 import { readDataPackage, type StudyEntry } from '../dataset/datapackage.js';
 import { licenceWords } from '../dataset/licence.js';
+import { fitRows, TABLE_FORMATS, wrapColumns } from '../format/tables/formats.js';
+import { settingTable } from '../format/tables/setup.js';
+import { cellText, type FindingsRow, filledColumns } from '../format/tables/table.js';
+import { withDataset } from '../open/dataset.js';
 import { STUDY_CAUTION } from '../pages/readme/study-section.js';
 import { datasetContents } from '../sharing/contents.js';
 

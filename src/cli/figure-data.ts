@@ -14,7 +14,7 @@ export function dataPool() {
     checksum: (folder: string) => once(checksums, folder, () => contentChecksum(folder)),
     open: (folder: string, database?: string) =>
       once(datasets, `${folder}\n${database}`, async () => {
-        const { openDataset } = await import('../compat/open.js');
+        const { openDataset } = await import('../open/dataset.js');
         // one thread is enough for the short queries, and leaves the other cores for drawing
         return openDataset(folder, { threads: '1' }, database);
       }),

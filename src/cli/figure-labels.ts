@@ -1,6 +1,6 @@
 import type { Choices } from '../figures/parts/choices.js';
 import { isAmong } from '../figures/parts/choices.js';
-import { NO_FAULT_NAMES } from '../figures/parts/names.js';
+import { NO_FAULT_NAMES } from '../figures/parts/text/names.js';
 
 /** With `--values baseline=etcd`, figures call the baseline “etcd”, unless `--labels` names it. A level such as 0 is no name. */
 export function labelsWithBaseline({

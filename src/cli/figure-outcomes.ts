@@ -4,12 +4,12 @@ import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { pdflatexWarning } from '../common/latex.js';
 import { figures, MAIN_FIGURES } from '../figures/index.js';
+import { formerNamesOf, outdatedFigures } from '../figures/output/alias-files.js';
 import type { FigureJob } from '../figures/output/figures.js';
-import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { added } from '../figures/parts/added.js';
+import { STAND_INS } from '../figures/parts/aliases.js';
 import { groupByReason } from '../figures/parts/figure.js';
-import { STAND_INS } from '../figures/parts/former-figures.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
 
 export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));

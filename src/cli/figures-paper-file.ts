@@ -11,7 +11,7 @@ import { parseYaml } from '../common/parse-yaml.js';
 import { datasetToRead, isShippedName } from '../dataset/places.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
 import { checkOptions, STYLE_OPTIONS } from '../figures/parts/options.js';
-import type { Style } from '../notebook/style.js';
+import type { Style } from '../notebook/display/style.js';
 
 export interface PaperOptions extends FigureOptions, Style {
   figure?: string;

@@ -14,7 +14,7 @@ import { added } from '../figures/parts/added.js';
 import type { Offer } from '../figures/parts/choices.js';
 import { choicesIn } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
-import { readStyle } from '../notebook/style.js';
+import { readStyle } from '../notebook/display/style.js';
 import { changesWarning } from '../sharing/verify/checksums.js';
 import { type DataPool, dataPool } from './figure-data.js';
 import { captionsWarning, describeOutcome, describeUnchanged, refuseDifferences } from './figure-outcomes.js';

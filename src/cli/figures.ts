@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { wrapColumns } from '../answers/tables/formats.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { rowWidth } from '../common/output.js';
@@ -20,7 +19,8 @@ import { drawSpecFile } from '../figures/output/spec-file.js';
 import { added, compileErrors } from '../figures/parts/added.js';
 import { givenChoices } from '../figures/parts/choices.js';
 import type { Figure, FigureOptions } from '../figures/parts/figure.js';
-import { readStyle, type Style } from '../notebook/style.js';
+import { wrapColumns } from '../format/tables/formats.js';
+import { readStyle, type Style } from '../notebook/display/style.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
 import { type ChosenData, isLog } from './data-or-log.js';
 import { dataPool } from './figure-data.js';

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { scratchFolder } from '../common/files.js';
-import { withDataset } from '../compat/open.js';
 import { ingest } from '../ingest/ingest.js';
-import { performanceMeans } from '../results/performance/means.js';
+import { withDataset } from '../open/dataset.js';
 import { hasOutage } from '../results/performance/notes.js';
 import { halfWidth } from '../results/performance/ratio.js';
+import { performanceMeans } from '../results/performance/summaries.js';
 
 /**
  * Tells --until how precise the runs so far are. Estimates the throughput with each fault as a fraction of the baseline's, and returns the

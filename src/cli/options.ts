@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { isAddressRange } from '../../collect/docker/subnet.js';
 import { parseHalfWidth } from '../../collect/planning/until.js';
-import type { Limits } from '../answers/limits.js';
+import type { Limits } from '../format/limits.js';
 import { RELEASES } from '../vocabulary/releases.js';
 
 export type DefineCommand = (program: Command) => void;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { failoverTables } from '../answers/failover/table.js';
-import { measurementTable } from '../answers/measurement-table.js';
 import { packagePath } from '../common/paths.js';
-import { withDataset } from '../compat/open.js';
+import { failoverTables } from '../format/failover/table.js';
+import { measurementTable } from '../format/measurement-table.js';
+import { withDataset } from '../open/dataset.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { runCli } from '../tools/testing/run-cli.js';
 import { summarise } from '../workflows/reproduce/summary.js';

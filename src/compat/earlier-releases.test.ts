@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { VERSION } from '../common/version.js';
+import { ALL_TABLES } from '../open/tables.js';
 import { releasedColumns } from '../tools/testing/released-columns.js';
 import { EARLIER_RELEASES, isUpTo, unknownTo } from './earlier-releases.js';
-import { ALL_TABLES } from './tables.js';
 
 test.for(EARLIER_RELEASES)(
   'every column and value that %s did not declare is listed as unknown to it',

@@ -1,7 +1,7 @@
 import type { Catalog } from '../dataset/catalog.js';
 import { boolean, type Column, double, nanoseconds, varchar } from '../dataset/schema.js';
 import { amount, count, type Result, result, rowsSql } from '../results/core/result.js';
-import { NOT_CALIBRATION } from '../results/core/setting.js';
+import { NOT_CALIBRATION } from '../results/core/run-filters.js';
 import { CURVE_SHARES, latencies, NAMED_SHARES, SUMMARY_SHARES } from '../results/latencies.js';
 import { recovery } from '../results/recovery.js';
 import { seconds } from '../results/seconds.js';

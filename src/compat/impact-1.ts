@@ -2,10 +2,10 @@ import { groupBy } from '../common/group.js';
 import { createTable } from '../dataset/append.js';
 import type { Catalog } from '../dataset/catalog.js';
 import { runId } from '../dataset/schema.js';
-import { DISRUPTION, disruptionOf } from '../results/disruption/disruption.js';
-import type { Cell, Load } from '../results/disruption/load.js';
 import { impact } from '../results/impact.js';
-import { LATE_AFTER_S } from '../vocabulary/back.js';
+import type { Cell, Load } from '../results/outage/load.js';
+import { DISRUPTION, disruptionOf } from '../results/outage/outage.js';
+import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
 /** These columns of `impact` take requests to compute, and have not changed since they were first stored. */

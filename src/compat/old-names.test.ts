@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
+import { openDataset } from '../open/dataset.js';
 import { type Row, TABLES } from './old-names.js';
-import { openDataset } from './open.js';
 
 /** Two runs of the first release. The second has no operations. */
 const DATASET_1 = packagePath('src', 'tools', 'testing', 'fixtures', 'dataset-1');

@@ -3,7 +3,7 @@ import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
 import type { Row, RowOf } from '../dataset/schema.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
-import { USABLE } from '../results/core/setting.js';
+import { USABLE } from '../results/core/run-filters.js';
 import { type Waits, waitsOf, waitUntil } from '../results/core/waits.js';
 import type { FORMER_RESULTS } from './former-results.js';
 

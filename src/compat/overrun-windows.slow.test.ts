@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
 import { literal, openDuck } from '../dataset/duck.js';
+import { withDataset } from '../open/dataset.js';
+import { ALL_TABLES } from '../open/tables.js';
 import { convertFor } from '../sharing/for-release.js';
 import { rewrite } from '../sharing/rewrite/rewrite.js';
 import { upgrade } from '../sharing/rewrite/upgrade.js';
@@ -13,8 +15,6 @@ import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { NOTES } from '../vocabulary/notes.js';
-import { withDataset } from './open.js';
-import { ALL_TABLES } from './tables.js';
 
 /** 50 reads/s. The fault is planned from 5 to 15 s, and begins at 5.1 s. Nothing is answered from then until `toS`. */
 const stalled = (scenario: string, toS: number): MadeUpLoad => ({

@@ -3,7 +3,7 @@ import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { fileErrorMessage } from '../common/file-errors.js';
-import { openDataset } from '../compat/open.js';
+import { openDataset } from '../open/dataset.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 
 const POINTER = `version https://git-lfs.github.com/spec/v1\noid sha256:${'0'.repeat(64)}\nsize 12345\n`;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openDataset } from '../compat/open.js';
+import { openDataset } from '../open/dataset.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 
 test('an interrupt also fails a short query that waits, but no later query', async (context) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { glanceOf } from '../answers/failover/glance.js';
-import { glanceNotes } from '../answers/failover/glance-notes.js';
+import { glanceOf } from '../format/failover/glance.js';
+import { glanceNotes } from '../format/failover/glance-notes.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { fiveLosses } from '../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';

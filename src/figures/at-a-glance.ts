@@ -1,19 +1,19 @@
+import { uncapitalize } from '../common/capitalize.js';
 import {
   commonFlags,
   type Glance,
   type GlanceCell,
   glanceOf,
   losingSystems,
-} from '../answers/failover/glance.js';
-import { glanceNotes } from '../answers/failover/glance-notes.js';
-import { NOT_MEASURED } from '../answers/measures.js';
-import { uncapitalize } from '../common/capitalize.js';
+} from '../format/failover/glance.js';
+import { glanceNotes } from '../format/failover/glance-notes.js';
+import { NOT_MEASURED } from '../format/measures.js';
 import { NO_LEADER } from '../vocabulary/events.js';
-import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import { type Choices, choicesIn } from './parts/choices.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { outageDetails, outageMethod } from './parts/outage-caption.js';
-import { type OutagePlot, type OutageRow, outageSpec } from './parts/outage-plot.js';
+import { outageDetails, outageMethod } from './parts/outages/caption.js';
+import { type OutagePlot, type OutageRow, outageSpec } from './parts/outages/plot.js';
+import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
 
 type Answer = Glance & { choices?: Choices };
 

@@ -1,20 +1,25 @@
-import { formatRowWarnings } from '../answers/failed-runs.js';
-import { commaList } from '../answers/words.js';
 import { capitalize } from '../common/capitalize.js';
 import { formerLabels } from '../compat/figure-labels.js';
+import { formatRowWarnings } from '../format/failed-runs.js';
+import { commaList } from '../format/phrases.js';
 import { loadOf } from '../results/performance/load-curve.js';
-import type { Mean } from '../results/performance/means.js';
+import type { Mean } from '../results/performance/summaries.js';
 import { type BarCell, barTable } from './parts/bar-table.js';
-import { type CaptionParts, captionsFrom, methodSentences } from './parts/captions.js';
 import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
-import { barAxis } from './parts/fault-rows.js';
+import { barAxis } from './parts/faults/rows.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { kindsIn } from './parts/kinds.js';
-import { contentWidth, type Strip, stackSpec } from './parts/layout.js';
-import { levelGrid } from './parts/level-grid.js';
-import { loadNumbers } from './parts/load-numbers.js';
-import { loadText } from './parts/load-panels.js';
+import { contentWidth, type Strip, stackSpec } from './parts/layout/layout.js';
+import { warningLines } from './parts/layout/warning-lines.js';
+import { levelGrid } from './parts/levels/grid.js';
+import { loadNumbers } from './parts/load/numbers.js';
+import { loadText } from './parts/load/panels.js';
+import {
+  type ParameterSweep,
+  parameterRows,
+  parameterSweep,
+  sweepNames,
+} from './parts/load/parameter-rows.js';
 import {
   baselinePanels,
   hasCurve,
@@ -26,11 +31,11 @@ import {
   plateauSentence,
   seriesOf,
   statisticsOf,
-} from './parts/load-plot.js';
-import { NO_FAULT_NAMES, systemNames } from './parts/names.js';
-import { type ParameterSweep, parameterRows, parameterSweep, sweepNames } from './parts/parameter-rows.js';
+} from './parts/load/plot.js';
 import { absenceText, amountText, axisNames, metricWords, statisticWords } from './parts/statistic.js';
-import { warningLines } from './parts/warning-lines.js';
+import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
+import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
+import { kindsIn } from './parts/text/operation-types.js';
 
 /** With so few trials, and a margin of error above this fraction of a mean, the trials say more than error bars. */
 const FEW_TRIALS = 4;

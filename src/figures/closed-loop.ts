@@ -1,9 +1,9 @@
-import { settingLabels } from '../answers/labels.js';
-import { commaList, faultOnRole, p99Words, round } from '../answers/words.js';
+import { settingLabels } from '../format/labels.js';
+import { commaList, faultOnRole, p99Words, round } from '../format/phrases.js';
 import { type LoopPair, loopPairs } from '../results/performance/latency-distributions.js';
-import { plotHeading, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Spec } from './parts/figure.js';
-import { trialCount } from './parts/system-note.js';
+import { plotHeading, powersOfTen, styleEncoding } from './parts/layout/axis.js';
+import { trialCount } from './parts/text/system-note.js';
 
 const LOOPS = [
   { loop: 'open', name: 'open loop', colour: '$published' },

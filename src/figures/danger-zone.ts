@@ -1,17 +1,17 @@
-import { faultOnRole, percent, round } from '../answers/words.js';
 import { spreadsheetCsv } from '../common/csv.js';
-import { SETTING_COLUMNS } from '../results/core/setting.js';
+import { faultOnRole, percent, round } from '../format/phrases.js';
+import { SETTING_COLUMNS } from '../results/core/run-filters.js';
 import { failoverRuns } from '../results/derived/failover-runs.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { CRITICAL_SHARES, type Sweep, sweeps } from '../results/derived/sweep.js';
-import { configurationSummaries } from '../results/performance/means.js';
+import { configurationSummaries } from '../results/performance/summaries.js';
 import { severityRank } from '../vocabulary/faults.js';
-import { type CaptionParts, captionsFrom, methodSentences } from './parts/captions.js';
 import { type Choices, choicesIn } from './parts/choices.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { levelGrid } from './parts/level-grid.js';
-import { type SweepPlot, sweepKey, sweepRows } from './parts/sweep-rows.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { levelGrid } from './parts/levels/grid.js';
+import { type SweepPlot, sweepKey, sweepRows } from './parts/severity/sweep-rows.js';
+import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 
 /** A smaller fraction of unserved requests rounds to 0%. */
 const MIN_SHARE = 0.005;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { cellsOf, downtimeMatrix, isCell, type Matrix, type MatrixRow } from '../answers/matrix/matrix.js';
-import { matrixHeading, matrixNotes } from '../answers/matrix/words.js';
+import { cellsOf, downtimeMatrix, isCell, type Matrix, type MatrixRow } from '../format/matrix/matrix.js';
+import { matrixHeading, matrixNotes } from '../format/matrix/text.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { manySystems } from '../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';

@@ -1,16 +1,16 @@
-import type { Cell } from '../answers/matrix/columns.js';
-import { cellsOf, downtimeMatrix, isCell, type Matrix } from '../answers/matrix/matrix.js';
-import { matrixFindings, matrixHeading } from '../answers/matrix/words.js';
-import { summarizeOutage } from '../answers/outage-summary.js';
+import type { Cell } from '../format/matrix/columns.js';
+import { cellsOf, downtimeMatrix, isCell, type Matrix } from '../format/matrix/matrix.js';
+import { matrixFindings, matrixHeading } from '../format/matrix/text.js';
+import { summarizeOutage } from '../format/outage-summary.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { databaseKey } from '../vocabulary/databases.js';
 import { NO_LEADER } from '../vocabulary/events.js';
-import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { type Choices, choicesIn } from './parts/choices.js';
 import { COLUMN_PX, databaseToName, figure } from './parts/figure.js';
-import { outageDetails, outageMethod } from './parts/outage-caption.js';
-import { matrixNumbers } from './parts/outage-numbers.js';
-import { type OutageCell, type OutagePlot, outageSpec } from './parts/outage-plot.js';
+import { outageDetails, outageMethod } from './parts/outages/caption.js';
+import { matrixNumbers } from './parts/outages/numbers.js';
+import { type OutageCell, type OutagePlot, outageSpec } from './parts/outages/plot.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
 
 type Answer = Matrix & { choices?: Choices };
 

@@ -1,23 +1,23 @@
-import { faultLabels } from '../answers/labels.js';
-import { NOT_MEASURED } from '../answers/measures.js';
-import { roleHit } from '../answers/outage-summary.js';
-import { capitalize, commaList, onRole, round } from '../answers/words.js';
 import { groupBy } from '../common/group.js';
+import { faultLabels } from '../format/labels.js';
+import { NOT_MEASURED } from '../format/measures.js';
+import { roleHit } from '../format/outage-summary.js';
+import { capitalize, commaList, onRole, round } from '../format/phrases.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { KINDS, type Kind, type OutcomeShare } from '../results/derived/find-service-levels.js';
 import { BAD_OUTCOMES, OUTCOMES, type OutcomeUnit } from '../results/derived/request-outcomes.js';
 import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
-import { captionsFrom } from './parts/captions.js';
 import { choicesIn } from './parts/choices.js';
-import { affectedText, type ErrorAnswer, errorCaption } from './parts/error-caption.js';
-import { type ErrorRow, errorRows } from './parts/error-rows.js';
-import { BAR_COLOURS } from './parts/fault-rows.js';
+import { BAR_COLOURS } from './parts/faults/rows.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { type LegendEntry, legend } from './parts/legend.js';
-import { barSeries, remarkCell, seriesIn, type TrialCell } from './parts/trial-cell.js';
-import { type TrialTable, trialLabelPx, trialTable } from './parts/trial-table.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { type LegendEntry, legend } from './parts/layout/legend.js';
+import { affectedText, type ErrorAnswer, errorCaption } from './parts/outages/error-caption.js';
+import { type ErrorRow, errorRows } from './parts/outages/error-rows.js';
+import { barSeries, remarkCell, seriesIn, type TrialCell } from './parts/outages/trial-cell.js';
+import { type TrialTable, trialLabelPx, trialTable } from './parts/outages/trial-table.js';
+import { captionsFrom } from './parts/text/captions.js';
 
 type Series = ReadonlyMap<OutcomeShare, LegendEntry>;
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import { type MadeUpLoad, madeUpClient } from '../tools/testing/made-up-client.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';

@@ -1,10 +1,10 @@
-import { NO_LONG_OUTAGE, runOutageWords, sicknessWords } from '../answers/disruption-words.js';
-import { someLostWords, trialsWords } from '../answers/impact-words.js';
-import { softwareLabels, systemLabels } from '../answers/labels.js';
-import { commaList, durationWords, faultOnRole, roleAndFaultWords } from '../answers/words.js';
 import type { Row } from '../dataset/schema.js';
+import { someLostWords, trialsWords } from '../format/impact.js';
+import { softwareLabels, systemLabels } from '../format/labels.js';
+import { NO_LONG_OUTAGE, runOutageWords, sicknessWords } from '../format/outage.js';
+import { commaList, durationWords, faultOnRole, roleAndFaultWords } from '../format/phrases.js';
 import { orEmpty, type Queryable } from '../results/core/query.js';
-import { isStated } from '../results/core/setting.js';
+import { isStated } from '../results/core/run-filters.js';
 import { impactByRun, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
 import { exampleRuns } from '../results/runs/examples.js';
 import { lostWritePoints, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
@@ -12,12 +12,12 @@ import { allRuns, type RunDetails, runByName, splitRunNames } from '../results/r
 import { databaseKey } from '../vocabulary/databases.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { hasFlag } from '../vocabulary/flags.js';
-import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { type Choices, choicesIn } from './parts/choices.js';
 import { COLUMN_PX, captionsOf, type FigureOptions, figure, type Spec } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { hasFailed, MAX_STACKED_RUNS, NO_SUCCESS, requestStrips } from './parts/request-panels.js';
-import { noFaultWords } from './parts/timeline-words.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { hasFailed, MAX_STACKED_RUNS, NO_SUCCESS, requestStrips } from './parts/single-run/request-panels.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
+import { noFaultWords } from './parts/timeline/text.js';
 
 interface Outcome {
   run: Row<'runs'>;

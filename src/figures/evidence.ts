@@ -1,18 +1,18 @@
-import { systemLabels } from '../answers/labels.js';
-import { evidenceWords, faultOnRole, roleAndFaultWords, round } from '../answers/words.js';
-import { keepOneDatabase } from '../results/core/setting.js';
+import { systemLabels } from '../format/labels.js';
+import { evidenceWords, faultOnRole, roleAndFaultWords, round } from '../format/phrases.js';
+import { keepOneDatabase } from '../results/core/run-filters.js';
 import { type Evidence, evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidence.js';
 import { trials } from '../results/derived/trials.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
 import { isStack } from '../vocabulary/databases.js';
 import { confirmsFault, EVIDENCE_METRICS } from '../vocabulary/evidence.js';
 import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
-import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
-import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
-import { layersWithRows } from './parts/layers.js';
-import { faultWindowLayer, secondsAxis } from './parts/run.js';
-import { fewestTicks } from './parts/ticks.js';
+import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/layout/axis.js';
+import { layersWithRows } from './parts/layout/layers.js';
+import { fewestTicks } from './parts/layout/ticks.js';
+import { faultWindowLayer, secondsAxis } from './parts/single-run/run.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
 
 /** Bytes per MB of memory: 2^20, as in the memory limits of the 2022 evaluation. */
 const MB = 2 ** 20;

@@ -1,17 +1,16 @@
-import { capitalize, commaList, faultWords, labelOnRole, onRole } from '../answers/words.js';
 import { uncapitalize } from '../common/capitalize.js';
 import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
-import { campaignAdvice } from '../results/core/setting.js';
+import { capitalize, commaList, faultWords, labelOnRole, onRole } from '../format/phrases.js';
+import { campaignAdvice } from '../results/core/run-filters.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { failoverRuns } from '../results/derived/failover-runs.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { bySystem } from '../results/derived/systems.js';
-import { isMeasured, type Mean } from '../results/performance/means.js';
+import { isMeasured, type Mean } from '../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
 import { faultDescription } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
-import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import {
   CHOICE_NAMES,
   type Choices,
@@ -21,7 +20,7 @@ import {
   relabel,
   UnmetChoice,
 } from './parts/choices.js';
-import { faultCaption } from './parts/fault-caption.js';
+import { faultCaption } from './parts/faults/caption.js';
 import {
   chooseFaults,
   comparableStatistic,
@@ -33,10 +32,10 @@ import {
   type Role,
   requireFewRows,
   roleOf,
-} from './parts/fault-choice.js';
-import { faultOffer } from './parts/fault-labels.js';
-import { faultNumbers } from './parts/fault-numbers.js';
-import { faultCurves } from './parts/fault-plot.js';
+} from './parts/faults/choice.js';
+import { faultOffer } from './parts/faults/labels.js';
+import { faultNumbers } from './parts/faults/numbers.js';
+import { faultCurves } from './parts/faults/plot.js';
 import {
   COLUMN_PX,
   type Figure,
@@ -45,11 +44,12 @@ import {
   MissingData,
   type Queryable,
 } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { allNames, NO_FAULT_NAMES } from './parts/names.js';
-import { controlSentence, type RolePlot, roleCurves, roleStrips } from './parts/role-curves.js';
-import { hasSeveralSeverityCurves, severityLevels } from './parts/severity-figure.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { hasSeveralSeverityCurves, severityLevels } from './parts/severity/figure.js';
+import { controlSentence, type RolePlot, roleCurves, roleStrips } from './parts/severity/role-curves.js';
 import { type Measure, requireMeasured, statisticWords, THROUGHPUT } from './parts/statistic.js';
+import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
+import { allNames, NO_FAULT_NAMES } from './parts/text/names.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {
   role: Role;

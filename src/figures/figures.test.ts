@@ -8,9 +8,9 @@ import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { figures } from './index.js';
 import { checkChoices } from './output/check-choices.js';
 import { COLUMN_PX, captionsOf, type FigureOptions } from './parts/figure.js';
-import { textsOf } from './parts/notes.js';
-import { withTextOptions } from './parts/text-options.js';
-import { textPx } from './parts/wrap.js';
+import { textPx } from './parts/layout/wrap.js';
+import { textsOf } from './parts/text/notes.js';
+import { withTextOptions } from './parts/text/text-options.js';
 import { MIN_FONT_PX } from './render/theme.js';
 
 const benchmark = await openSynthetic(afterFile, { operations: 60_000 });

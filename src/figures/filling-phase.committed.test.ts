@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import errors from './errors.js';
 import latencyDistribution from './latency-distribution.js';
 import type { Figure } from './parts/figure.js';

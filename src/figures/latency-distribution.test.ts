@@ -7,7 +7,7 @@ import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import latencyDistribution from './latency-distribution.js';
-import { chooseDistributions } from './parts/distribution-choice.js';
+import { chooseDistributions } from './parts/distribution/choice.js';
 import type { FigureOptions } from './parts/figure.js';
 import { PAGE_HEIGHT_PX, pagesOfSpec } from './render/fixed-layout.js';
 

@@ -1,14 +1,14 @@
 import { bySystem } from '../results/derived/systems.js';
 import { latencyDistributions } from '../results/performance/latency-distributions.js';
-import { captionsFrom } from './parts/captions.js';
-import { UPRIGHT_TITLE } from './parts/cdf-panel.js';
-import { distributionCaption } from './parts/distribution-caption.js';
-import { chooseDistributions, type DistributionPlot } from './parts/distribution-choice.js';
-import { distributionStrips, fixedTexts } from './parts/distribution-layout.js';
-import { faultOffer } from './parts/fault-labels.js';
+import { distributionCaption } from './parts/distribution/caption.js';
+import { UPRIGHT_TITLE } from './parts/distribution/cdf-panel.js';
+import { chooseDistributions, type DistributionPlot } from './parts/distribution/choice.js';
+import { distributionStrips, fixedTexts } from './parts/distribution/layout.js';
+import { faultOffer } from './parts/faults/labels.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { kindsIn } from './parts/kinds.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { captionsFrom } from './parts/text/captions.js';
+import { kindsIn } from './parts/text/operation-types.js';
 
 const MAX_PANELS_IN_COLUMN = 3;
 

@@ -3,11 +3,10 @@ import { MissingData, type Queryable } from '../results/core/query.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { systemKey } from '../results/derived/systems.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
-import type { Mean } from '../results/performance/means.js';
+import type { Mean } from '../results/performance/summaries.js';
 import { faultVariantWords } from '../vocabulary/fault-labels.js';
-import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import { textChoicesIn } from './parts/choices.js';
-import { faultCaption } from './parts/fault-caption.js';
+import { faultCaption } from './parts/faults/caption.js';
 import {
   type ChosenFaults,
   chooseFaults,
@@ -19,12 +18,13 @@ import {
   type Role,
   requireFewRows,
   roleOf,
-} from './parts/fault-choice.js';
-import { faultNumbers } from './parts/fault-numbers.js';
-import { roleTable } from './parts/fault-plot.js';
+} from './parts/faults/choice.js';
+import { faultNumbers } from './parts/faults/numbers.js';
+import { roleTable } from './parts/faults/plot.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { THROUGHPUT } from './parts/statistic.js';
+import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
 
 export default figure<ChosenFaults & WithOpenLoops>({
   name: 'leader-or-follower',

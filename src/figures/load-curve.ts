@@ -1,13 +1,13 @@
 import { capitalize } from '../common/capitalize.js';
 import { MissingData } from '../results/core/query.js';
-import { type CaptionParts, captionsFrom, methodSentences } from './parts/captions.js';
 import { choicesIn } from './parts/choices.js';
 import { curvePanel, MAX_CURVES, seriesStyle } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
-import { beside, chunks, contentWidth, GAP_PX, type Strip, stackSpec } from './parts/layout.js';
-import { legend } from './parts/legend.js';
-import { loadNumbers } from './parts/load-numbers.js';
-import { type LoadSeries, loadPanels } from './parts/load-panels.js';
+import { beside, chunks, contentWidth, GAP_PX, type Strip, stackSpec } from './parts/layout/layout.js';
+import { legend } from './parts/layout/legend.js';
+import { warningLines } from './parts/layout/warning-lines.js';
+import { loadNumbers } from './parts/load/numbers.js';
+import { type LoadSeries, loadPanels } from './parts/load/panels.js';
 import {
   hasSeveralLoads,
   type LoadPlot,
@@ -17,9 +17,9 @@ import {
   plateauSentence,
   seriesOf,
   statisticsOf,
-} from './parts/load-plot.js';
+} from './parts/load/plot.js';
 import { statisticWords } from './parts/statistic.js';
-import { warningLines } from './parts/warning-lines.js';
+import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 
 export default figure<LoadPlot>({
   name: 'load-curve',

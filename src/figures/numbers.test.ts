@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { setupParagraph } from '../answers/setup/paragraph.js';
+import { setupParagraph } from '../format/setup/paragraph.js';
 import { openTotals } from '../tools/testing/five-plots.js';
 import { figures } from './index.js';
 import { latexTabular } from './output/latex-table.js';

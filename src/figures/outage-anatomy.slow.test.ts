@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import { ingestLogs } from '../tools/testing/logs.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';

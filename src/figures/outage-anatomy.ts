@@ -1,29 +1,29 @@
-import { leadsWithNotBack, shortOutage } from '../answers/cell-words.js';
+import { counted } from '../common/counted.js';
+import { leadsWithNotBack, shortOutage } from '../format/cells.js';
 import {
   failoverWords,
   meanOutcomeWords,
   meanTrialsWords,
   someLostWords,
   trialsWordsOf,
-} from '../answers/impact-words.js';
-import { faultLabels, settingLabels, shortDatabaseLabels } from '../answers/labels.js';
-import { meanOutage, meanReading, outageMeasureOf, phraseOf } from '../answers/readings.js';
-import { commaList, faultOnRole, faultVariantWords, uncapitalize } from '../answers/words.js';
-import { counted } from '../common/counted.js';
-import { mainSetting } from '../results/core/setting.js';
+} from '../format/impact.js';
+import { faultLabels, settingLabels, shortDatabaseLabels } from '../format/labels.js';
+import { commaList, faultOnRole, faultVariantWords, uncapitalize } from '../format/phrases.js';
+import { meanOutage, meanReading, outageMeasureOf, phraseOf } from '../format/readings.js';
+import { mainSetting } from '../results/core/run-filters.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { isNotBack, type LeaderOutage, leaderOutages, worstFirst } from '../results/derived/impacts.js';
 import type { TrialRecovery } from '../results/derived/leader-losses.js';
 import { trials } from '../results/derived/trials.js';
 import { isStack } from '../vocabulary/databases.js';
-import { type CaptionParts, captionsFrom } from './parts/captions.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
 import { COLUMN_PX, figure, MissingData, type Queryable, type Spec } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { joinSentences } from './parts/notes.js';
-import { outageNumbers } from './parts/outage-numbers.js';
-import { phaseStrips } from './parts/phase-bars.js';
-import { onlySystem } from './parts/system-note.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { outageNumbers } from './parts/outages/numbers.js';
+import { phaseStrips } from './parts/outages/phase-bars.js';
+import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
+import { joinSentences } from './parts/text/notes.js';
+import { onlySystem } from './parts/text/system-note.js';
 
 const MAX_ROWS = 10;
 /** A leader loss is left out unless it lost writes, or writes waited longer than this in some trial. Clients do not notice shorter waits. */

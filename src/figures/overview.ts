@@ -1,7 +1,7 @@
-import { withThreshold } from '../answers/disruption-words.js';
-import { meanTrialsWords } from '../answers/impact-words.js';
-import { commaList } from '../answers/words.js';
 import { capitalize } from '../common/capitalize.js';
+import { meanTrialsWords } from '../format/impact.js';
+import { withThreshold } from '../format/outage.js';
+import { commaList } from '../format/phrases.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { worstFirst } from '../results/derived/impacts.js';
 import { bySystem } from '../results/derived/systems.js';
@@ -9,9 +9,8 @@ import { loadCurves } from '../results/performance/load-curve.js';
 import { rangeAroundOutage, type Timeline, timelineOf } from '../results/runs/timeline.js';
 import { baselineOffer } from './baseline.js';
 import { headingNames, noBarError } from './faults.js';
-import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
-import { faultCaption } from './parts/fault-caption.js';
+import { faultCaption } from './parts/faults/caption.js';
 import {
   type ChosenFaults,
   chooseFaults,
@@ -22,15 +21,13 @@ import {
   ROLES,
   requireFewRows,
   roleOf,
-} from './parts/fault-choice.js';
-import { faultOffer } from './parts/fault-labels.js';
-import { faultNumbers } from './parts/fault-numbers.js';
-import { roleTable } from './parts/fault-plot.js';
+} from './parts/faults/choice.js';
+import { faultOffer } from './parts/faults/labels.js';
+import { faultNumbers } from './parts/faults/numbers.js';
+import { roleTable } from './parts/faults/plot.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
-import { kindsIn } from './parts/kinds.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load-plot.js';
-import { settingWords, systemLabel } from './parts/names.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load/plot.js';
 import { type Outage, overviewPanels } from './parts/overview-panels.js';
 import {
   isUnbounded,
@@ -39,8 +36,11 @@ import {
   type Statistic,
   statisticWords,
 } from './parts/statistic.js';
-import { timelineTitles } from './parts/timeline-panels.js';
-import { faultHeading, timelineDetails, timelineNotes } from './parts/timeline-words.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
+import { settingWords, systemLabel } from './parts/text/names.js';
+import { kindsIn } from './parts/text/operation-types.js';
+import { timelineTitles } from './parts/timeline/panels.js';
+import { faultHeading, timelineDetails, timelineNotes } from './parts/timeline/text.js';
 import type { Spec } from './render/spec.js';
 
 interface Overview {

@@ -1,7 +1,7 @@
-import { systemLabels } from '../answers/labels.js';
-import { commaList, faultOnRole } from '../answers/words.js';
 import { spreadsheetCsv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
+import { systemLabels } from '../format/labels.js';
+import { commaList, faultOnRole } from '../format/phrases.js';
 import { MissingData } from '../results/core/query.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { published, publishedCurve, recomputedCurve } from '../results/derived/published.js';
@@ -9,9 +9,8 @@ import { systemKey } from '../results/derived/systems.js';
 import type { Comparison } from '../results/performance/beside-2022.js';
 import { comparePublished, repetitionOf2022 } from '../results/performance/beside-2022.js';
 import { loadOf } from '../results/performance/load-curve.js';
-import type { Mean } from '../results/performance/means.js';
+import type { Mean } from '../results/performance/summaries.js';
 import { faultDescription, severityWords } from '../vocabulary/faults.js';
-import { type CaptionParts, captionsFrom, caveats, methodSentences } from './parts/captions.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
 import { type Curve, type CurvePanel, curvePanel, seriesStyle } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
@@ -24,13 +23,14 @@ import {
   stackSpec,
   textLines,
   textPanel,
-} from './parts/layout.js';
-import { legend } from './parts/legend.js';
-import { loadPanels, loadText } from './parts/load-panels.js';
-import { publishedRows, publishedTex } from './parts/published-tables.js';
-import { exactly, scaleEstimate } from './parts/scale-estimate.js';
+} from './parts/layout/layout.js';
+import { legend } from './parts/layout/legend.js';
+import { exactly, scaleEstimate } from './parts/layout/scale-estimate.js';
+import { scaleFor, verticalTicks } from './parts/layout/ticks.js';
+import { loadPanels, loadText } from './parts/load/panels.js';
+import { publishedRows, publishedTex } from './parts/numbers/published-tables.js';
 import { axisNames, THROUGHPUT } from './parts/statistic.js';
-import { scaleFor, verticalTicks } from './parts/ticks.js';
+import { type CaptionParts, captionsFrom, caveats, methodSentences } from './parts/text/captions.js';
 import type { Spec } from './render/spec.js';
 
 interface Beside2022 {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { openDataset } from '../compat/open.js';
+import { openDataset } from '../open/dataset.js';
 import { areasIn, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { ingestLogs } from '../tools/testing/logs.js';

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { answersOfRuns } from '../answers/answers-of-runs.js';
-import { meanDisruptionWords } from '../answers/disruption-words.js';
 import { packagePath } from '../common/paths.js';
 import { createRandom } from '../common/random.js';
-import { openDataset, withDataset } from '../compat/open.js';
+import { meanDisruptionWords } from '../format/outage.js';
+import { answersOfRuns } from '../format/run-results.js';
+import { openDataset, withDataset } from '../open/dataset.js';
 import { sumOf } from '../results/core/interval.js';
 import type { Queryable } from '../results/core/query.js';
 import { impacts } from '../results/derived/impacts.js';
@@ -19,7 +19,7 @@ import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import everyRequest from './every-request.js';
-import { faultWindowLayer } from './parts/run.js';
+import { faultWindowLayer } from './parts/single-run/run.js';
 import { PAGE_HEIGHT_PX, pagesOfSpec } from './render/fixed-layout.js';
 import timeline from './timeline.js';
 

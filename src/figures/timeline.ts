@@ -1,12 +1,12 @@
-import { formatSystemFailures } from '../answers/failed-runs.js';
-import { meanTrialsWords } from '../answers/impact-words.js';
-import { faultLabels } from '../answers/labels.js';
-import { capitalize, commaList, faultLabel } from '../answers/words.js';
 import { counted } from '../common/counted.js';
+import { formatSystemFailures } from '../format/failed-runs.js';
+import { meanTrialsWords } from '../format/impact.js';
+import { faultLabels } from '../format/labels.js';
+import { capitalize, commaList, faultLabel } from '../format/phrases.js';
 import { MissingData, orEmpty, type Queryable } from '../results/core/query.js';
 import { type Impact, worstFirst } from '../results/derived/impacts.js';
 import { bySystem, systemKey } from '../results/derived/systems.js';
-import { configurationSummaries } from '../results/performance/means.js';
+import { configurationSummaries } from '../results/performance/summaries.js';
 import { allRuns, splitRunNames } from '../results/runs/run.js';
 import { type Timeline, type TimelineRow, timelineOf } from '../results/runs/timeline.js';
 import {
@@ -15,15 +15,15 @@ import {
   singleRuns,
   typicalConfigurations,
 } from '../results/runs/timeline-choice.js';
-import { type CaptionParts, captionsFrom, sentences } from './parts/captions.js';
 import { type Choices, choicesIn, type Names, type Offer, relabel } from './parts/choices.js';
 import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout.js';
-import { allNames, faultsNamed, settingSentence, systemLabel, systemNames } from './parts/names.js';
-import { rangeWords } from './parts/range-words.js';
-import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/series-numbers.js';
-import { type RowHeading, timelineStrips } from './parts/timeline-layout.js';
-import { timelineTitles } from './parts/timeline-panels.js';
+import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
+import { allNames, faultsNamed, settingSentence, systemLabel, systemNames } from './parts/text/names.js';
+import { rangeWords } from './parts/text/range.js';
+import { type RowHeading, timelineStrips } from './parts/timeline/layout.js';
+import { timelineTitles } from './parts/timeline/panels.js';
+import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/timeline/series-numbers.js';
 import {
   faultHeading,
   latencyNames,
@@ -31,7 +31,7 @@ import {
   parameterWords,
   timelineDetails,
   timelineNotes,
-} from './parts/timeline-words.js';
+} from './parts/timeline/text.js';
 
 interface TimelinePlot extends Timeline {
   choices: Choices;

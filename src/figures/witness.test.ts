@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { WitnessOperation } from '../results/runs/witness.js';
-import { operationWords } from './parts/witness-bars.js';
+import { operationWords } from './parts/single-run/witness-bars.js';
 
 const words = (changes: Partial<WitnessOperation>) =>
   operationWords({

@@ -1,11 +1,11 @@
-import { capitalize, roleAndFaultWords, round } from '../answers/words.js';
+import { capitalize, roleAndFaultWords, round } from '../format/phrases.js';
 import { faultPeriods } from '../results/runs/milestones.js';
 import { type Witness, witnessOf } from '../results/runs/witness.js';
-import { plotHeading } from './parts/axis.js';
 import { figure, type Spec } from './parts/figure.js';
-import { layersWithRows } from './parts/layers.js';
-import { eventBars, faultWindowLayer, leadersIn, secondsAxis } from './parts/run.js';
-import { barLayers, domainOf, ROW_PX, timeAxis } from './parts/witness-bars.js';
+import { plotHeading } from './parts/layout/axis.js';
+import { layersWithRows } from './parts/layout/layers.js';
+import { eventBars, faultWindowLayer, leadersIn, secondsAxis } from './parts/single-run/run.js';
+import { barLayers, domainOf, ROW_PX, timeAxis } from './parts/single-run/witness-bars.js';
 
 export default figure<Witness>({
   name: 'witness',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { openDataset } from '../compat/open.js';
 import type { Row } from '../dataset/schema.js';
+import { openDataset } from '../open/dataset.js';
 import { madeUpOutput, START_NS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { ingest } from './ingest.js';
 

@@ -11,7 +11,7 @@ import { labelledSettings } from './logs/run-labels.js';
 import { findSettings, type Mapping } from './mapping.js';
 import { packedSettings } from './packed-runs.js';
 import { IMPORTED_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
-import type { RunSettings } from './told-run.js';
+import type { RunSettings } from './stated-run.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 

@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { test } from 'vitest';
-import { openDataset } from '../compat/open.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import type { Row } from '../dataset/schema.js';
+import { openDataset } from '../open/dataset.js';
 import { verify } from '../sharing/verify/verify.js';
 import { assertTells } from '../tools/testing/facts.js';
 import {

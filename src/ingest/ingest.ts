@@ -6,7 +6,6 @@ import { removeAbandonedScratch } from '../common/files.js';
 import { groupBy } from '../common/group.js';
 import { refuseOverwrite, registerInputs } from '../common/inputs.js';
 import { createEstimates } from '../compat/estimates/create.js';
-import { ALL_TABLES } from '../compat/tables.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
 import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
@@ -21,6 +20,7 @@ import { NOT_KNOWN, type Row, TABLES, type TableName } from '../dataset/schema.j
 import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
+import { ALL_TABLES } from '../open/tables.js';
 import { storeResults } from '../results/store/store.js';
 import { readCapture } from './capture.js';
 import { filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
@@ -35,8 +35,8 @@ import { readRequests } from './read-requests.js';
 import type { RunToIngest } from './run.js';
 import { completeSeriesRuns } from './series/write.js';
 import { readSlices } from './slices.js';
+import { type RunOptions, settingsOfOptions } from './stated-run.js';
 import { thinSamples } from './thin-samples.js';
-import { type RunOptions, settingsOfOptions } from './told-run.js';
 import { describeTotals, totalsRows, totalsSources } from './totals/describe.js';
 
 export interface IngestOptions extends LogOptions, RunOptions {

@@ -6,8 +6,8 @@ import { faultDescription } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, OWN_WORKLOAD, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
 import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { databaseName, faultSettings, type RunSettings } from './stated-run.js';
 import { statedTimes } from './stated-time.js';
-import { databaseName, faultSettings, type RunSettings } from './told-run.js';
 import { descriptionIn, isStatisticOrTime } from './totals/headings.js';
 
 /** The settings of runs by folder or file, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */

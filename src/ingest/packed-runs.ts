@@ -6,7 +6,7 @@ import { PACKAGE_FILE } from '../dataset/files.js';
 import { NOT_KNOWN, TABLES } from '../dataset/schema.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Log } from './logs/log.js';
-import type { RunSettings } from './told-run.js';
+import type { RunSettings } from './stated-run.js';
 
 /** Returns the name of a run in a log, without the apostrophe that `pack` puts before a name such as `=a`. */
 export function trueRunName(logPath: string, cell: string): string {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { openDataset } from '../compat/open.js';
+import { openDataset } from '../open/dataset.js';
 import { verify } from '../sharing/verify/verify.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import {

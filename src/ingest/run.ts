@@ -5,8 +5,8 @@ import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/sch
 import type { BenchmarkFile } from './find-runs.js';
 import type { Log } from './logs/log.js';
 import type { Series } from './series/run.js';
+import type { RunSettings } from './stated-run.js';
 import type { StatedTimes } from './stated-time.js';
-import type { RunSettings } from './told-run.js';
 import type { Total } from './totals/run.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */

@@ -2,7 +2,7 @@ import { basename, join, resolve } from 'node:path';
 import { scratchFolder } from '../common/files.js';
 import { type IngestOptions, ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
-import type { RunOptions } from './told-run.js';
+import type { RunOptions } from './stated-run.js';
 
 /** How to read a results file, and what the file does not say about its runs. */
 export interface ResultsOptions extends LogOptions, RunOptions, Pick<IngestOptions, 'mapping'> {}

@@ -3,8 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import tslabExecutor from 'tslab/dist/executor.js';
 import { JupyterHandlerImpl } from 'tslab/dist/jupyter.js';
 import { startKernel } from 'tslab/dist/main.js';
-import { createCellExecutor, failCellsOnUncaughtErrors } from './cells.js';
-import { correctMessaging } from './messaging.js';
+import { createCellExecutor, failCellsOnUncaughtErrors } from './kernel/cells.js';
+import { correctMessaging } from './kernel/messaging.js';
 
 /** tslab skips any cell that arrives within this time after an error. We delay the error reply as long, so that the next cell runs. */
 const SKIP_AFTER_ERROR_MS = 200;

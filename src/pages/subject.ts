@@ -1,7 +1,7 @@
-import { hasShares } from '../answers/tables/performance.js';
+import { hasShares } from '../format/tables/performance.js';
 import type { Queryable } from '../results/core/query.js';
-import { performanceMeans } from '../results/performance/means.js';
 import { hasOnlyTotals } from '../results/performance/only-totals.js';
+import { performanceMeans } from '../results/performance/summaries.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 
 /** Whether a dataset is a study of speed, and not of outages: most of its faults are bars, or it has only a load curve, or only totals. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { runCli } from '../tools/testing/run-cli.js';

@@ -7,7 +7,7 @@ import type { Row } from '../dataset/schema.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
-import { mainSetting } from './core/setting.js';
+import { mainSetting } from './core/run-filters.js';
 import { mainConfigurations } from './derived/configurations.js';
 import { nodeUse } from './derived/evidence.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';

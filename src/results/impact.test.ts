@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import { subset } from '../sharing/rewrite/subset.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';

@@ -1,10 +1,10 @@
 import { boolean, double, legendOf, varchar } from '../dataset/schema.js';
-import { ENDINGS } from '../vocabulary/back.js';
+import { ENDINGS } from '../vocabulary/recovery.js';
 import { GAPS } from './core/gaps.js';
 import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { amount, count, result } from './core/result.js';
-import { DISRUPTION } from './disruption/disruption.js';
-import { NODE_RETURN } from './disruption/node-return.js';
+import { NODE_RETURN } from './outage/node-return.js';
+import { DISRUPTION } from './outage/outage.js';
 import { SERIES_IMPACT_SQL } from './series/summary-table.js';
 
 const ENDING = { oneOf: Object.keys(ENDINGS) };

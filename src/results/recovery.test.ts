@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { leaderLosses } from './derived/leader-losses.js';

@@ -3,7 +3,7 @@ import type { Digest } from './core/digest.js';
 import { FAULT_ENDS, WINDOW } from './core/fault-ends.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, result } from './core/result.js';
-import { COUNTS_AS_TRIAL, SETTING_COLUMNS } from './core/setting.js';
+import { COUNTS_AS_TRIAL, SETTING_COLUMNS } from './core/run-filters.js';
 import { measureWindows, type PlannedWindow } from './core/windows.js';
 
 const percentile = <const N extends string>(name: N, percent: number, since: string) =>

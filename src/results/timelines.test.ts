@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { withDataset } from '../compat/open.js';
 import { literal, openDuck } from '../dataset/duck.js';
+import { withDataset } from '../open/dataset.js';
 import { checkResults } from '../sharing/verify/results.js';
 import { ingestLogs } from '../tools/testing/logs.js';
 

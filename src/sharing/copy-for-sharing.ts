@@ -6,7 +6,6 @@ import { escapeFormulas } from '../common/formulas.js';
 import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { FORMER_RESULTS } from '../compat/former-results.js';
-import { defineDataset } from '../compat/open.js';
 import { hasRows } from '../dataset/catalog.js';
 import { toCsv } from '../dataset/csv.js';
 import {
@@ -23,6 +22,7 @@ import { formatFor } from '../dataset/format.js';
 import { PACKED_REQUESTS, PACKED_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES, type TableDef } from '../dataset/schema.js';
 import { writeTable } from '../dataset/write-table.js';
+import { defineDataset } from '../open/dataset.js';
 import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../common/paths.js';
-import { PACKED_TABLES } from '../compat/tables.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
+import { PACKED_TABLES } from '../open/tables.js';
 import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';

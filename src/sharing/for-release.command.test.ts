@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { EARLIER_RELEASES } from '../compat/earlier-releases.js';
-import { withDataset } from '../compat/open.js';
+import { withDataset } from '../open/dataset.js';
 import { ingestInto, madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';

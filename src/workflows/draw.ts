@@ -1,10 +1,10 @@
 import { basename, resolve } from 'node:path';
-import { openDataset } from '../compat/open.js';
 import { sourceOf } from '../dataset/source.js';
 import { figuresOf } from '../figures/index.js';
 import { chooseFigures, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
-import { misleadingNames } from '../figures/parts/former-figures.js';
+import { misleadingNames } from '../figures/parts/aliases.js';
+import { openDataset } from '../open/dataset.js';
 import { orEmpty } from '../results/core/query.js';
 import { exampleRuns } from '../results/runs/examples.js';
 

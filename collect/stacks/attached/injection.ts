@@ -1,4 +1,4 @@
-import { BACK_FOR_S } from '../../../src/vocabulary/back.js';
+import { BACK_FOR_S } from '../../../src/vocabulary/recovery.js';
 import type { Injection, Measurement } from '../../faults/parts/fault.js';
 import type { ClusterDescription, StackDescription } from '../../model/stack.js';
 import { MAX_INJECT_S } from '../../model/stack.js';

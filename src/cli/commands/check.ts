@@ -121,7 +121,7 @@ See docs/reference/check.md for how runs are judged.`,
         program.error(`unexpected argument ${dir}: leave it out, or add --export or --reduce to write there`);
       const { checkDataset } = await import('../../consistency/check-dataset.js');
       const { formatVerdict } = await import('../../consistency/show.js');
-      const { verdictSummary } = await import('../../answers/verdict-summary.js');
+      const { verdictSummary } = await import('../../format/verdict-summary.js');
       const { TABLES } = await import('../../dataset/schema.js');
       const checkedRuns: CheckedRun[] = [];
       for await (const checked of checkDataset(options.data, options.run, { view: options.view })) {
@@ -170,7 +170,7 @@ interface CheckOptions extends LimitOptions {
 async function printSeriesRuns({ data, run }: CheckOptions): Promise<string[]> {
   const { TABLES } = await import('../../dataset/schema.js');
   if (!existsSync(join(data, TABLES.series.file))) return [];
-  const { withDataset } = await import('../../compat/open.js');
+  const { withDataset } = await import('../../open/dataset.js');
   const { seriesByRun } = await import('../../results/runs/series-summary.js');
   const series = await withDataset(data, seriesByRun);
   const names = [...series.keys()].filter((name) => name === (run ?? name));
@@ -179,10 +179,10 @@ async function printSeriesRuns({ data, run }: CheckOptions): Promise<string[]> {
 }
 
 async function checkLimits(options: CheckOptions): Promise<boolean> {
-  const { withLateness } = await import('../../compat/open.js');
-  const { judgeLimits, latenessNote, latenessOf } = await import('../../answers/limits.js');
+  const { withLateness } = await import('../../open/dataset.js');
+  const { judgeLimits, latenessNote, latenessOf } = await import('../../format/limits.js');
   const limits = limitsOf(options);
-  const { measurementTable } = await import('../../answers/measurement-table.js');
+  const { measurementTable } = await import('../../format/measurement-table.js');
   const { passed, text } = await withLateness(options.data, latenessOf(limits), async (data) => {
     print(await measurementTable(data, options.run));
     return judgeLimits(data, limits, options.run);

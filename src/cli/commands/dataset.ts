@@ -190,7 +190,7 @@ export const dataset: DefineCommand = (program) => {
     .description('recreate the original output files of the 2022 benchmark (dqlite-benchmark)')
     .requiredOption('--out <dir>', 'folder for the files; it must not exist yet')
     .action(async (dir: string, { out }: { out: string }) => {
-      const { withDataset } = await import('../../compat/open.js');
+      const { withDataset } = await import('../../open/dataset.js');
       const { restoreBenchmarkFiles } = await import('../../ingest/restore.js');
       const { written, skipped } = await withDataset(datasetToRead(dir), (data) =>
         restoreBenchmarkFiles(data, out),

@@ -1,6 +1,6 @@
 import { appendFile } from 'node:fs/promises';
-import { LOSS_OPTIONS } from '../../answers/failover/losses.js';
 import { say } from '../../common/say.js';
+import { LOSS_OPTIONS } from '../../format/failover/losses.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import type { Answer } from '../../workflows/failover/answer.js';
 import type { FailoverOptions } from '../../workflows/failover/failover.js';

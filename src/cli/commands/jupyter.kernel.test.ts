@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { test, vi } from 'vitest';
 import { freePorts } from '../../../collect/runtimes/parts/free-ports.js';
 import { packagePath } from '../../common/paths.js';
-import { KERNEL } from '../../notebook/kernel-spec.js';
+import { KERNEL } from '../../notebook/kernel/kernel-spec.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 
 test('Jupyter serves the project’s kernel and the linked manual, until Ctrl-C stops it with its kernels', async (context) => {

@@ -21,8 +21,8 @@ export const jupyter: DefineCommand = (program) => {
     .action(async (options: DataOptions & { port?: string; browser: boolean }) => {
       const { execa } = await import('execa');
       const { interruptible } = await import('../../common/interrupt.js');
-      const { installLocalKernel, KERNEL } = await import('../../notebook/kernel-spec.js');
-      const { ensureNotebooksFolder } = await import('../../notebook/run.js');
+      const { installLocalKernel, KERNEL } = await import('../../notebook/kernel/kernel-spec.js');
+      const { ensureNotebooksFolder } = await import('../../notebook/runner/run.js');
       const { thisHost } = await import('../../setup/host.js');
       const { jupyterCommand } = await import('../../setup/jupyter.js');
       const { setUp } = await import('../../setup/setup.js');

@@ -24,7 +24,7 @@ export const kernel: DefineCommand = (program) => {
       'install the kernel, and print its folder; without --to, also install Jupyter if it is missing',
     )
     .action(async ({ to }: { to?: string }) => {
-      const { installKernel } = await import('../../notebook/kernel-spec.js');
+      const { installKernel } = await import('../../notebook/kernel/kernel-spec.js');
       const folder = await installKernel(to && resolve(to));
       print(
         `${folder}\nIn Jupyter, choose “TypeScript (dqlite-reliability)”. If you move the folder ${packageRoot}, install the kernel again.\n`,
@@ -34,7 +34,7 @@ export const kernel: DefineCommand = (program) => {
   command('uninstall')
     .description('remove the kernel')
     .action(async ({ to }: { to?: string }) => {
-      const { uninstallKernel } = await import('../../notebook/kernel-spec.js');
+      const { uninstallKernel } = await import('../../notebook/kernel/kernel-spec.js');
       print(`${await uninstallKernel(to && resolve(to))} was removed\n`);
     });
 };

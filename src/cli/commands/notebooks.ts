@@ -25,7 +25,7 @@ export const notebooks: DefineCommand = (program) => {
       examples('npm run notebooks -- --data data/reference 02 03', 'npm run notebooks -- mine.ipynb'),
     )
     .action(async (names: string[], options: DataOptions & { write?: boolean; check?: boolean }) => {
-      const { chooseNotebooks, runNotebook } = await import('../../notebook/run.js');
+      const { chooseNotebooks, runNotebook } = await import('../../notebook/runner/run.js');
       using chosen = await notebookData(options);
       const failures: string[] = [];
       for (const path of chooseNotebooks(names)) {
@@ -41,7 +41,7 @@ export const notebooks: DefineCommand = (program) => {
 /** Returns the dataset that --data or $DATASET names. Without either, returns undefined, and each notebook uses its own default. */
 export async function notebookData(options: DataOptions): Promise<ChosenData | undefined> {
   const name = options.data || process.env['DATASET'];
-  const data = name ? (await import('../../notebook/open-data.js')).resolveData(name) : undefined;
+  const data = name ? (await import('../../notebook/data/open-data.js')).resolveData(name) : undefined;
   const fileOption = logOptions().find((option) => option.attributeName() in options);
   if (fileOption && !isLog(data))
     throw new UserError(`${fileOption.long} describes a results file: name one with --data, or leave it out`);

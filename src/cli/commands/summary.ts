@@ -1,5 +1,5 @@
-import type { TableFormat } from '../../answers/tables/formats.js';
 import { pdflatexWarning } from '../../common/latex.js';
+import type { TableFormat } from '../../format/tables/formats.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { studyByDefault } from '../data-or-example.js';
 import { chooseData, type DataOptions } from '../data-or-log.js';
@@ -39,13 +39,13 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
   p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)`,
     )
     .action(async ({ format, ...options }: DataOptions & { format: TableFormat | 'csv' | 'json' }) => {
-      const { withDataset } = await import('../../compat/open.js');
+      const { withDataset } = await import('../../open/dataset.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { runsWithoutOperations, SUMMARY_WITH_TOTALS_SQL: sql } = await import(
         '../../results/derived/summary.js'
       );
       const { spreadsheetCsv } = await import('../../common/csv.js');
-      const { performanceText } = await import('../../answers/tables/performance-text.js');
+      const { performanceText } = await import('../../format/tables/performance-text.js');
       using chosen = await chooseData({ ...options, data: options.data ?? studyByDefault('--data DIR') });
       const { data, database } = chosen;
       await printChangesWarning(data);

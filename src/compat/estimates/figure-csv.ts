@@ -7,7 +7,7 @@ import {
 } from '../../results/derived/estimates.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { estimateRow, round } from '../../results/derived/make-estimates.js';
-import { countUnbounded, type Mean, performanceMeans } from '../../results/performance/means.js';
+import { countUnbounded, type Mean, performanceMeans } from '../../results/performance/summaries.js';
 import type { Metric } from '../../results/performance/table.js';
 import { absoluteEstimates, ratioEstimates } from './read.js';
 

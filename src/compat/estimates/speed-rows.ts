@@ -1,6 +1,6 @@
 import type { Ratio } from '../../results/core/interval.js';
 import type { Queryable } from '../../results/core/query.js';
-import { isComparable, isOwnLoad } from '../../results/core/setting.js';
+import { isComparable, isOwnLoad } from '../../results/core/run-filters.js';
 import { baselineOf, comparableWith, loadCurveKey } from '../../results/derived/baseline.js';
 import {
   type Configuration,

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { z } from '../../common/bundled/zod.js';
 import { parseJson } from '../../common/parse-json.js';
 import { readText } from '../../common/read-text.js';
-import { STAND_INS } from '../parts/former-figures.js';
+import { STAND_INS } from '../parts/aliases.js';
+import { formerNamesOf } from './alias-files.js';
 import { type Drawing, drawFigures, fileStem } from './draw.js';
 import { type FigureJob, outcomeOf, requireWholePaper } from './figures.js';
 import {
@@ -15,7 +16,6 @@ import {
   readFileList,
   SPEC_EXTENSION,
 } from './file-list.js';
-import { formerNamesOf } from './former-files.js';
 import { requireAnyFigure } from './nothing-drawn.js';
 import { captionsTex, entriesOf, type FigureOutcome } from './pages.js';
 

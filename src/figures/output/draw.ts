@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { setupParagraph } from '../../answers/setup/paragraph.js';
 import { UserError } from '../../common/errors.js';
+import { setupParagraph } from '../../format/setup/paragraph.js';
 import { UnmetChoice } from '../parts/choices.js';
 import {
   type Captions,
@@ -11,8 +11,8 @@ import {
   MissingData,
   type Queryable,
 } from '../parts/figure.js';
-import { withNote } from '../parts/notes.js';
-import { type TextOptions, withTextOptions } from '../parts/text-options.js';
+import { withNote } from '../parts/text/notes.js';
+import { type TextOptions, withTextOptions } from '../parts/text/text-options.js';
 import { refuseUnknownFields } from '../render/fields.js';
 import { PAGE_HEIGHT_PX, pagesOfSpec } from '../render/fixed-layout.js';
 import type { Fonts } from '../render/fonts.js';

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
 import { containsInput, refuseOverwrite } from '../../common/inputs.js';
 import type { Figure, Queryable } from '../parts/figure.js';
+import { formerNamesOf } from './alias-files.js';
 import { cachedDrawing } from './cache.js';
 import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js';
 import { readFileList } from './file-list.js';
 import { OutputFolder } from './folder.js';
-import { formerNamesOf } from './former-files.js';
 import { requireAnyFigure } from './nothing-drawn.js';
 import {
   captionsTex,

@@ -1,9 +1,9 @@
 // The `tabular` of `\figtable`. Only LaTeX knows the column width and the font, so `TABLE_MACROS` fit it there.
 
-import { wrapColumns } from '../../answers/tables/formats.js';
 import { capitalize } from '../../common/capitalize.js';
 import { escapeLatex, footnoteMarks } from '../../common/latex.js';
-import type { FigureTable, TableRow, TableSection } from '../parts/numbers.js';
+import { wrapColumns } from '../../format/tables/formats.js';
+import type { FigureTable, TableRow, TableSection } from '../parts/numbers/numbers.js';
 
 /** In characters. */
 const [HEADING_WIDTH, CELL_WIDTH] = [14, 28];

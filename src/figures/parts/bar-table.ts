@@ -1,10 +1,10 @@
 // A table of bars: labelled rows, and columns that each have an axis. On a logarithmic axis, dots replace the bars.
 
-import { commaList, round } from '../../answers/words.js';
+import { commaList, round } from '../../format/phrases.js';
 import { sumOf } from '../../results/core/interval.js';
 import { TooNarrow } from '../render/render.js';
 import type { Layer } from './figure.js';
-import { layersWithRows } from './layers.js';
+import { layersWithRows } from './layout/layers.js';
 import {
   boldLinesOf,
   chunks,
@@ -18,10 +18,10 @@ import {
   textLayer,
   textLines,
   textPanel,
-} from './layout.js';
-import { scaleEstimate } from './scale-estimate.js';
-import { type Axis, clamp, encodeAxis, horizontalTicks, type Interval, placeOn } from './ticks.js';
-import { textPx } from './wrap.js';
+} from './layout/layout.js';
+import { scaleEstimate } from './layout/scale-estimate.js';
+import { type Axis, clamp, encodeAxis, horizontalTicks, type Interval, placeOn } from './layout/ticks.js';
+import { textPx } from './layout/wrap.js';
 
 export interface BarCell {
   text: string;

@@ -1,11 +1,11 @@
 // Labelled curves on one pair of axes.
 
-import { commaList, round } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
+import { commaList, round } from '../../format/phrases.js';
 import { TooNarrow } from '../render/render.js';
 import { SERIES_COLOURS } from '../render/theme.js';
 import type { Layer } from './figure.js';
-import { layersWithRows } from './layers.js';
+import { layersWithRows } from './layout/layers.js';
 import {
   boldLinesOf,
   FONT_PX,
@@ -17,9 +17,9 @@ import {
   type TextLine,
   textLayer,
   textPanel,
-} from './layout.js';
-import { placeLabels } from './point-labels.js';
-import { scaleEstimate } from './scale-estimate.js';
+} from './layout/layout.js';
+import { placeLabels } from './layout/point-labels.js';
+import { scaleEstimate } from './layout/scale-estimate.js';
 import {
   type Axis,
   clamp,
@@ -29,8 +29,8 @@ import {
   placeOn,
   valueAt,
   verticalTicks,
-} from './ticks.js';
-import { textPx } from './wrap.js';
+} from './layout/ticks.js';
+import { textPx } from './layout/wrap.js';
 
 export interface CurvePoint {
   x: Interval;

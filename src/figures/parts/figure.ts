@@ -1,16 +1,16 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { shortDatabaseLabels } from '../../answers/labels.js';
 import { groupBy } from '../../common/group.js';
 import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
+import { shortDatabaseLabels } from '../../format/labels.js';
 import { databasesOf } from '../../results/core/one-database.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
 import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databases.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import type { Spec } from '../render/spec.js';
 import type { Choices, Offer } from './choices.js';
-import { withNote } from './notes.js';
-import type { FigureNumbers } from './numbers.js';
+import type { FigureNumbers } from './numbers/numbers.js';
 import type { RUN_OPTIONS, ValuesOf } from './options.js';
+import { withNote } from './text/notes.js';
 
 export { MissingData, orEmpty, type Queryable, type Spec };
 

@@ -3,13 +3,13 @@
 import type { Timeline } from '../../results/runs/timeline.js';
 import { type Choices, relabel } from './choices.js';
 import { type Curve, curvePanel } from './curve-panel.js';
-import { beside, boldLinesOf, GAP_PX, type Strip } from './layout.js';
-import { legend } from './legend.js';
-import { MAX_MARKED_POINTS } from './load-panels.js';
-import { baselinePanels, type LoadPlot } from './load-plot.js';
-import { NO_FAULT_NAMES } from './names.js';
-import { margin } from './panel.js';
-import { frameOf, metricsOf, timelineLegend, timelinePanel } from './timeline-panels.js';
+import { beside, boldLinesOf, GAP_PX, type Strip } from './layout/layout.js';
+import { legend } from './layout/legend.js';
+import { margin } from './layout/panel.js';
+import { MAX_MARKED_POINTS } from './load/panels.js';
+import { baselinePanels, type LoadPlot } from './load/plot.js';
+import { NO_FAULT_NAMES } from './text/names.js';
+import { frameOf, metricsOf, timelineLegend, timelinePanel } from './timeline/panels.js';
 
 export interface Outage {
   timeline: Timeline;

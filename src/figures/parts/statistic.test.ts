@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { Mean } from '../../results/performance/means.js';
+import type { Mean } from '../../results/performance/summaries.js';
 import { statisticsFor } from './statistic.js';
 
 test('one load of the user is enough for a plot to prefer the mean latency', () => {

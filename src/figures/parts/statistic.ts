@@ -1,12 +1,12 @@
 // Which statistic of the table `performance` a plot shows, and what it is called.
 
-import { formatNoTrials } from '../../answers/failed-runs.js';
-import { NOT_MEASURED } from '../../answers/measures.js';
-import { LATENCY_LABELS } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { number } from '../../common/quantities.js';
-import { isOwnLoad, repeats2022 } from '../../results/core/setting.js';
-import { countUnbounded, isMeasured, type Mean } from '../../results/performance/means.js';
+import { formatNoTrials } from '../../format/failed-runs.js';
+import { NOT_MEASURED } from '../../format/measures.js';
+import { LATENCY_LABELS } from '../../format/phrases.js';
+import { isOwnLoad, repeats2022 } from '../../results/core/run-filters.js';
+import { countUnbounded, isMeasured, type Mean } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, type Names, UnmetChoice } from './choices.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { assertTells } from '../../tools/testing/facts.js';
 import { ingestLogs, readLog, writeFiles } from '../../tools/testing/logs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';

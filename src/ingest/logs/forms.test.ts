@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { test } from 'vitest';
 import { UserError } from '../../common/errors.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { ingestLogs, readLog } from '../../tools/testing/logs.js';
 import type { IngestOptions } from '../ingest.js';
 

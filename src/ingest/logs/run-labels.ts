@@ -3,7 +3,7 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RunLocation } from '../find-runs.js';
 import { findSettings, type Mapping } from '../mapping.js';
-import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
+import { databaseName, faultSettings, type RunSettings } from '../stated-run.js';
 import { meansNoFault, splitRole, withoutTrial } from '../totals/fault-words.js';
 import { namePart, type RunLabel } from './log.js';
 

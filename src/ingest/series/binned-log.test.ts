@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { ingestLogs } from '../../tools/testing/logs.js';
 
 const DURATION_S = 60;

@@ -4,7 +4,7 @@ import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { findColumn } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
-import type { RunSettings } from '../told-run.js';
+import type { RunSettings } from '../stated-run.js';
 import { type Columns, columnsOf } from '../totals/columns.js';
 import type { Grid, GridRow } from '../totals/grid.js';
 import { descriptionIn } from '../totals/headings.js';

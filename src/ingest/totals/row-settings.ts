@@ -7,7 +7,7 @@ import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { SEVERITY_UNITS, type SeverityUnit } from '../../vocabulary/severity-units.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import type { Told } from '../logs/options.js';
-import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
+import { databaseName, faultSettings, type RunSettings } from '../stated-run.js';
 import type { Columns } from './columns.js';
 import { meansNoFault, roleNamed, splitRole, withoutTrial } from './fault-words.js';
 import type { GridRow } from './grid.js';

@@ -1,7 +1,7 @@
 import type { Row } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Series } from '../series/run.js';
-import type { RunSettings } from '../told-run.js';
+import type { RunSettings } from '../stated-run.js';
 
 /** What a run achieved with one kind of request. */
 export type Total = Omit<Row<'run_totals'>, 'run_id'>;

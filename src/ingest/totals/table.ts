@@ -7,7 +7,7 @@ import { operationFailure } from '../../vocabulary/failures.js';
 import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
-import type { RunSettings } from '../told-run.js';
+import type { RunSettings } from '../stated-run.js';
 import { type Columns, columnsOf, type MeasureColumn } from './columns.js';
 import { doubtNumbers } from './doubt-numbers.js';
 import { withParameters } from './extra-columns.js';

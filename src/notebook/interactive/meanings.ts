@@ -1,8 +1,9 @@
 /** Plots and figures draw some marks at other numbers than their values. Tooltips must show the values. */
-import type { DrawnRows } from '../drawn-rows.js';
-import { spreadFields, vegaName } from '../encoding.js';
-import type { PlotOptions } from '../plot-options.js';
-import type { DataRow } from '../rows.js';
+
+import type { DataRow } from '../data/rows.js';
+import type { DrawnRows } from '../plot/drawn-rows.js';
+import { spreadFields, vegaName } from '../plot/encoding.js';
+import type { PlotOptions } from '../plot/options.js';
 import type { Meaning, Tooltips } from './tooltips.js';
 
 export function plotTooltips(rows: DrawnRows, { interval, labels, order }: PlotOptions<DataRow>): Tooltips {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { svgSize } from '../../figures/render/svg.js';
 import { loadVega } from '../../figures/render/view.js';
-import { plot } from '../plot.js';
-import type { PlotOptions } from '../plot-options.js';
+import type { PlotOptions } from '../plot/options.js';
+import { plot } from '../plot/plot.js';
 import { interactiveSpec } from './output.js';
 
 const rows = [1, 2].flatMap((second) =>

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import type { DuckDBValue } from '@duckdb/node-api';
 import { duckdb } from '../../common/bundled/duckdb.js';
 import { UserError } from '../../common/errors.js';
-import { defineDataset } from '../../compat/open.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import type { Duck } from '../../dataset/duck.js';
 import { createFlatTables, type FlatCounts, restrictFiles } from '../../dataset/flat.js';
 import { type Dataset, INVALID_RESULT, openTables } from '../../dataset/open.js';
+import { defineDataset } from '../../open/dataset.js';
 import type { Tabular } from '../report/tabular.js';
 
 const { DuckDBDecimalValue, DuckDBTimestampTZValue, DuckDBTimestampValue, StatementType } = duckdb;

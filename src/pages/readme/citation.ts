@@ -1,6 +1,6 @@
-import { escapeMarkdown } from '../../answers/tables/markdown.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
+import { escapeMarkdown } from '../../format/tables/markdown.js';
 
 const START = 'To cite this dataset: ';
 

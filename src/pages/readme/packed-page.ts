@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { say } from '../../common/say.js';
-import { openDataset } from '../../compat/open.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
 import { FIVE_PLOTS, figures } from '../../figures/index.js';
+import { FINDINGS_TABLES } from '../../format/tables/index.js';
+import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
 import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';

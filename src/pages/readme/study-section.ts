@@ -1,6 +1,6 @@
-import { escapeMarkdown } from '../../answers/tables/markdown.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import type { StudyEntry } from '../../dataset/datapackage.js';
+import { escapeMarkdown } from '../../format/tables/markdown.js';
 import { emptyMarkers, fillMarkers } from './markdown.js';
 
 const MARKER = 'measure-again';

@@ -1,18 +1,3 @@
-import { runOutageWords } from '../../answers/disruption-words.js';
-import { unreadableText } from '../../answers/impact-words.js';
-import {
-  COUNTS,
-  headingWithUnit,
-  type MeasureName,
-  missingCell,
-  NOT_MEASURED,
-  TIMES,
-} from '../../answers/measures.js';
-import { bareText, costReading } from '../../answers/readings.js';
-import { FINDINGS_TABLES } from '../../answers/tables/index.js';
-import { failedWords, hasShares } from '../../answers/tables/performance.js';
-import type { FindingsRow } from '../../answers/tables/table.js';
-import { commaList, evidenceWords, faultLabel, LATENCY_LABELS, number } from '../../answers/words.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
@@ -20,14 +5,29 @@ import { say } from '../../common/say.js';
 import type { Dataset } from '../../dataset/open.js';
 import { FIVE_PLOTS, figuresOf } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
+import { unreadableText } from '../../format/impact.js';
+import {
+  COUNTS,
+  headingWithUnit,
+  type MeasureName,
+  missingCell,
+  NOT_MEASURED,
+  TIMES,
+} from '../../format/measures.js';
+import { runOutageWords } from '../../format/outage.js';
+import { commaList, evidenceWords, faultLabel, LATENCY_LABELS, number } from '../../format/phrases.js';
+import { bareText, costReading } from '../../format/readings.js';
+import { FINDINGS_TABLES } from '../../format/tables/index.js';
+import { failedWords, hasShares } from '../../format/tables/performance.js';
+import type { FindingsRow } from '../../format/tables/table.js';
 import { orEmpty } from '../../results/core/query.js';
-import { isOwnLoad, isStated, repeats2022 } from '../../results/core/setting.js';
+import { isOwnLoad, isStated, repeats2022 } from '../../results/core/run-filters.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { queryTrials } from '../../results/derived/trials.js';
-import { configurationSummaries, performanceMeans } from '../../results/performance/means.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
+import { configurationSummaries, performanceMeans } from '../../results/performance/summaries.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';

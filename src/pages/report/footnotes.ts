@@ -1,9 +1,9 @@
 // Many rows and figures share the same caveats. The page prints each once, and refers to it by its number.
 
 import { capitalize } from '../../common/capitalize.js';
-import { caveatWords } from '../../figures/parts/caveat-words.js';
+import { caveatWords } from '../../figures/parts/text/caveats.js';
 import type { Queryable } from '../../results/core/query.js';
-import { configurationSummaries } from '../../results/performance/means.js';
+import { configurationSummaries } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import type { Tabular } from './tabular.js';
 

@@ -1,12 +1,12 @@
-import { meanOutcomeWords, trialsWordsOf } from '../../answers/impact-words.js';
-import type { Cell } from '../../answers/matrix/columns.js';
-import { cellsOf, isCell, type Matrix, type MatrixRow } from '../../answers/matrix/matrix.js';
-import { matrixHeading, matrixNotes, systemText } from '../../answers/matrix/words.js';
-import { meanOutage, rangeText } from '../../answers/readings.js';
-import { withUnit } from '../../answers/units.js';
-import { commaList, round } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { type Html, html } from '../../common/html.js';
+import { meanOutcomeWords, trialsWordsOf } from '../../format/impact.js';
+import type { Cell } from '../../format/matrix/columns.js';
+import { cellsOf, isCell, type Matrix, type MatrixRow } from '../../format/matrix/matrix.js';
+import { matrixHeading, matrixNotes, systemText } from '../../format/matrix/text.js';
+import { commaList, round } from '../../format/phrases.js';
+import { meanOutage, rangeText } from '../../format/readings.js';
+import { withUnit } from '../../format/units.js';
 import { addressOf } from './address.js';
 import { inTrialOrder } from './run-groups.js';
 

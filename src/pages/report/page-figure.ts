@@ -1,5 +1,5 @@
 import { captionsOf, type Figure, type Queryable, type Spec } from '../../figures/parts/figure.js';
-import { withTextOptions } from '../../figures/parts/text-options.js';
+import { withTextOptions } from '../../figures/parts/text/text-options.js';
 import { type Rendered, renderSpec, TooNarrow } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { orEmpty } from '../../results/core/query.js';

@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
-import type { Cell } from '../../answers/matrix/columns.js';
-import { cellsOf, downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { Html, html, htmlPage } from '../../common/html.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
 import { defaultTitle, isDefaultTitle, titleInFolder } from '../../dataset/title.js';
 import { exampleFindings } from '../../figures/every-request.js';
+import type { Cell } from '../../format/matrix/columns.js';
+import { cellsOf, downtimeMatrix } from '../../format/matrix/matrix.js';
 import { orEmpty } from '../../results/core/query.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';

@@ -1,18 +1,18 @@
-import { shortRunOutage } from '../../answers/cell-words.js';
-import { meanDisruptionWords } from '../../answers/disruption-words.js';
-import { lostInTrialsText, someLostWords, trialsWords } from '../../answers/impact-words.js';
-import { configurationLabel, faultAndRoleLabel, faultLabels } from '../../answers/labels.js';
-import type { Cell } from '../../answers/matrix/columns.js';
-import { meanOutage } from '../../answers/readings.js';
-import { commaList } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Row } from '../../dataset/schema.js';
+import { shortRunOutage } from '../../format/cells.js';
+import { lostInTrialsText, someLostWords, trialsWords } from '../../format/impact.js';
+import { configurationLabel, faultAndRoleLabel, faultLabels } from '../../format/labels.js';
+import type { Cell } from '../../format/matrix/columns.js';
+import { meanDisruptionWords } from '../../format/outage.js';
+import { commaList } from '../../format/phrases.js';
+import { meanOutage } from '../../format/readings.js';
 import { orEmpty, type Queryable } from '../../results/core/query.js';
-import { isOwnLoad } from '../../results/core/setting.js';
+import { isOwnLoad } from '../../results/core/run-filters.js';
 import { type Impact, impactByRun, impacts } from '../../results/derived/impacts.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { allRuns } from '../../results/runs/run.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 

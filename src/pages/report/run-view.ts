@@ -1,13 +1,13 @@
-import { runOutcomeWords } from '../../answers/impact-words.js';
-import { seriesSentences } from '../../answers/series-words.js';
-import { countText } from '../../answers/units.js';
-import { commaList, faultVariantWords, round } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import type { Row } from '../../dataset/schema.js';
-import { leadersIn } from '../../figures/parts/run.js';
+import { leadersIn } from '../../figures/parts/single-run/run.js';
+import { runOutcomeWords } from '../../format/impact.js';
+import { commaList, faultVariantWords, round } from '../../format/phrases.js';
+import { seriesSentences } from '../../format/series.js';
+import { countText } from '../../format/units.js';
 import type { Queryable } from '../../results/core/query.js';
-import { isStated } from '../../results/core/setting.js';
+import { isStated } from '../../results/core/run-filters.js';
 import { impactByRun, type RunImpact } from '../../results/derived/impacts.js';
 import {
   KEPT_SLOWEST,

@@ -2,7 +2,7 @@ import { type Html, html } from '../../common/html.js';
 import { say } from '../../common/say.js';
 import { figures } from '../../figures/index.js';
 import { captionsOf, type Figure, MissingData, type Queryable } from '../../figures/parts/figure.js';
-import { withTextOptions } from '../../figures/parts/text-options.js';
+import { withTextOptions } from '../../figures/parts/text/text-options.js';
 import { renderAtWidth, TooNarrow } from '../../figures/render/render.js';
 import type { Width } from '../../figures/render/width.js';
 import { captionWithMarks, footnotesOf } from './footnotes.js';

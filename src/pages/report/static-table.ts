@@ -1,5 +1,5 @@
-import { cellText } from '../../answers/tables/table.js';
 import { type Html, html } from '../../common/html.js';
+import { cellText } from '../../format/tables/table.js';
 import type { Section } from './content.js';
 
 /** A section's table as plain HTML. The page's script replaces it by one that can be sorted. */

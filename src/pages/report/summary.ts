@@ -1,10 +1,10 @@
-import { unmeasuredNotes } from '../../answers/answers-of-configurations.js';
-import { lostWritesWords } from '../../answers/impact-words.js';
-import { isDisturbed } from '../../answers/tables/setting.js';
 import { capitalize } from '../../common/capitalize.js';
 import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
 import type { Row } from '../../dataset/schema.js';
+import { lostWritesWords } from '../../format/impact.js';
+import { unmeasuredNotes } from '../../format/outage-table.js';
+import { isDisturbed } from '../../format/tables/setup.js';
 import { sumOf } from '../../results/core/interval.js';
 import { impactByRun, type RunImpact } from '../../results/derived/impacts.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';

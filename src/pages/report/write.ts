@@ -1,5 +1,5 @@
 import { writeFileWhole } from '../../common/files.js';
-import { openDataset, withDataset } from '../../compat/open.js';
+import { openDataset, withDataset } from '../../open/dataset.js';
 import { renderReport } from './report.js';
 
 /** Writes the report on a dataset. It is not whole if a figure could not be drawn. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { ingestLogs } from '../../tools/testing/logs.js';
 
 test('the longest gap is exact, whether requests are dense or sparse', async (context) => {

@@ -1,5 +1,5 @@
 import { OK, type RequestArrays } from '../../dataset/request-arrays.js';
-import { LATE_AFTER_S } from '../../vocabulary/back.js';
+import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
 
 /** When a request counts as late. */
 export interface Lateness {

@@ -1,5 +1,5 @@
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { SETTING_COLUMNS } from '../core/setting.js';
+import { SETTING_COLUMNS } from '../core/run-filters.js';
 import type { Configuration } from './configurations.js';
 
 const SHARED_COLUMNS = SETTING_COLUMNS.filter((name) => name !== 'client_settings');

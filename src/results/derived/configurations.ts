@@ -9,7 +9,7 @@ import {
   mainSetting,
   NOT_REPLACED,
   SETTING_COLUMNS,
-} from '../core/setting.js';
+} from '../core/run-filters.js';
 import { faultDurationS, type Trial, trials } from './trials.js';
 
 export type TrialMeasure = 'reads_per_s' | 'read_mean_ms' | 'steady_reads_per_s' | 'steady_read_mean_ms';

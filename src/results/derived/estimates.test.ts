@@ -3,7 +3,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { openDataset } from '../../compat/open.js';
+import { openDataset } from '../../open/dataset.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { ESTIMATES, type EstimateRow } from './estimates.js';
 

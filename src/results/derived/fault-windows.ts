@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import { cached } from '../core/query.js';
-import { EACH_FAULT } from '../disruption/each-fault.js';
+import { EACH_FAULT } from '../outage/each-fault.js';
 import type { RunImpact } from './impacts.js';
 
 /** The time from one of several stated faults until the next. It has the columns of `impact` that tell of the disruption. */

@@ -2,7 +2,7 @@ import type { RowOf } from '../../dataset/schema.js';
 import { REQUEST_KINDS } from '../../vocabulary/attempts.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
-import { isOwnLoad } from '../core/setting.js';
+import { isOwnLoad } from '../core/run-filters.js';
 import type { serviceLevels } from '../service-levels.js';
 import type { Trial } from './trials.js';
 

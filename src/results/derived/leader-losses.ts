@@ -1,7 +1,7 @@
 import { faultDescription } from '../../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { cached, MissingData } from '../core/query.js';
-import { isStated } from '../core/setting.js';
+import { isStated } from '../core/run-filters.js';
 import { type Wait, waitUntil } from '../core/waits.js';
 import { type Configuration, configurations } from './configurations.js';
 import { trials } from './trials.js';

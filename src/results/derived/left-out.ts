@@ -1,6 +1,6 @@
 import { counted } from '../../common/counted.js';
 import type { Queryable } from '../core/query.js';
-import { hasTotals } from '../core/setting.js';
+import { hasTotals } from '../core/run-filters.js';
 
 /** A name after a comma is a table, unless it is in the list of an `order by` or `group by`. */
 const READS_REQUESTS =

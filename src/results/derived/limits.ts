@@ -1,6 +1,6 @@
 import type { Row } from '../../dataset/schema.js';
 import { cached, type Queryable } from '../core/query.js';
-import { NOT_CALIBRATION, NOT_REPLACED, ONLY_TOTALS } from '../core/setting.js';
+import { NOT_CALIBRATION, NOT_REPLACED, ONLY_TOTALS } from '../core/run-filters.js';
 import type { RunImpact } from './impacts.js';
 import { PLAIN_COUNTS_SQL, type PlainCounts } from './plain-counts.js';
 

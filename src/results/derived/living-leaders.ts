@@ -1,5 +1,5 @@
 import type { Queryable } from '../core/query.js';
-import { USABLE } from '../core/setting.js';
+import { USABLE } from '../core/run-filters.js';
 
 /** The measurements of one run in which the leader's process stayed alive and reachable, though it may have lost its leadership. */
 export interface LivingLeader {

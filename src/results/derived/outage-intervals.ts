@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import { cached } from '../core/query.js';
-import { OUTAGE_INTERVALS } from '../disruption/disruption.js';
+import { OUTAGE_INTERVALS } from '../outage/outage.js';
 
 /** Times are in seconds from the start of the load. */
 export interface OutageInterval {

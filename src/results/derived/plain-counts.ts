@@ -1,6 +1,6 @@
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { MIN_MISSING } from '../core/late-seconds.js';
-import { MAX_LATE_SHARE } from '../disruption/rules.js';
+import { MAX_LATE_SHARE } from '../outage/rules.js';
 
 /** What counts that share no rule with the disruption say of a run. */
 export interface PlainCounts {

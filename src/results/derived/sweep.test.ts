@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { openDataset } from '../../compat/open.js';
+import { openDataset } from '../../open/dataset.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { sweeps } from './sweep.js';

@@ -3,7 +3,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { crossingOf } from '../core/crossing.js';
 import { type Estimate, shareEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData } from '../core/query.js';
-import { campaignAdvice } from '../core/setting.js';
+import { campaignAdvice } from '../core/run-filters.js';
 import {
   type Configuration,
   configurationKey,

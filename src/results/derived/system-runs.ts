@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import type { Queryable } from '../core/query.js';
-import { NOT_CALIBRATION } from '../core/setting.js';
+import { NOT_CALIBRATION } from '../core/run-filters.js';
 import { type Impact, impacts, type RunImpact } from './impacts.js';
 
 export type SystemRun = Row<'runs'> & RunImpact;

@@ -5,7 +5,7 @@ import { copiedRuns } from '../core/copies.js';
 import { WINDOW } from '../core/fault-ends.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
-import { ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/setting.js';
+import { ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/run-filters.js';
 
 const COLUMNS = [
   'run_id',

@@ -6,7 +6,7 @@ import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { releaseRank } from '../../vocabulary/releases.js';
 import { RUN_WORKLOAD_NAMES, SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { sumOf } from '../core/interval.js';
-import { isOwnLoad } from '../core/setting.js';
+import { isOwnLoad } from '../core/run-filters.js';
 
 type VerdictColumn = 'fault_confirmed' | 'consistency' | 'consistency_expected' | 'consistency_reason';
 type GroupColumn = 'database' | 'debian_release' | 'scenario' | 'workload';

@@ -1,5 +1,5 @@
 import { cached } from '../core/query.js';
-import { NOT_REPLACED } from '../core/setting.js';
+import { NOT_REPLACED } from '../core/run-filters.js';
 
 /** The writes of a run, and the rows that were found after it. */
 export interface RunWrites {

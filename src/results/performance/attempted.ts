@@ -3,10 +3,10 @@
 import { groupBy } from '../../common/group.js';
 import type { Queryable } from '../core/query.js';
 import { configurationKey, sessionOf } from '../derived/configurations.js';
+import { type Setting, settings } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import { machineByRun } from './machines.js';
 import { settingNames, sourceNames } from './names.js';
-import { type Setting, settings } from './settings.js';
 import type { PerformanceRow } from './table.js';
 
 /** The reads, or the writes, of a configuration. `trials` has the run of each of `rows`. Both are empty if every run is excluded. */

@@ -3,7 +3,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isClientWorkload } from '../../vocabulary/workloads.js';
 import type { Estimate, Ratio } from '../core/interval.js';
 import { MissingData, orEmpty, type Queryable } from '../core/query.js';
-import { repeats2022 } from '../core/setting.js';
+import { repeats2022 } from '../core/run-filters.js';
 import { loadCurveKey } from '../derived/baseline.js';
 import { ratioToItself } from '../derived/estimates.js';
 import {
@@ -14,8 +14,8 @@ import {
   type PublishedValue,
   published,
 } from '../derived/published.js';
-import { type Mean, performanceMeans, ratioOf } from './means.js';
-import { isBelowLimit } from './settings.js';
+import { isBelowLimit } from './configurations.js';
+import { type Mean, performanceMeans, ratioOf } from './summaries.js';
 
 /** A published value, and our own. `ours` is null if the dataset has no such value. */
 export interface Comparison extends PublishedValue {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { openSynthetic, type Plan } from '../../tools/testing/synthetic-dataset.js';
 import { claims, judgeClaims } from './claims.js';
 

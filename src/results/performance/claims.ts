@@ -4,15 +4,15 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { holm } from '../core/holm.js';
 import type { Estimate } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { repeats2022, SETTING_COLUMNS } from '../core/setting.js';
+import { repeats2022, SETTING_COLUMNS } from '../core/run-filters.js';
 import { usualWorkerCount } from '../derived/configurations.js';
 import { evidenceByRun } from '../derived/evidence.js';
 import { FAULT_WORKERS_2022, published, recomputedCurve } from '../derived/published.js';
 import { STATISTIC_NAMES } from './beside-2022.js';
 import { claimParts, type MeasuredPart } from './claim-parts.js';
-import { type Mean, performanceMeans, ratioOf } from './means.js';
+import { isBelowLimit } from './configurations.js';
 import { pValue } from './ratio.js';
-import { isBelowLimit } from './settings.js';
+import { type Mean, performanceMeans, ratioOf } from './summaries.js';
 
 function publishedRatio({ selectors, measure }: ClaimPart): number {
   const all = published();

@@ -5,12 +5,12 @@ import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { isSystemFailure, operationFailure } from '../../vocabulary/failures.js';
 import { FILLING_WORKLOAD, SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { cached } from '../core/query.js';
-import { isComparable, isOwnLoad, NOT_CALIBRATION } from '../core/setting.js';
+import { isComparable, isOwnLoad, NOT_CALIBRATION } from '../core/run-filters.js';
 import { configurationKey, sessionOf } from '../derived/configurations.js';
 import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { queryTrials, type Trial } from '../derived/trials.js';
+import { type Setting, settings } from './configurations.js';
 import { measuredByRun } from './measured.js';
-import { type Setting, settings } from './settings.js';
 
 /** The system under test failed, the toolkit failed, or nothing showed that the fault took effect. */
 export type ExclusionCause = 'system' | 'toolkit' | 'unconfirmed';

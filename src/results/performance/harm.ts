@@ -1,7 +1,7 @@
 // Compares the effects of faults with each other, and with that of the control.
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
-import type { Mean } from './means.js';
+import type { Mean } from './summaries.js';
 import type { Metric } from './table.js';
 
 /** The reads and the writes under one level of a fault. */

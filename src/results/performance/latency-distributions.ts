@@ -2,15 +2,15 @@ import { groupBy } from '../../common/group.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, geometricEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/setting.js';
+import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/run-filters.js';
 import { baselineOf, isControl } from '../derived/baseline.js';
 import { type Configuration, configurations, inOneSession } from '../derived/configurations.js';
 import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import { comparableDurationS, trials } from '../derived/trials.js';
 import { NAMED_SHARES, STORED_SHARES } from '../latencies.js';
-import { configurationSummaries, isMeasured, type Mean } from './means.js';
-import { baselineAmong } from './settings.js';
+import { baselineAmong } from './configurations.js';
+import { configurationSummaries, isMeasured, type Mean } from './summaries.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
 export interface Latencies extends Configuration {

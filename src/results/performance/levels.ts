@@ -2,7 +2,7 @@
 
 import { faultDescription, severityRank } from '../../vocabulary/faults.js';
 import { meanOf } from '../core/interval.js';
-import type { Mean } from './means.js';
+import type { Mean } from './summaries.js';
 
 /** The lower, the more a setting suffers. It goes by throughput, and by latency where an open loop keeps its rate or none is known. */
 export function mildness(one: Mean): number {

@@ -1,11 +1,11 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
-import { isOwnLoad, repeats2022 } from '../core/setting.js';
+import { isOwnLoad, repeats2022 } from '../core/run-filters.js';
 import { loadCurveKey } from '../derived/baseline.js';
 import type { Configuration } from '../derived/configurations.js';
 import { bySystem } from '../derived/systems.js';
-import { type Mean, performanceMeans } from './means.js';
+import { type Mean, performanceMeans } from './summaries.js';
 
 /** Workers, or the requests per second of an open loop. 0 if that is not known. */
 export const loadOf = ({ arrivals, offered_per_s, workers }: Configuration): number =>

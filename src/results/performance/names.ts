@@ -7,7 +7,7 @@ import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../../
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
-import type { Setting } from './settings.js';
+import type { Setting } from './configurations.js';
 import type { PerformanceRow } from './table.js';
 
 type Names = Pick<PerformanceRow, 'setting' | 'database' | 'release' | 'rate' | 'variant' | 'fault_label'>;

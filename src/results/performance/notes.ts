@@ -6,8 +6,8 @@ import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import type { SeriesSummary } from '../runs/series-summary.js';
+import { isBelowLimit } from './configurations.js';
 import type { Measured } from './measured.js';
-import { isBelowLimit } from './settings.js';
 
 const MAX_LATE = 0.05;
 

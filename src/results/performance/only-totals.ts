@@ -1,5 +1,5 @@
 import { cached } from '../core/query.js';
-import { hasTotals, ONLY_TOTALS } from '../core/setting.js';
+import { hasTotals, ONLY_TOTALS } from '../core/run-filters.js';
 
 /** Whether all runs of a dataset came as totals, so that it tells nothing of single requests or of outages. */
 export const hasOnlyTotals = cached(async (data): Promise<boolean> => {

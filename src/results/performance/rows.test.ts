@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
-import { countUnbounded, performanceMeans } from './means.js';
+import { countUnbounded, performanceMeans } from './summaries.js';
 import type { PerformanceRow } from './table.js';
 
 const on = (target_role: 'leader' | 'follower', fault: string, more: object = {}) => ({

@@ -4,11 +4,11 @@ import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
 import { seriesByRun } from '../runs/series-summary.js';
+import { baselineAmong, settings } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import { measuredByRun } from './measured.js';
 import { settingNames } from './names.js';
 import { hasOutage, isTrueOf, notesOfRun, trendNote } from './notes.js';
-import { baselineAmong, settings } from './settings.js';
 import type { PerformanceRow } from './table.js';
 import { trendFinder } from './trend.js';
 

@@ -1,14 +1,14 @@
 // The values of each run by which two datasets are compared: its row of `performance`, and its outage.
 
 import { cached, orEmpty } from '../core/query.js';
-import { isOwnLoad } from '../core/setting.js';
+import { isOwnLoad } from '../core/run-filters.js';
 import { KINDS, type Kind, serviceLevelFinder } from '../derived/find-service-levels.js';
 import { impactByRun } from '../derived/impacts.js';
 import { leaderLosses, losesLeaderOrPeer } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
-import { configurationSummaries, countUnbounded, type Mean } from './means.js';
 import { hasOutage } from './notes.js';
+import { configurationSummaries, countUnbounded, type Mean } from './summaries.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
 
 type LatencyMeasure = 'mean_ms' | 'median_ms' | 'p99_ms';

@@ -1,7 +1,7 @@
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { seriesByRun } from '../runs/series-summary.js';
-import { type Mean, performanceMeans } from './means.js';
+import { type Mean, performanceMeans } from './summaries.js';
 
 export interface SeriesMean {
   configuration: Mean;

@@ -1,7 +1,7 @@
 import { boolean, double, integer, type RowOf, type TableDef, varchar } from '../../dataset/schema.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
-import { countUnbounded, type Mean, performanceMeans } from './means.js';
+import { countUnbounded, type Mean, performanceMeans } from './summaries.js';
 import { METRICS, type Metric } from './table.js';
 
 const SAME = 'As in performance';

@@ -3,7 +3,7 @@ import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { mainSetting, USABLE } from '../core/setting.js';
+import { mainSetting, USABLE } from '../core/run-filters.js';
 import { isControl } from '../derived/baseline.js';
 import { outageS, type RunImpact, worstRunFirst } from '../derived/impacts.js';
 import { allRuns } from './run.js';

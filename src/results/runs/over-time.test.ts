@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openDataset } from '../../compat/open.js';
+import { openDataset } from '../../open/dataset.js';
 import { ingestLogs } from '../../tools/testing/logs.js';
 import { runsOverTime } from './over-time.js';
 

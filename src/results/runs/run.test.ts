@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { madeUpClient } from '../../tools/testing/made-up-client.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { START_NS, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';

@@ -4,7 +4,7 @@ import { releaseOf } from '../../vocabulary/databases.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { keepOneDatabase, mainSetting, USABLE } from '../core/setting.js';
+import { keepOneDatabase, mainSetting, USABLE } from '../core/run-filters.js';
 
 /** A single run for a figure. Seconds are from the start of its workload. */
 export interface RunDetails extends Row<'runs'> {

@@ -5,7 +5,7 @@ import { naturalOrder } from '../../common/natural-order.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
-import { isOwnLoad } from '../core/setting.js';
+import { isOwnLoad } from '../core/run-filters.js';
 import { isControl } from '../derived/baseline.js';
 import { configurations, levelKey } from '../derived/configurations.js';
 import { type Impact, impactByRun, impacts, worstFirst } from '../derived/impacts.js';

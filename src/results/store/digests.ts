@@ -8,8 +8,8 @@ import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
 import { type Lateness, lateAfterNsOf, USUAL_LATENESS } from '../core/lateness.js';
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
-import { OUTAGE_INTERVALS } from '../disruption/disruption.js';
-import { EACH_FAULT } from '../disruption/each-fault.js';
+import { EACH_FAULT } from '../outage/each-fault.js';
+import { OUTAGE_INTERVALS } from '../outage/outage.js';
 import { createSeriesSummary, SERIES_SUMMARY } from '../series/summary-table.js';
 import { RESULT_TABLES } from './tables.js';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { openDataset } from '../../compat/open.js';
+import { openDataset } from '../../open/dataset.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 

@@ -1,8 +1,8 @@
-import { PACKED_TABLES } from '../../compat/tables.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
 import type { Column, SqlType, TableDef } from '../../dataset/schema.js';
+import { PACKED_TABLES } from '../../open/tables.js';
 import { personOf } from './ro-crate.js';
 
 /** Describes a dataset to search engines, in Croissant 1.0: https://docs.mlcommons.org/croissant/docs/croissant-spec.html */

@@ -1,9 +1,9 @@
-import { PACKED_TABLES } from '../../compat/tables.js';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
 import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
+import { PACKED_TABLES } from '../../open/tables.js';
 import { NO_LICENCE } from './licence-file.js';
 
 /** Describes a dataset to data repositories, in RO-Crate 1.2: https://www.researchobject.org/ro-crate/ */

@@ -1,6 +1,6 @@
-import { withDataset } from '../../compat/open.js';
 import type { Row } from '../../dataset/schema.js';
-import { type Mean, performanceMeans } from '../../results/performance/means.js';
+import { withDataset } from '../../open/dataset.js';
+import { type Mean, performanceMeans } from '../../results/performance/summaries.js';
 import { allRuns } from '../../results/runs/run.js';
 import { chooseRuns, type SubsetOptions } from './subset.js';
 

@@ -3,12 +3,12 @@ import { UserError } from '../../common/errors.js';
 import { readTable } from '../../common/read-table.js';
 import { RUNS_1 } from '../../compat/dataset-1.js';
 import { RESULT_FILES_1 } from '../../compat/results-1.js';
-import { PACKED_TABLES } from '../../compat/tables.js';
 import { inspectCsv } from '../../dataset/csv-file.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { type Duck, openDuck } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes } from '../../dataset/views.js';
+import { PACKED_TABLES } from '../../open/tables.js';
 
 /** @throws UserError if a dataset has a table or a column that this version does not know, and so would not copy */
 export async function requireKnownContent(folder: string): Promise<void> {

@@ -1,6 +1,5 @@
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
-import { withDataset } from '../../compat/open.js';
 import { type Contributor, parseContributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
@@ -13,6 +12,7 @@ import {
   parseLicences,
 } from '../../dataset/licence.js';
 import { parseTitle } from '../../dataset/title.js';
+import { withDataset } from '../../open/dataset.js';
 import { runsMissingWindows } from '../../results/service-levels.js';
 import type { DescribeOptions } from '../describe.js';
 import { rewrite, type Source } from './rewrite.js';

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { ALL_TABLES } from '../../compat/tables.js';
 import { judgeRuns } from '../../consistency/judge-runs.js';
 import { copyUserFiles } from '../../dataset/create.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import { isGarbledTitle } from '../../dataset/title.js';
+import { ALL_TABLES } from '../../open/tables.js';
 import { rewrite } from './rewrite.js';
 
 /** Computes results and verdicts again. Keeps the title, authors, licence, version, README.md and the user's files. Returns the number of runs. */

@@ -4,10 +4,10 @@ import { adaptCommands } from '../../common/adapt-commands.js';
 import { checksum } from '../../common/checksum.js';
 import { UserError } from '../../common/errors.js';
 import { output } from '../../common/output.js';
-import { ALL_TABLES } from '../../compat/tables.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { checksummedFiles, type DataPackage, readDataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
+import { ALL_TABLES } from '../../open/tables.js';
 import type { Problem } from './problem.js';
 
 /** `changesWarning` checks a file above this limit by its size alone, because hashing it would take longer than drawing all figures. */

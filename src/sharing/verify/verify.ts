@@ -1,8 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
-import { defineDataset } from '../../compat/open.js';
-import { ALL_TABLES } from '../../compat/tables.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { createTable } from '../../dataset/append.js';
 import { inspectCsv } from '../../dataset/csv-file.js';
@@ -11,6 +9,8 @@ import { settingsForDatasets } from '../../dataset/define-tables.js';
 import { type Duck, literal, openDuck, readFilesSql } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes, readCsvSql, selectList } from '../../dataset/views.js';
+import { defineDataset } from '../../open/dataset.js';
+import { ALL_TABLES } from '../../open/tables.js';
 import { CROSS_CHECKS, tableChecks } from './checks.js';
 import { checkChecksums } from './checksums.js';
 import { type Check, describeProblems, type Problem, runCheck } from './problem.js';

@@ -1,6 +1,6 @@
 import { packagePath } from '../../common/paths.js';
 import { createRandom, shuffled } from '../../common/random.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { measures } from '../../results/performance/run-measures.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { judge, type Point } from '../../workflows/compare/judge.js';

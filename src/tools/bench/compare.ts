@@ -5,7 +5,7 @@ import { groupBy } from '../../common/group.js';
 import { packagePath } from '../../common/paths.js';
 import { createRandom } from '../../common/random.js';
 import { textTable } from '../../common/table.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { configurationKey } from '../../results/derived/configurations.js';
 import { type MeasuredValues, measures } from '../../results/performance/run-measures.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';

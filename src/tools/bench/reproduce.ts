@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../../common/paths.js';
 import { textTable } from '../../common/table.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { meanOf } from '../../results/core/interval.js';
 import { comparePublished } from '../../results/performance/beside-2022.js';
 import { loadCurves } from '../../results/performance/load-curve.js';

@@ -10,14 +10,14 @@ import {
   type Study,
   settingsOf,
   withoutFault,
-} from '../../../collect/study/settings.js';
+} from '../../../collect/study/configurations.js';
 import { groupBy } from '../../common/group.js';
 import { textTable } from '../../common/table.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { holm } from '../../results/core/holm.js';
 import { type Estimate, meanOf } from '../../results/core/interval.js';
-import { performanceMeans } from '../../results/performance/means.js';
 import { pairedRatio, pValue, quotient, type RatioEstimate } from '../../results/performance/ratio.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';

@@ -1,5 +1,5 @@
-import { withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { withDataset } from '../../open/dataset.js';
 
 interface RunTimes {
   run_id: string;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { doubtOfLength } from '../../answers/doubts.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { doubtOfLength } from '../../format/caveats.js';
+import { withDataset } from '../../open/dataset.js';
 import { isCurrentSql } from '../../results/core/result.js';
 import { limitedRuns } from '../../results/derived/limits.js';
 import { RESULT_TABLES } from '../../results/store/tables.js';

@@ -1,8 +1,8 @@
-import { arrangeGlance, type Glance, glanceOf } from '../../answers/failover/glance.js';
-import type { Cell } from '../../answers/matrix/columns.js';
-import { cellsOf, downtimeMatrix, isCell, type Matrix } from '../../answers/matrix/matrix.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { arrangeGlance, type Glance, glanceOf } from '../../format/failover/glance.js';
+import type { Cell } from '../../format/matrix/columns.js';
+import { cellsOf, downtimeMatrix, isCell, type Matrix } from '../../format/matrix/matrix.js';
+import { withDataset } from '../../open/dataset.js';
 import type { Queryable } from '../../results/core/query.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { type Return, returnsByRun } from '../../results/derived/returns.js';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
-import { downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { packagePath } from '../../common/paths.js';
-import { USABLE } from '../../results/core/setting.js';
+import { downtimeMatrix } from '../../format/matrix/matrix.js';
+import { USABLE } from '../../results/core/run-filters.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { closeCommitted, countRuns, openCommitted, rangeOf } from '../testing/committed-datasets.js';
 import { passagesOf, QUOTED, testNumbersOnPage } from '../testing/pages.js';

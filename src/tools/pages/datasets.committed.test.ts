@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { isControl } from '../../results/derived/baseline.js';
 import { claims } from '../../results/performance/claims.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import {
   closeCommitted,

@@ -1,9 +1,9 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
-import { outageCell, timeCell } from '../../answers/cell-words.js';
-import { headingOf } from '../../answers/measures.js';
-import { markdownTable } from '../../answers/tables/markdown.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { outageCell, timeCell } from '../../format/cells.js';
+import { headingOf } from '../../format/measures.js';
+import { markdownTable } from '../../format/tables/markdown.js';
+import { withDataset } from '../../open/dataset.js';
 import { type Impact, impacts } from '../../results/derived/impacts.js';
 
 /** Names of scenarios in `collect/scenarios/lost-leader/`, from the shortest wait to the longest. */

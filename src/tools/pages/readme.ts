@@ -1,10 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { inspect } from 'node:util';
-import { failoverTables } from '../../answers/failover/table.js';
-import { FINDINGS_TABLES } from '../../answers/tables/index.js';
-import { markdownTable } from '../../answers/tables/markdown.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
 import {
   CHOICE_OPTIONS,
   type FIGURE_OPTIONS,
@@ -13,7 +9,11 @@ import {
   STYLE_OPTIONS,
   TEXT_OPTIONS,
 } from '../../figures/parts/options.js';
+import { failoverTables } from '../../format/failover/table.js';
+import { FINDINGS_TABLES } from '../../format/tables/index.js';
+import { markdownTable } from '../../format/tables/markdown.js';
 import { TOOLS } from '../../ingest/logs/tools/index.js';
+import { withDataset } from '../../open/dataset.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
 import { fillMarkers } from '../../pages/readme/markdown.js';
 import { typedName } from '../../vocabulary/fault-labels.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { losingSystems } from '../../answers/failover/glance.js';
-import { cellsOf } from '../../answers/matrix/matrix.js';
 import { packagePath } from '../../common/paths.js';
+import { losingSystems } from '../../format/failover/glance.js';
+import { cellsOf } from '../../format/matrix/matrix.js';
 import { closeCommitted, openCommitted } from '../testing/committed-datasets.js';
 import { readComparison } from './comparison-cells.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterAll } from 'vitest';
-import { USABLE } from '../../results/core/setting.js';
+import { USABLE } from '../../results/core/run-filters.js';
 import { closeCommitted, openCommitted, recoveryRange, studyShare } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 
 const MAX_DIFFERENCE_S = 0.3;
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { packagePath } from '../../common/paths.js';
-import { openDataset } from '../../compat/open.js';
 import type { Dataset } from '../../dataset/open.js';
-import { NOT_REPLACED } from '../../results/core/setting.js';
+import { openDataset } from '../../open/dataset.js';
+import { NOT_REPLACED } from '../../results/core/run-filters.js';
 
 // These functions compute numbers from the datasets in `data/`, so that tests can check the numbers that the Markdown pages state.
 

@@ -1,6 +1,6 @@
 // Reads the marks of the main figures from their specs, as a reader of the picture would.
 
-import { LINE_PX } from '../../figures/parts/layout.js';
+import { LINE_PX } from '../../figures/parts/layout/layout.js';
 
 interface Datum extends Record<'value' | 'low' | 'high' | 'row' | 'dy' | 'to' | 'x' | 'y' | 'load', number> {
   label?: string;

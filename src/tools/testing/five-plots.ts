@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { commaList } from '../../answers/words.js';
-import { openDataset } from '../../compat/open.js';
 import type { Dataset } from '../../dataset/open.js';
 import { figuresOf } from '../../figures/index.js';
 import { captionsOf, type FigureOptions, type Queryable } from '../../figures/parts/figure.js';
+import { commaList } from '../../format/phrases.js';
+import { openDataset } from '../../open/dataset.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { severityWords } from '../../vocabulary/faults.js';
 import { barsIn, curvesIn } from './drawn-marks.js';

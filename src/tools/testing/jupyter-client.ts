@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import type { Output } from '../../notebook/ipynb.js';
-import { KERNEL } from '../../notebook/kernel-spec.js';
+import { KERNEL } from '../../notebook/kernel/kernel-spec.js';
+import type { Output } from '../../notebook/runner/ipynb.js';
 import { thisHost, which } from '../../setup/host.js';
 import { jupyterCommand } from '../../setup/jupyter.js';
 

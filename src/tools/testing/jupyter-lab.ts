@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { chromium, type Page } from 'playwright-core';
 import { onTestFinished, vi } from 'vitest';
-import { installKernel, KERNEL } from '../../notebook/kernel-spec.js';
+import { installKernel, KERNEL } from '../../notebook/kernel/kernel-spec.js';
 import { chromiumPath } from '../../setup/chromium.js';
 import { thisHost } from '../../setup/host.js';
 import { inOwnFolder } from '../../setup/jupyter.js';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { cpSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { openDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { openDataset } from '../../open/dataset.js';
 import { type Cleanup, contentsByPath, madeUpOutput, temporaryFolder, writeCapture } from './made-up-runs.js';
 import { makeSharedFolder } from './shared-folders.js';
 

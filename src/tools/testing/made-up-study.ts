@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeCaptures } from '../../../collect/study/capture.js';
+import type { Kind, Setting } from '../../../collect/study/configurations.js';
 import type { Outcome } from '../../../collect/study/measure-clusters.js';
-import type { Kind, Setting } from '../../../collect/study/settings.js';
 import { packagePath } from '../../common/paths.js';
 import { CONTROL_FAULT, FAULTS, NO_FAULT } from '../../vocabulary/faults.js';
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
 import type { Dataset } from '../../dataset/open.js';
 import type { Figure } from '../../figures/parts/figure.js';
+import { withDataset } from '../../open/dataset.js';
 import { orEmpty, type Queryable } from '../../results/core/query.js';
 import { type MadeUpLoad, madeUpClient } from './made-up-client.js';
 import { clientCampaign } from './made-up-client-campaign.js';

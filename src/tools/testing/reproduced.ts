@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasShares } from '../../answers/tables/performance.js';
-import { withDataset } from '../../compat/open.js';
 import { EXAMPLE } from '../../dataset/places.js';
-import { repeats2022 } from '../../results/core/setting.js';
+import { hasShares } from '../../format/tables/performance.js';
+import { withDataset } from '../../open/dataset.js';
+import { repeats2022 } from '../../results/core/run-filters.js';
 import { published } from '../../results/derived/published.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { isLimit } from '../../vocabulary/faults.js';
 
 /** Ratios may be this many times larger or smaller than in the example, because machines differ. */

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { campaignPaths } from '../../../collect/campaign/campaign.js';
 import { runCampaign } from '../../../collect/campaign/run-campaign.js';
 import type { Runtime } from '../../../collect/model/runtime.js';
-import { localMachine } from '../../../collect/observe/machine.js';
+import { localMachine } from '../../../collect/observe/resources.js';
 import { planCampaign } from '../../../collect/planning/plan.js';
 import { parseScenario } from '../../../collect/reading/read-scenario.js';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
-import { withDataset } from '../../compat/open.js';
 import type { Row } from '../../dataset/schema.js';
 import { ingest } from '../../ingest/ingest.js';
+import { withDataset } from '../../open/dataset.js';
 
 const progress = {
   begin() {},

@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeNotebook } from '../../notebook/ipynb.js';
+import { writeNotebook } from '../../notebook/runner/ipynb.js';
 
 export async function writeTestNotebook(folder: string, sources: readonly string[]): Promise<string> {
   const path = join(mkdtempSync(join(folder, 'notebook-')), 'made.ipynb');

@@ -5,8 +5,8 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { openDataset, withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { openDataset, withDataset } from '../../open/dataset.js';
 import { afterFile } from '../testing/after-file.js';
 import { START_NS, temporaryFolder, toNs, writeOutputFiles } from '../testing/made-up-runs.js';
 

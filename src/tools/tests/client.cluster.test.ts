@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
-import { openDataset } from '../../compat/open.js';
+import { openDataset } from '../../open/dataset.js';
 import { verify } from '../../sharing/verify/verify.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runScenarios } from '../testing/run-scenarios.js';

@@ -150,11 +150,11 @@ test('with these, everything compiles, and each is found', async () => {
     import { loadScenario } from './dist/collect/reading/read-scenario.js';
     import { planCampaign } from './dist/collect/planning/plan.js';
     import { figures } from './dist/src/figures/index.js';
-    import { faultVariantWords } from './dist/src/answers/words.js';
+    import { faultVariantWords } from './dist/src/format/phrases.js';
     import { RUNTIME_KINDS } from './dist/collect/runtimes/index.js';
     import { hostFacts } from './dist/collect/campaign/host-facts.js';
     import { openSynthetic } from './dist/src/tools/testing/synthetic-dataset.js';
-    import { openDataset } from './dist/src/compat/open.js';
+    import { openDataset } from './dist/src/open/dataset.js';
     import { drawFigures } from './dist/src/figures/output/draw.js';
     const scenarios = ['hiccup-leader', 'baseline-write'].map((one) => loadScenario(one));
     const runs = planCampaign({ scenarios, releases: ['trixie'], trials: 1, durationS: 20, seed: 1 });

@@ -9,9 +9,9 @@ import { CLIENT_FOLDER, dockerfileArgsOf } from '../../../collect/image/build.js
 import { composeRuntime } from '../../../collect/runtimes/compose.js';
 import { packagePath } from '../../common/paths.js';
 import { say } from '../../common/say.js';
-import { withDataset } from '../../compat/open.js';
 import { checkDataset } from '../../consistency/check-dataset.js';
 import type { Row } from '../../dataset/schema.js';
+import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import type { DatabaseName } from '../../vocabulary/databases.js';
 import { buildDatabaseImages } from '../testing/first-builds.js';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { EXAMPLE } from '../../dataset/places.js';
-import { installLocalKernel } from '../../notebook/kernel-spec.js';
+import { installLocalKernel } from '../../notebook/kernel/kernel-spec.js';
 import { pythonWithPandas } from '../../setup/pandas.js';
 import { printedText, runCellsInJupyter } from '../testing/jupyter-client.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path/posix';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { packagePath, packageRoot } from '../../common/paths.js';
-import { PACKED_TABLES, QUERY_TABLES } from '../../compat/tables.js';
+import { PACKED_TABLES, QUERY_TABLES } from '../../open/tables.js';
 import { filesBelow } from '../testing/files-below.js';
 
 /**
@@ -17,12 +17,14 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/frames/': ['src/common/'],
   'src/evaluation-2022/': ['src/common/', 'src/vocabulary/', 'type src/dataset/'],
   'src/compat/': ['src/common/', 'src/vocabulary/', 'src/dataset/', 'src/results/', 'collect/capture/'],
+  'src/open/': ['src/common/', 'src/vocabulary/', 'src/dataset/', 'src/results/', 'src/compat/'],
   'src/dataset/': ['src/common/', 'src/frames/', 'src/vocabulary/'],
   'collect/': ['src/common/', 'src/vocabulary/', 'src/dataset/schema.ts', 'src/dataset/backup.ts'],
   'src/results/': ['src/common/', 'src/vocabulary/', 'src/evaluation-2022/', 'src/dataset/'],
   'src/sharing/': [
     'src/common/',
     'src/compat/',
+    'src/open/',
     'src/vocabulary/',
     'src/dataset/',
     'src/results/',
@@ -31,6 +33,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/ingest/': [
     'src/common/',
     'src/compat/',
+    'src/open/',
     'src/vocabulary/',
     'src/dataset/',
     'src/evaluation-2022/',
@@ -41,7 +44,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'collect/capture/',
   ],
   'src/consistency/': ['src/common/', 'src/vocabulary/', 'src/dataset/'],
-  'src/answers/': [
+  'src/format/': [
     'src/common/',
     'src/vocabulary/',
     'src/results/',
@@ -53,7 +56,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/common/',
     'src/vocabulary/',
     'src/results/',
-    'src/answers/',
+    'src/format/',
     'src/compat/estimates/figure-csv.ts',
     'src/compat/figure-labels.ts',
     'type src/dataset/',
@@ -62,9 +65,9 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/common/',
     'src/frames/',
     'src/results/',
-    'src/answers/',
-    'src/compat/open.ts',
-    'src/compat/tables.ts',
+    'src/format/',
+    'src/open/dataset.ts',
+    'src/open/tables.ts',
     'src/figures/',
     'src/dataset/places.ts',
     'src/ingest/temporary-dataset.ts',
@@ -75,10 +78,10 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/vocabulary/',
     'src/dataset/',
     'src/results/',
-    'src/compat/open.ts',
-    'src/answers/',
+    'src/open/dataset.ts',
+    'src/format/',
     'src/figures/',
-    'src/notebook/plot',
+    'src/notebook/plot/',
   ],
   'src/setup/': ['src/common/', 'src/vocabulary/'],
   'src/tools/': ['src/', 'collect/'],
@@ -90,9 +93,9 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/dataset/',
     'src/results/',
     'src/consistency/',
-    'src/compat/open.ts',
+    'src/open/dataset.ts',
     'src/ingest/',
-    'src/answers/',
+    'src/format/',
     'src/figures/',
     'src/pages/',
   ],
@@ -123,6 +126,7 @@ const COLLECTOR_LAYERS = [
 
 /** Where SQL may stand: a number that anybody sees comes from a result, and whoever shows it only formats it. */
 const SQL_STANDS_IN = [
+  'src/open/',
   'src/compat/',
   'src/dataset/',
   'src/results/',
@@ -176,7 +180,7 @@ test('a circle is found, however long it is', () => {
   assert.deepEqual(circlesOf(steps.slice(1)), []);
 });
 
-for (const folder of ['src/answers', 'src/figures', 'src/pages', 'src/results'])
+for (const folder of ['src/format', 'src/figures', 'src/pages', 'src/results'])
   test(`no two folders of ${folder}/ import each other`, () => {
     const steps = sourcesIn(folder)
       .filter((file) => !file.endsWith('.test.ts'))
@@ -311,7 +315,7 @@ function complaint(file: string, { target, typeOnly }: Import): string | undefin
   const allowed = [
     layer,
     ...MAY_IMPORT[layer]!,
-    ...(file.endsWith('.test.ts') ? ['src/tools/testing/', 'src/sharing/', 'src/compat/'] : []),
+    ...(file.endsWith('.test.ts') ? ['src/tools/testing/', 'src/sharing/', 'src/compat/', 'src/open/'] : []),
   ];
   const fits = allowed.some((entry) =>
     target.startsWith(typeOnly && entry.startsWith('type ') ? entry.slice('type '.length) : entry),

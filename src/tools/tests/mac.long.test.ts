@@ -5,7 +5,7 @@ import { beforeAll, test } from 'vitest';
 import { localEngine } from '../../../collect/docker/api.js';
 import { buildImage, imageName } from '../../../collect/image/build.js';
 import { say } from '../../common/say.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { afterFile } from '../testing/after-file.js';

@@ -10,8 +10,8 @@ import { processesWith } from '../../../collect/observe/process.js';
 import { CAMPAIGN_VARIABLE, hostRelease, processFolder } from '../../../collect/runtimes/process.js';
 import { packagePath } from '../../common/paths.js';
 import { readIfThere } from '../../common/read-if-there.js';
-import { openDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { openDataset } from '../../open/dataset.js';
 import { buildPrograms } from '../testing/first-builds.js';
 
 const NAME = `test-process-${process.pid}`;

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { openDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { openDataset } from '../../open/dataset.js';
 import { RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');

@@ -5,7 +5,7 @@ import { parse } from 'csv-parse/sync';
 import { execa } from 'execa';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';

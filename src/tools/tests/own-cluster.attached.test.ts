@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
 import { test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { assertFailoversAgree, assertKeysAgree } from '../testing/agreement.js';
 import { writeOutputFiles } from '../testing/made-up-runs.js';
 import { ownCluster } from '../testing/own-cluster.js';

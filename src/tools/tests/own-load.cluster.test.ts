@@ -7,8 +7,8 @@ import { localEngine } from '../../../collect/docker/api.js';
 import { listContainers } from '../../../collect/docker/containers.js';
 import { buildImage } from '../../../collect/image/build.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { withDataset } from '../../open/dataset.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { withFault, withoutFault } from '../../../collect/study/settings.js';
-import { performanceText } from '../../answers/tables/performance-text.js';
-import { openDataset } from '../../compat/open.js';
+import { withFault, withoutFault } from '../../../collect/study/configurations.js';
+import { performanceText } from '../../format/tables/performance-text.js';
 import { ingest } from '../../ingest/ingest.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { openDataset } from '../../open/dataset.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { summarise } from '../../workflows/reproduce/summary.js';
 import { cellTextsIn } from '../testing/drawn-marks.js';

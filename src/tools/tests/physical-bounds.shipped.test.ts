@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { COMMITTED_DATASETS } from '../pages/committed-datasets.js';
 

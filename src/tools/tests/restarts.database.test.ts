@@ -5,7 +5,7 @@ import { type TestContext, test, vi } from 'vitest';
 import { localEngine } from '../../../collect/docker/api.js';
 import { buildImage } from '../../../collect/image/build.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { runInstalled } from '../testing/installed.js';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom, shuffled } from '../../common/random.js';
-import { withDataset } from '../../compat/open.js';
 import everyRequest from '../../figures/every-request.js';
 import { captionsOf } from '../../figures/parts/figure.js';
+import { withDataset } from '../../open/dataset.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
 import { reportSections } from '../../pages/report/content.js';
 import { runViews } from '../../pages/report/run-view.js';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { answersOfRuns } from '../../answers/answers-of-runs.js';
-import { judgeLimits } from '../../answers/limits.js';
-import { withDataset } from '../../compat/open.js';
+import { judgeLimits } from '../../format/limits.js';
+import { answersOfRuns } from '../../format/run-results.js';
 import { statedTimes } from '../../ingest/stated-time.js';
+import { withDataset } from '../../open/dataset.js';
 import type { Queryable } from '../../results/core/query.js';
 import { faultWindows } from '../../results/derived/fault-windows.js';
 import { assertEachTells } from '../testing/facts.js';

@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { cellsOf, isCell, type Matrix } from '../../answers/matrix/matrix.js';
-import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { datasetInfo } from '../../cli/dataset-info.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import type { Dataset } from '../../dataset/open.js';
@@ -11,6 +9,8 @@ import everyRequest from '../../figures/every-request.js';
 import { figures } from '../../figures/index.js';
 import outageAnatomy from '../../figures/outage-anatomy.js';
 import { captionsOf } from '../../figures/parts/figure.js';
+import { cellsOf, isCell, type Matrix } from '../../format/matrix/matrix.js';
+import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
 import { summaryOfRuns } from '../../pages/report/summary.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';

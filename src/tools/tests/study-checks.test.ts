@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { control, withFault, withoutFault } from '../../../collect/study/settings.js';
-import { openDataset, withDataset } from '../../compat/open.js';
+import { control, withFault, withoutFault } from '../../../collect/study/configurations.js';
 import { ingest } from '../../ingest/ingest.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { openDataset, withDataset } from '../../open/dataset.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { afterFile } from '../testing/after-file.js';
 import { cellTextsIn } from '../testing/drawn-marks.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { leftOutWarning } from '../../results/derived/left-out.js';
 
 test('a query on the requests of a study warns that most runs have only totals', async () => {

@@ -7,11 +7,11 @@ import { CAMPAIGN_LABEL, listContainers } from '../../../collect/docker/containe
 import { buildImage } from '../../../collect/image/build.js';
 import { cpusByCore } from '../../../collect/observe/cores.js';
 import { allowedCpus } from '../../../collect/observe/process.js';
+import { type Setting, withFault, withoutFault } from '../../../collect/study/configurations.js';
 import type { StudyFault } from '../../../collect/study/fault-table.js';
-import { type Setting, withFault, withoutFault } from '../../../collect/study/settings.js';
 import { packagePath } from '../../common/paths.js';
-import { withDataset } from '../../compat/open.js';
-import { performanceMeans } from '../../results/performance/means.js';
+import { withDataset } from '../../open/dataset.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
 import { reproduce } from '../../workflows/reproduce/reproduce.js';

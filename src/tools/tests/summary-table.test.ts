@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
+import { withDataset } from '../../open/dataset.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 test('the mean and the ratio each have their own confidence interval', async (context) => {

@@ -6,13 +6,13 @@ import { filesBelow } from '../testing/files-below.js';
 
 /** What 2022 published is of its own benchmark, which alone counts the rows that its writes left. The setup description names the program. */
 const MAY_ASK = [
-  'src/answers/setup/systems.ts',
-  'src/answers/setup/workloads.ts',
+  'src/format/setup/systems.ts',
+  'src/format/setup/workloads.ts',
   'src/results/derived/writes.ts',
   'src/results/performance/beside-2022.ts',
 ];
 
-const FOLDERS = ['src/results', 'src/figures', 'src/answers', 'src/pages'];
+const FOLDERS = ['src/results', 'src/figures', 'src/format', 'src/pages'];
 
 test('no result, figure or page asks whether the 2022 benchmark or the client played a run', () => {
   const asking = FOLDERS.flatMap((folder) =>

@@ -1,12 +1,12 @@
-import { commaList } from '../../answers/words.js';
 import { plotOf, ROLE_FIGURES } from '../../figures/faults.js';
 import { figures } from '../../figures/index.js';
 import type { Anatomy } from '../../figures/outage-anatomy.js';
-import type { Faults, Remark } from '../../figures/parts/fault-choice.js';
+import type { Faults, Remark } from '../../figures/parts/faults/choice.js';
 import type { Figure } from '../../figures/parts/figure.js';
-import type { LoadPlot } from '../../figures/parts/load-plot.js';
+import type { LoadPlot } from '../../figures/parts/load/plot.js';
+import { commaList } from '../../format/phrases.js';
 import type { LeaderOutage } from '../../results/derived/impacts.js';
-import type { Mean } from '../../results/performance/means.js';
+import type { Mean } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 

@@ -1,11 +1,11 @@
 // The short report on two studies from different machines.
 
 import jstat from 'jstat';
-import { formatRatio } from '../../answers/format-ratio.js';
-import { TABLE_FORMATS } from '../../answers/tables/formats.js';
-import { round } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { round } from '../../format/phrases.js';
+import { formatRatio } from '../../format/ratio.js';
+import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import { compareEffects, contradicts, type Effect } from './effects.js';
 import type { FailureJudgement } from './failures.js';
 import { failureSection, outageSection } from './format.js';

@@ -1,8 +1,8 @@
-import { formatRatio, formatRatioValue, ratioUnitOf } from '../../answers/format-ratio.js';
-import { NOT_MEASURED } from '../../answers/measures.js';
-import { TABLE_FORMATS } from '../../answers/tables/formats.js';
-import { isUnclear, round } from '../../answers/words.js';
 import { spreadsheetCsv } from '../../common/csv.js';
+import { NOT_MEASURED } from '../../format/measures.js';
+import { isUnclear, round } from '../../format/phrases.js';
+import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.js';
+import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import {
   type JudgedRatio,

@@ -1,5 +1,5 @@
-import { isUnclear } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
+import { isUnclear } from '../../format/phrases.js';
 import { holm } from '../../results/core/holm.js';
 import { meanOf } from '../../results/core/interval.js';
 import {

@@ -1,6 +1,6 @@
-import { faultAndRoleLabel, faultLabels } from '../../answers/labels.js';
-import { commaList, faultLabel, faultVariantWords, levelWords } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
+import { faultAndRoleLabel, faultLabels } from '../../format/labels.js';
+import { commaList, faultLabel, faultVariantWords, levelWords } from '../../format/phrases.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { namedRole } from '../../results/performance/names.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';

@@ -1,8 +1,8 @@
 import { basename, relative, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
-import { withDataset } from '../../compat/open.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
-import { faultsOf } from '../../figures/parts/fault-choice.js';
+import { faultsOf } from '../../figures/parts/faults/choice.js';
+import { withDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
 import { leaderOutages } from '../../results/derived/impacts.js';
 import { loadCurves } from '../../results/performance/load-curve.js';

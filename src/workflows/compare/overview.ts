@@ -1,10 +1,8 @@
 // The main picture of a comparison: the relative throughput of both sides on the same axes.
 
-import { onRole, round } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
-import type { CaptionParts } from '../../figures/parts/captions.js';
-import { ROLES, type Role } from '../../figures/parts/fault-choice.js';
+import { ROLES, type Role } from '../../figures/parts/faults/choice.js';
 import { COLUMN_PX, type Figure, type Spec } from '../../figures/parts/figure.js';
 import {
   beside,
@@ -17,11 +15,13 @@ import {
   stackSpec,
   textLines,
   textPanel,
-} from '../../figures/parts/layout.js';
-import { legend } from '../../figures/parts/legend.js';
-import { dots, marks, panel, pixelAxis, textAbove } from '../../figures/parts/panel.js';
-import { type Axis, clamp } from '../../figures/parts/ticks.js';
-import { textPx } from '../../figures/parts/wrap.js';
+} from '../../figures/parts/layout/layout.js';
+import { legend } from '../../figures/parts/layout/legend.js';
+import { dots, marks, panel, pixelAxis, textAbove } from '../../figures/parts/layout/panel.js';
+import { type Axis, clamp } from '../../figures/parts/layout/ticks.js';
+import { textPx } from '../../figures/parts/layout/wrap.js';
+import type { CaptionParts } from '../../figures/parts/text/captions.js';
+import { onRole, round } from '../../format/phrases.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import type { Effect } from './effects.js';
 import type { Setup } from './setups.js';

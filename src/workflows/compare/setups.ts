@@ -1,6 +1,6 @@
-import { hostOf, recordedMachines } from '../../answers/setup/machines.js';
-import { describeSystems } from '../../answers/setup/systems.js';
-import { listNumbers, listValues, type Run } from '../../answers/setup/values.js';
+import { hostOf, recordedMachines } from '../../format/setup/machines.js';
+import { describeSystems } from '../../format/setup/systems.js';
+import { listNumbers, listValues, type Run } from '../../format/setup/values.js';
 import type { Side } from './sides.js';
 
 export interface Setup {

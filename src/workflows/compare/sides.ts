@@ -1,10 +1,10 @@
-import { commaList } from '../../answers/words.js';
 import { unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
+import { commaList } from '../../format/phrases.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
-import type { Mean } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
+import type { Mean } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import type { Point } from './judge.js';
 

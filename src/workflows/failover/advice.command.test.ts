@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
 import { EXAMPLE } from '../../dataset/places.js';
+import { withDataset } from '../../open/dataset.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';

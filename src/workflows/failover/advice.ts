@@ -1,4 +1,4 @@
-import { NOT_BACK } from '../../answers/disruption-words.js';
+import { NOT_BACK } from '../../format/outage.js';
 import type { Queryable } from '../../results/core/query.js';
 import { isNotBack } from '../../results/derived/impacts.js';
 import { hasRunsSideBySide } from '../../results/derived/side-by-side.js';

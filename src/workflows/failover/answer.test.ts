@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { failoverTables } from '../../answers/failover/table.js';
-import type { Limits } from '../../answers/limits.js';
-import { withDataset } from '../../compat/open.js';
+import { failoverTables } from '../../format/failover/table.js';
+import type { Limits } from '../../format/limits.js';
+import { withDataset } from '../../open/dataset.js';
 import type { Queryable } from '../../results/core/query.js';
 import { ingestLogs } from '../../tools/testing/logs.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';

@@ -1,9 +1,9 @@
-import { CANNOT_TELL, doubtOfWrites, EVIDENCE } from '../../answers/doubts.js';
-import { systemWords } from '../../answers/failover/system-words.js';
-import { failoverTables } from '../../answers/failover/table.js';
-import { judgeLimits, type Limits, latenessNote } from '../../answers/limits.js';
+import { CANNOT_TELL, doubtOfWrites, EVIDENCE } from '../../format/caveats.js';
+import { systemWords } from '../../format/failover/system.js';
+import { failoverTables } from '../../format/failover/table.js';
+import { judgeLimits, type Limits, latenessNote } from '../../format/limits.js';
 import type { Queryable } from '../../results/core/query.js';
-import { isOwnLoad } from '../../results/core/setting.js';
+import { isOwnLoad } from '../../results/core/run-filters.js';
 import { runsBySystem, type SystemRun } from '../../results/derived/system-runs.js';
 import { adviceOn } from './advice.js';
 

@@ -1,8 +1,8 @@
 import type { StackDescription } from '../../../collect/model/stack.js';
 import { scenarioOfFault } from '../../../collect/stacks/fields.js';
-import { LEADER_LOSSES, LOSS_NAMES, LOSS_OPTIONS, lossNamed } from '../../answers/failover/losses.js';
 import { counted } from '../../common/counted.js';
 import { unknownName } from '../../common/errors.js';
+import { LEADER_LOSSES, LOSS_NAMES, LOSS_OPTIONS, lossNamed } from '../../format/failover/losses.js';
 
 /** The option --faults. */
 export type FaultChoice = readonly string[] | 'all' | undefined;

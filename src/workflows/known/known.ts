@@ -1,6 +1,6 @@
-import { FINDINGS_TABLES } from '../../answers/tables/index.js';
-import { markdownTable } from '../../answers/tables/markdown.js';
-import { withDataset } from '../../compat/open.js';
+import { FINDINGS_TABLES } from '../../format/tables/index.js';
+import { markdownTable } from '../../format/tables/markdown.js';
+import { withDataset } from '../../open/dataset.js';
 import { KNOWN_BUGS } from '../../vocabulary/known-bugs.js';
 import { RELEASES } from '../../vocabulary/releases.js';
 import { measureOnce } from '../measure.js';

@@ -1,7 +1,7 @@
 import { join, relative, resolve } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
 import { say } from '../../common/say.js';
-import { withDataset } from '../../compat/open.js';
+import { withDataset } from '../../open/dataset.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseLabel, isStack, RELEASE_NAMES, releaseOf } from '../../vocabulary/databases.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../../vocabulary/runtimes.js';

@@ -1,13 +1,13 @@
-import { outageTable } from '../../answers/answers-of-configurations.js';
-import { formatRatio } from '../../answers/format-ratio.js';
-import { systemLabels } from '../../answers/labels.js';
-import { TABLE_FORMATS } from '../../answers/tables/formats.js';
-import { byRoleAndFault } from '../../answers/tables/performance.js';
-import { failureTable, throughputTable } from '../../answers/tables/performance-text.js';
-import { commaList, levelLabel, number } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
-import { repeats2022 } from '../../results/core/setting.js';
+import { systemLabels } from '../../format/labels.js';
+import { outageTable } from '../../format/outage-table.js';
+import { commaList, levelLabel, number } from '../../format/phrases.js';
+import { formatRatio } from '../../format/ratio.js';
+import { TABLE_FORMATS } from '../../format/tables/formats.js';
+import { byRoleAndFault } from '../../format/tables/performance.js';
+import { failureTable, throughputTable } from '../../format/tables/performance-text.js';
+import { repeats2022 } from '../../results/core/run-filters.js';
 import {
   matchesFaultAndRole,
   matchesPublished,
@@ -15,8 +15,8 @@ import {
   published,
 } from '../../results/derived/published.js';
 import { bySystem } from '../../results/derived/systems.js';
-import { configurationSummaries, type Mean } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
+import { configurationSummaries, type Mean } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 
 /** Returns the tables of `summary` for the faults and their baselines, with 2022's ratios beside the reads, and the peak of each load curve. */

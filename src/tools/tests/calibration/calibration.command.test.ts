@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { beforeAll, describe, test, vi } from 'vitest';
-import { answersOfRuns } from '../../../answers/answers-of-runs.js';
-import { EVIDENCE } from '../../../answers/doubts.js';
-import { judgeLimits } from '../../../answers/limits.js';
 import { groupBy } from '../../../common/group.js';
-import { withDataset } from '../../../compat/open.js';
 import type { Dataset } from '../../../dataset/open.js';
 import everyRequest from '../../../figures/every-request.js';
 import { captionsOf } from '../../../figures/parts/figure.js';
+import { EVIDENCE } from '../../../format/caveats.js';
+import { judgeLimits } from '../../../format/limits.js';
+import { answersOfRuns } from '../../../format/run-results.js';
+import { withDataset } from '../../../open/dataset.js';
 import { runViews } from '../../../pages/report/run-view.js';
 import { impactByRun, type RunImpact } from '../../../results/derived/impacts.js';
 import { afterFile } from '../../testing/after-file.js';

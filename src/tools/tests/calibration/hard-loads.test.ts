@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { answersOfRuns } from '../../../answers/answers-of-runs.js';
-import { judgeLimits, type Limits, latenessOf } from '../../../answers/limits.js';
-import { openWithLateness, withDataset } from '../../../compat/open.js';
 import type { Dataset } from '../../../dataset/open.js';
+import { judgeLimits, type Limits, latenessOf } from '../../../format/limits.js';
+import { answersOfRuns } from '../../../format/run-results.js';
 import { ingest } from '../../../ingest/ingest.js';
+import { openWithLateness, withDataset } from '../../../open/dataset.js';
 import { subset } from '../../../sharing/rewrite/subset.js';
 import { afterFile } from '../../testing/after-file.js';
 import { writeFiles } from '../../testing/logs.js';

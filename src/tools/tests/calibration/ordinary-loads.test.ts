@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'vitest';
-import { DISRUPTION } from '../../../results/disruption/disruption.js';
+import { DISRUPTION } from '../../../results/outage/outage.js';
 import { type Experiment, ORDINARY_LOADS, ordinaryRun } from './ordinary-loads.js';
 
 const LIMIT_S = 10;

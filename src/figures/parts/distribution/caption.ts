@@ -1,0 +1,103 @@
+import {
+  commaList,
+  durationWords,
+  faultOnRole,
+  faultVariantWords,
+  labelOnRole,
+  onRole,
+  round,
+} from '../../../format/phrases.js';
+import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import {
+  type Distribution,
+  hasCurve,
+  tailComparison,
+  tailRatio,
+} from '../../../results/performance/latency-distributions.js';
+import type { Mean } from '../../../results/performance/summaries.js';
+import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
+import { ROLES, type Role, roleOf, withBaselines } from '../faults/choice.js';
+import { rowLabels } from '../faults/labels.js';
+import { type CaptionParts, caveats, sentences } from '../text/captions.js';
+import { settingSentence, systemLabel } from '../text/names.js';
+import { joinSentences } from '../text/notes.js';
+import { withoutRareWrites } from '../text/operation-types.js';
+import { onlySystem, trialCount } from '../text/system-note.js';
+import { CLEAR_TAIL_RATIO, type DistributionPlot } from './choice.js';
+
+const ABOUT_RATIOS = /^The ratio uses/;
+
+type Namer = (fault: Mean) => string;
+
+export function distributionCaption(plot: DistributionPlot): CaptionParts {
+  const { means, milder, available, choices } = plot;
+  const drawn = withBaselines(means.filter(hasCurve));
+  const labelOf = rowLabels(plot);
+  const systemOf: Namer = (fault) =>
+    bySystem(available.means).length > 1 ? systemLabel(fault, available.means, choices) : '';
+  const nameOf: Namer = (fault) =>
+    commaList(fault.baseline ? labelOnRole(labelOf(fault), roleOf(fault)) : labelOf(fault), systemOf(fault));
+  const hasTrials = drawn.some(({ trials }) => trials.length > 1);
+  const trials = hasTrials ? `Geometric means of ${trialCount(drawn)}.` : 'One trial each.';
+  const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
+  return {
+    subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', for the fault levels that raise p99 most' : ''}.`,
+    method: {
+      full: sentences(
+        settingSentence(drawn, choices),
+        trials,
+        fillsStore && 'The phase that fills the store counts too.',
+      ),
+      brief: joinSentences([onlySystem(means, choices), trials]),
+    },
+    findings: ROLES.map((role) => findingOn(role, plot, nameOf)),
+    notes: [],
+    details: [
+      ...caveats(drawn, nameOf, true, ['p50_ms', 'p99_ms']).filter((caveat) => !ABOUT_RATIOS.test(caveat)),
+      'A tail ends where a trial has too few requests.',
+      ...omissions(plot, systemOf),
+    ],
+    choices,
+  };
+}
+
+function findingOn(role: Role, { means }: DistributionPlot, nameOf: Namer): string {
+  const faults = means.filter((fault) => roleOf(fault) === role);
+  const [worst] = faults.toSorted((a, b) => tailRatio(b) - tailRatio(a));
+  const tail = worst && tailComparison(worst);
+  if (!tail) return '';
+  if (tailRatio(worst) >= CLEAR_TAIL_RATIO) {
+    const quantile = tail.share > 0 ? `p${round(100 * tail.share, 2)}` : 'minimum';
+    return `${nameOf(worst)}: ${quantile} ${worst.kind} latency rises from ${durationWords(tail.baselineMs)} to ${durationWords(tail.ms)}.`;
+  }
+  const areAllKnown = faults.every((fault) => tailComparison(fault)?.share === 0.99);
+  return areAllKnown ? `No fault shown ${onRole(role)} doubles p99.` : '';
+}
+
+function omissions(
+  { means, milder, unusable, available, choices }: DistributionPlot,
+  systemOf: Namer,
+): string[] {
+  const typeOf = (fault: Mean) => [systemKey(fault), roleOf(fault), faultVariantWords(fault)].join();
+  const drawnTypes = new Set(means.map(typeOf));
+  const withoutRoom = milder.filter((fault) => !drawnTypes.has(typeOf(fault)));
+  const list = (reason: string, faults: readonly Distribution[], nameOf: Namer) => {
+    const names = new Set(faults.map((fault) => commaList(nameOf(fault), systemOf(fault))));
+    return names.size > 0 ? `Not drawn, ${reason}: ${[...names].join('; ')}.` : '';
+  };
+  const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
+  return [
+    list('for lack of room', withoutRoom, (fault) => labelOnRole(faultVariantWords(fault), roleOf(fault))),
+    list(
+      'for lack of a baseline with the same load',
+      unusable.filter(({ baseline }) => !baseline),
+      (fault) => commaList(faultOnRole(fault), drawnTypes.has(typeOf(fault)) && 'at another load'),
+    ),
+    list(
+      'for lack of representative latencies',
+      unusable.filter(({ baseline }) => baseline),
+      (fault) => `${faultOnRole(fault)}, ${fault.kind}s`,
+    ),
+    hasRareWrites ? 'The few writes of a read workload are not drawn.' : '',
+  ];
+}

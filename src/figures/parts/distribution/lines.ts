@@ -1,0 +1,89 @@
+// The labels, styles and legend of latency distributions.
+
+import { groupBy } from '../../../common/group.js';
+import { formatRowWarnings } from '../../../format/failed-runs.js';
+import { commaList, percent } from '../../../format/phrases.js';
+import { bySystem } from '../../../results/derived/systems.js';
+import { type Distribution, hasCurve } from '../../../results/performance/latency-distributions.js';
+import { NO_FAULT } from '../../../vocabulary/faults.js';
+import { type Choices, relabel } from '../choices.js';
+import { roleOf } from '../faults/choice.js';
+import { rowLabels } from '../faults/labels.js';
+import type { LegendEntry } from '../layout/legend.js';
+import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
+import { kindsIn } from '../text/operation-types.js';
+import type { CdfLine, LineStyle } from './cdf-panel.js';
+import { type DistributionPlot, faultLevelKey } from './choice.js';
+
+const BASELINE_STYLE: LineStyle = { color: '$ink', strokeDash: [] };
+/** Without those of the leader and the follower. */
+const COLOURS = ['$third', '$published', '$muted', '$unknown', '$heathigh'];
+/** One more than there are colours, which makes 30 styles. Only the baseline is solid. */
+const DASHES = [
+  [9, 3],
+  [4, 2],
+  [2, 4],
+  [1.5, 1.5],
+  [6, 2, 1.5, 2],
+  [5, 1.5, 1.5, 1.5, 1.5, 1.5],
+];
+/** With more failures, the p99 of all requests is not on the curve. */
+const MAX_ERROR_RATE = 0.01;
+
+/** Returns a function that makes the line of a distribution. A level of a fault has the same style in every panel. */
+export function lineMaker(plot: DistributionPlot): (distribution: Distribution) => CdfLine {
+  const labelOf = rowLabels(plot);
+  // the label of a relative limit has its amount, which differs between roles
+  const keyOf = (fault: Distribution) =>
+    fault.severity_share == null ? labelOf(fault) : faultLevelKey(fault);
+  const keys = [...new Set(plot.means.filter(hasCurve).map(keyOf))];
+  return (distribution) => {
+    if (distribution.fault === NO_FAULT)
+      return { distribution, label: relabel(plot.choices, ...NO_FAULT_NAMES), style: BASELINE_STYLE };
+    const index = keys.indexOf(keyOf(distribution));
+    const style = {
+      color: COLOURS[index % COLOURS.length] ?? '$paper',
+      strokeDash: DASHES[index % DASHES.length] ?? [],
+    };
+    return { distribution, label: labelOf(distribution), style };
+  };
+}
+
+/** An entry also has the warnings about its lines. */
+export function legendEntries(lines: readonly CdfLine[], choices: Choices): LegendEntry[] {
+  return [...groupBy(lines, ({ label }) => label)].map(([label, same]) => {
+    const warnings = warningsAbout(
+      same.map(({ distribution }) => distribution),
+      choices,
+    );
+    return { label: warnings ? `${label} (${warnings})` : label, style: { ...same[0]?.style } };
+  });
+}
+
+function warningsAbout(all: readonly Distribution[], choices: Choices): string {
+  const hasRoles = new Set(all.map(roleOf)).size > 1;
+  const panelOf = (distribution: Distribution) =>
+    [
+      bySystem(all).length > 1 && systemLabel(distribution, all, choices),
+      hasRoles && roleOf(distribution),
+      kindsIn(all).length > 1 && `${distribution.kind}s`,
+    ]
+      .filter(Boolean)
+      .join(' ');
+  return [...groupBy(all.filter(warningOf), warningOf)]
+    .map(([warning, affected]) =>
+      affected.length === all.length
+        ? warning
+        : `${commaList(...new Set(affected.map(panelOf)))}: ${warning}`,
+    )
+    .join('; ');
+}
+
+function warningOf(distribution: Distribution): string {
+  const failed = distribution.errorRate;
+  return commaList(
+    formatRowWarnings(distribution),
+    failed > MAX_ERROR_RATE && `${percent(failed).replace(/\s%/, '%')} errors`,
+    !hasCurve(distribution) && 'no curve',
+  );
+}

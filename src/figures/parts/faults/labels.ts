@@ -1,0 +1,94 @@
+// The labels of faults and their baselines in the main figures.
+
+import { groupBy } from '../../../common/group.js';
+import { formerLabels } from '../../../compat/figure-labels.js';
+import { faultLabels } from '../../../format/labels.js';
+import { commaList, faultLabel, levelLabel } from '../../../format/phrases.js';
+import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
+import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import type { Mean } from '../../../results/performance/summaries.js';
+import { isAmong, labelFor, type Names, type Offer } from '../choices.js';
+import { axisNames, type Statistic } from '../statistic.js';
+import { allNames, faultNames, faultsNamed, levelNames, NO_FAULT_NAMES, systemNames } from '../text/names.js';
+import { type ChosenFaults, everyFault, type Remark, roleOf, withBaselines } from './choice.js';
+
+type Labelled = Mean | Remark;
+
+/** Returns a function that labels a configuration, differently from the others of its system, role and baseline. So systems share their rows. */
+export function rowLabels(faults: ChosenFaults): (configuration: Labelled) => string {
+  const all = [...withBaselines(faults.means), ...faults.outages];
+  const groupOf = (item: Labelled) =>
+    [systemKey(item), roleOf(item), 'text' in item || item.baseline?.setting].join();
+  const labels = new Map<Labelled, string>();
+  for (const group of groupBy(all, groupOf).values())
+    for (const [item, label] of distinctLabelsOf(group)) labels.set(item, finalLabel(item, label, faults));
+  return (configuration) => labels.get(configuration) ?? '';
+}
+
+function distinctLabelsOf<T extends Labelled>(
+  all: readonly T[],
+  nameOf: (item: Configuration) => string = faultLabel,
+): [T, string][] {
+  const partsOf = (item: Labelled) => ('setting' in item ? item.setting.split(', ') : []);
+  return [...groupBy(all, faultLabels(all, nameOf))].flatMap(([label, tied]) => {
+    const isShared = (part: string) => tied.every((item) => partsOf(item).includes(part));
+    return tied.map((item): [T, string] => [
+      item,
+      commaList(label, ...partsOf(item).filter((part) => !isShared(part))),
+    ]);
+  });
+}
+
+/** The fault and its level as the dataset spells them, which the option `labels` accepts too. */
+const storedName = (item: Configuration): string => allNames(item)[0];
+
+/** Shortens a label, or replaces it with the user's. A fault with several levels keeps its level after a new name. */
+export function finalLabel(item: Labelled, label: string, { choices, available }: ChosenFaults): string {
+  const all = everyFault(available);
+  const siblings = all.filter((other) => other.fault === item.fault && roleOf(other) === roleOf(item));
+  const level = withCommonAmount(item, siblings);
+  const details = label.slice(faultLabel(item).length);
+  const usual = faultLabel(level) + details;
+  if (!choices.labels) return usual;
+  const ofRow = labelFor(choices, [usual, storedName(item) + details, ...levelNames(item)]);
+  const ofFault = labelFor(
+    choices,
+    faultNames(item).filter((text) => faultsNamed([item, ...all], text).includes(item)),
+  );
+  if (ofRow !== undefined || ofFault === undefined) return ofRow ?? usual;
+  const isAlone = !details && siblings.every((other) => levelKey(other) === levelKey(item));
+  return isAlone ? ofFault : commaList(ofFault, levelLabel(level)) + details;
+}
+
+/** Systems share the row of a relative limit, so it has an amount only if they all had the same. */
+function withCommonAmount(item: Labelled, siblings: readonly Labelled[]): Labelled {
+  const differs = siblings.some(
+    (other) => levelKey(other) === levelKey(item) && other.severity !== item.severity,
+  );
+  return differs ? { ...item, severity: null } : item;
+}
+
+/** The names that the options `faults` and `labels` accept for these faults. */
+export function faultOffer(faults: ChosenFaults, statistics: readonly Statistic[]): Omit<Offer, 'options'> {
+  const available = everyFault(faults.available);
+  const drawn = [...withBaselines(faults.means), ...faults.outages];
+  const labelOf = rowLabels({ ...faults, choices: {} });
+  const namesOf = (item: Labelled): Names => [labelOf(item) || allNames(item)[0], ...allNames(item)];
+  const fullLabels = bySystem(drawn).flatMap((system) =>
+    distinctLabelsOf(system, storedName).map(([, label]) => label),
+  );
+  const axes = statistics.flatMap((statistic) =>
+    faults.means.flatMap(({ kind }) => [axisNames(statistic, kind), axisNames(statistic, kind, true)]),
+  );
+  // “No fault” is always the first row, so a list of faults may begin with it
+  const namesBaseline = isAmong(faults.choices.faults?.[0] ?? '', NO_FAULT_NAMES);
+  return {
+    faults: [...(namesBaseline ? [NO_FAULT_NAMES] : []), ...available.map(allNames)],
+    labels: [
+      ...drawn.map(namesOf),
+      ...drawn.map(systemNames(drawn)),
+      ...axes,
+      ['', ...fullLabels, ...formerLabels(fullLabels)],
+    ],
+  };
+}

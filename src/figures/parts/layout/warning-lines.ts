@@ -1,0 +1,19 @@
+import { formatNoTrials, formatRowWarnings } from '../../../format/failed-runs.js';
+import { configurationLabel } from '../../../format/labels.js';
+import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { LINE_PX, linesOf, type Strip, textLines, textPanel } from './layout.js';
+
+const MAX_WARNINGS = 4;
+
+/** Names the points of load curves at which runs failed or the leader was replaced. They have no row for that. */
+export function warningLines(means: readonly Mean[], width: number): Strip[] {
+  const warnings = means.flatMap((mean) => {
+    const warning = isMeasured(mean) ? formatRowWarnings(mean) : formatNoTrials(mean);
+    return warning ? `${configurationLabel(mean)}, ${mean.kind}s: ${warning}` : [];
+  });
+  if (warnings.length === 0) return [];
+  const shown = warnings.slice(0, MAX_WARNINGS);
+  if (shown.length < warnings.length) shown.push(`and ${warnings.length - shown.length} more`);
+  const lines = shown.flatMap((warning) => linesOf(warning, width));
+  return [{ panels: [textPanel(textLines(lines, 0), width)], height: lines.length * LINE_PX }];
+}

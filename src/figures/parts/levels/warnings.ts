@@ -1,0 +1,32 @@
+// What changes how a point of a curve reads, and the marker that says so.
+
+import { countExcluded } from '../../../results/performance/excluded-runs.js';
+import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { NOTES } from '../../../vocabulary/notes.js';
+import { isUnbounded, type Statistic } from '../statistic.js';
+
+/** The shapes are outlines: names of Vega's symbols, or SVG paths. */
+export const WARNINGS = {
+  newLeader: { label: 'Leader replaced', shape: 'circle' },
+  failedRuns: { label: 'Runs failed', shape: 'M-1,-1L1,1M-1,1L1,-1' },
+  unbounded: { label: 'Too many requests failed', shape: 'triangle-up' },
+  belowLimit: { label: 'Limit not reached', shape: 'triangle-down' },
+  unconfirmed: { label: 'Fault not confirmed', shape: 'diamond' },
+  missing: { label: 'Not measured', shape: 'M-1,0L1,0' },
+  outside: { label: 'Beyond the axis', shape: 'square' },
+} as const;
+
+export type Warning = keyof typeof WARNINGS;
+
+/** @param failovers the runs in which another node became the leader */
+export function warningsOf(mean: Mean, failovers: readonly string[] = [], statistic?: Statistic): Warning[] {
+  const hasNote = (text: string) => mean.notes.some((note) => note.startsWith(text));
+  const warnings: Warning[] = [];
+  if (hasNote(NOTES.leaderReplaced) || mean.rows.some(({ run_id }) => failovers.includes(run_id)))
+    warnings.push('newLeader');
+  if (countExcluded(mean, 'system') > 0) warnings.push('failedRuns');
+  if (statistic && isUnbounded(mean, statistic)) warnings.push('unbounded');
+  if (hasNote(NOTES.belowLimit)) warnings.push('belowLimit');
+  if (!isMeasured(mean) && countExcluded(mean, 'unconfirmed') > 0) warnings.push('unconfirmed');
+  return warnings;
+}

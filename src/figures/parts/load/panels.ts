@@ -1,0 +1,145 @@
+// Turns means at several loads into panels of curves.
+
+import { capitalize } from '../../../common/capitalize.js';
+import { counted } from '../../../common/counted.js';
+import { groupBy } from '../../../common/group.js';
+import { number } from '../../../common/quantities.js';
+import { commaList, round } from '../../../format/phrases.js';
+import { KINDS } from '../../../results/derived/find-service-levels.js';
+import { loadOf } from '../../../results/performance/load-curve.js';
+import type { Mean } from '../../../results/performance/summaries.js';
+import { type Choices, relabel } from '../choices.js';
+import { type CurvePanel, type CurvePoint, MAX_CURVES } from '../curve-panel.js';
+import { chunks } from '../layout/layout.js';
+import { exactly } from '../layout/scale-estimate.js';
+import { scaleFor } from '../layout/ticks.js';
+import { valueScale } from '../layout/value-axis.js';
+import { axisNames, type Statistic, type THROUGHPUT } from '../statistic.js';
+import { kindsIn } from '../text/operation-types.js';
+
+/** A system, a variant or a fault at each of its loads. */
+export interface LoadSeries {
+  label: string;
+  points: readonly Mean[];
+  /** Draws each trial in place of error bars. */
+  showsTrials?: boolean;
+}
+
+/** On a longer curve, only the first, second, fourth, eighth … and the last point get a label and error bars, which would bury it. */
+export const MAX_MARKED_POINTS = 8;
+
+export const loadText = (mean: Mean): string =>
+  mean.arrivals === 'open' ? `${number(loadOf(mean))}/s` : counted(loadOf(mean), 'worker');
+
+export const variantOf = ({ variant }: Mean): string =>
+  variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
+
+/** A panel for each operation type. More curves than there are markers continue in another panel with the same axes. */
+export function loadPanels(
+  all: readonly LoadSeries[],
+  x: 'load' | typeof THROUGHPUT,
+  y: Statistic,
+  choices: Choices,
+): CurvePanel[] {
+  const labels = [...new Set(all.map(({ label }) => label))];
+  const means = all
+    .flatMap(({ points }) => points)
+    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+  // workers and rates do not share an axis
+  const panelKey = ({ kind, arrivals }: Mean) => `${kind} ${x === 'load' && arrivals === 'open'}`;
+  return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
+    const curves = all
+      .map(({ label, points, showsTrials }) => {
+        const own = points.filter((mean) => panelKey(mean) === key);
+        return {
+          label,
+          ...(showsTrials ? withTrials(own, x, y) : { points: curvePoints(own, x, y), trials: [] }),
+        };
+      })
+      .filter(({ points }) => points.length > 0);
+    const points = curves.flatMap((curve) => [...curve.points, ...curve.trials]);
+    if (!first || points.length === 0) return [];
+    const yScale = valueScale(
+      points.map((point) => point.y),
+      y,
+      choices,
+    );
+    const loadTitle = first.arrivals === 'open' ? 'Offered load (requests/s)' : 'Workers';
+    const axes = {
+      x: {
+        ...scaleFor(
+          points.map((point) => point.x),
+          false,
+          choices.xRange,
+        ),
+        title: x === 'load' ? loadTitle : relabel(choices, ...axisNames(x, first.kind)),
+      },
+      y: {
+        ...yScale,
+        title: commaList(relabel(choices, ...axisNames(y, first.kind)), yScale.isLog && 'log scale'),
+      },
+    };
+    const highestLoad = Math.max(...points.map(({ load = 0 }) => load));
+    const keepsStyles =
+      labels.length <= MAX_CURVES && new Set(curves.map(({ label }) => label)).size === curves.length;
+    return chunks(curves, MAX_CURVES).map((group) => ({
+      ...axes,
+      heading: kindsIn(means).length > 1 ? `${capitalize(first.kind)}s` : '',
+      curves: group.map(({ label, points, trials }, i) => ({
+        label,
+        trials,
+        style: keepsStyles ? labels.indexOf(label) : i,
+        points: group.length > 1 ? withFewTexts(points, highestLoad) : points,
+      })),
+    }));
+  });
+}
+
+/** Loads would crowd the names of several curves. The note gives their range, so only a curve that ends early names its last. */
+function withFewTexts(points: readonly CurvePoint[], highestLoad: number): CurvePoint[] {
+  const keepsText = (point: CurvePoint) => point === points.at(-1) && point.load !== highestLoad;
+  return points.map((point) => (keepsText(point) ? point : { ...point, text: '' }));
+}
+
+/** A line through all noisy means would zigzag, so it joins only the marked loads. */
+function withTrials(
+  means: readonly Mean[],
+  xName: 'load' | typeof THROUGHPUT,
+  yName: Statistic,
+): Record<'points' | 'trials', CurvePoint[]> {
+  const points = curvePoints(means, xName, yName)
+    .filter(({ hidesErrorBars }) => !hidesErrorBars)
+    .map((point) => ({ ...point, x: exactly(point.x.value), y: exactly(point.y.value) }));
+  const trials = means.flatMap((mean) =>
+    mean.rows.flatMap((row) => {
+      const [x, y] = [xName === 'load' ? loadOf(mean) : row[xName], row[yName]];
+      return x === null || y === null ? [] : { x: exactly(x), y: exactly(y) };
+    }),
+  );
+  return { points, trials };
+}
+
+function curvePoints(
+  means: readonly Mean[],
+  xName: 'load' | typeof THROUGHPUT,
+  yName: Statistic,
+): CurvePoint[] {
+  return means
+    .toSorted((a, b) => loadOf(a) - loadOf(b))
+    .flatMap((mean, i) => {
+      const [x, y] = [xName === 'load' ? exactly(loadOf(mean)) : mean.means[xName], mean.means[yName]];
+      const isLast = i === means.length - 1;
+      const isMarked = means.length <= MAX_MARKED_POINTS || isLast || Number.isInteger(Math.log2(i + 1));
+      const hasText = isMarked && xName !== 'load' && loadOf(mean) > 0;
+      const text = isLast ? loadText(mean) : number(loadOf(mean));
+      return x && y
+        ? {
+            x,
+            y,
+            load: round(loadOf(mean)),
+            text: hasText ? text : '',
+            hidesErrorBars: !isMarked && xName !== 'load',
+          }
+        : [];
+    });
+}

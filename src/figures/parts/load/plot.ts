@@ -1,0 +1,171 @@
+// The runs without a fault, as `baseline`, `load-curve` and `overview` show them.
+
+import { naturalOrder } from '../../../common/natural-order.js';
+import { number } from '../../../common/quantities.js';
+import { meansCsv } from '../../../compat/estimates/figure-csv.js';
+import { formatNoTrials } from '../../../format/failed-runs.js';
+import { configurationLabel } from '../../../format/labels.js';
+import { commaList } from '../../../format/phrases.js';
+import { MissingData, type Queryable } from '../../../results/core/query.js';
+import { campaignAdvice } from '../../../results/core/run-filters.js';
+import type { Kind } from '../../../results/derived/find-service-levels.js';
+import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { loadCurves } from '../../../results/performance/load-curve.js';
+import {
+  configurationSummaries,
+  eachStatistic,
+  isMeasured,
+  type Mean,
+  ratioOf,
+} from '../../../results/performance/summaries.js';
+import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
+import { allRuns } from '../../../results/runs/run.js';
+import { seriesByRun } from '../../../results/runs/series-summary.js';
+import { NO_FAULT } from '../../../vocabulary/faults.js';
+import { type Choices, relabel } from '../choices.js';
+import type { CurvePanel } from '../curve-panel.js';
+import { requireMeasured, type Statistic, statisticsFor, THROUGHPUT } from '../statistic.js';
+import { caveats } from '../text/captions.js';
+import { systemLabel } from '../text/names.js';
+import { kindsIn, withoutRareWrites } from '../text/operation-types.js';
+import { type LoadSeries, loadPanels, loadText, variantOf } from './panels.js';
+import { variantOrder } from './parameter-rows.js';
+
+export interface LoadPlot {
+  /** The means of each system or variant. */
+  curves: Mean[][];
+  choices: Choices;
+  latency: Statistic;
+  /** The names of the configurations without a fault that are not drawn. */
+  leftOut: string[];
+  /** Those that have no trial. */
+  failed?: Mean[];
+}
+
+/** Takes the latency that most loads have: one at which over 1 % of the requests fail has no p99, but a mean. */
+export async function loadPlot(data: Queryable, choices: Choices, preferred?: Statistic): Promise<LoadPlot> {
+  const all = await loadCurves(data);
+  if (all.length < 2 && !hasSeveralLoads({ curves: all })) {
+    const advice = await campaignAdvice(data, 'add the scenario capacity to the campaign');
+    throw new MissingData(`fewer than two loads without a fault${advice}`);
+  }
+  if (!hasSeveralLoads({ curves: all }) && (await mayHideFaults(data)))
+    throw new MissingData(
+      'only time series without a stated fault, whose means may include one (see timeline)',
+    );
+  requireMeasured(all.flat(), choices);
+  const curves = all
+    .map((points) =>
+      choices.kind ? points.filter(({ kind }) => kind === choices.kind) : withoutRareWrites(points),
+    )
+    .filter(({ length }) => length > 0);
+  const points = curves.flat();
+  const count = (statistic: Statistic) => points.filter(({ means }) => means[statistic]).length;
+  const statistics = [preferred ?? [], statisticsFor('latency', points, choices)].flat();
+  const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
+  const isComplete = ({ means }: Mean) =>
+    [THROUGHPUT as Statistic, latency].every((name) => means[name] || count(name) === 0);
+  const others = (await configurationSummaries(data)).filter(
+    (mean) => mean.fault === NO_FAULT && !all.flat().includes(mean),
+  );
+  const incomplete = hasSeveralLoads({ curves }) ? points.filter((mean) => !isComplete(mean)) : [];
+  return {
+    curves,
+    latency,
+    choices,
+    leftOut: [...new Set([...others.filter(isMeasured), ...incomplete].map(configurationLabel))],
+    failed: others.filter((mean) => !isMeasured(mean) && mean.kind === (choices.kind ?? mean.kind)),
+  };
+}
+
+export const hasSeveralLoads = ({ curves }: Pick<LoadPlot, 'curves'>): boolean =>
+  curves.some((points) => points.length > kindsIn(points).length);
+
+export const hasCurve = ({ curves }: LoadPlot, kind: Kind): boolean =>
+  curves.some((points) => points.filter((mean) => mean.kind === kind).length > 1);
+
+export const statisticsOf = ({ curves, latency }: LoadPlot): Statistic[] =>
+  [THROUGHPUT as Statistic, latency].filter((name) => curves.flat().some(({ means }) => means[name]));
+
+/** A single curve has no label. */
+export function seriesOf({ curves, choices }: LoadPlot): LoadSeries[] {
+  const firsts = curves.flatMap((points) => points.slice(0, 1));
+  const hasSystems = bySystem(firsts).length > 1;
+  const series = firsts.map((first, i) => {
+    const hasVariants = firsts.some((other) => other !== first && systemKey(other) === systemKey(first));
+    const label = commaList(
+      hasSystems && systemLabel(first, firsts, choices),
+      hasVariants && (variantOf(first) || first.scenario),
+    );
+    return { label: label && relabel(choices, label), points: curves[i] ?? [] };
+  });
+  return series.sort(seriesOrder);
+}
+
+function seriesOrder(a: LoadSeries, b: LoadSeries): number {
+  const [[ofA], [ofB]] = [a.points, b.points];
+  const amongVariants = ofA && ofB && systemKey(ofA) === systemKey(ofB) && variantOrder(ofA, ofB);
+  return amongVariants || naturalOrder(a.label, b.label);
+}
+
+/** Latency against throughput. If only one of them was measured, it is plotted against the load. */
+export function baselinePanels(plot: LoadPlot, showsTrials = false): CurvePanel[] {
+  const [first = THROUGHPUT, second] = statisticsOf(plot);
+  const series = seriesOf(plot).map(({ label, points }) => ({
+    label,
+    showsTrials,
+    points: points.filter(({ kind }) => hasCurve(plot, kind)),
+  }));
+  return loadPanels(series, second ? THROUGHPUT : 'load', second ?? first, plot.choices);
+}
+
+export function loadNotes(plot: LoadPlot): string[] {
+  const { curves, leftOut, failed = [] } = plot;
+  const named =
+    leftOut.length > 2 ? `${leftOut.length} other configurations without a fault` : leftOut.join('; ');
+  const failures = failed.map(
+    (mean) => `${configurationLabel(mean)}, ${mean.kind}s: ${formatNoTrials(mean)}.`,
+  );
+  return [
+    ...failures,
+    ...caveats(curves.flat(), loadText, false, statisticsOf(plot)),
+    named && `Not drawn: ${named}.`,
+  ];
+}
+
+/** A further load may add this much throughput, at the upper end of its interval, to a curve that has levelled off. */
+const MAX_GAIN = 1.2;
+
+/** Says where a single curve levels off, if the intervals of at least two higher loads show that. */
+export function plateauSentence({ curves: [curve = [], second] }: LoadPlot): string {
+  const points = second ? [] : curve.filter(({ kind }) => kind === curve[0]?.kind);
+  for (const [i, point] of points.slice(0, -2).entries()) {
+    const gain = Math.max(
+      ...points.slice(i + 1).map((later) => ratioOf(later, point, THROUGHPUT)?.high ?? Infinity),
+    );
+    const rate = point.means.throughput_per_s;
+    if (rate && gain <= MAX_GAIN)
+      return `With ${loadText(point)}, throughput is ${number(rate.value)} ${point.kind}s/s; more load adds at most ${Math.max(0, Math.ceil(100 * (gain - 1)))}% (upper end of the confidence interval).`;
+  }
+  return '';
+}
+
+/** The numbers of the points, also relative to the lowest load. */
+export function loadCsv({ curves }: LoadPlot): Record<string, string> {
+  const means = curves.flatMap((points) =>
+    points.map((point) => {
+      const baseline = points.find(({ kind }) => kind === point.kind);
+      if (!baseline || baseline === point) return point;
+      return { ...point, baseline, ratios: eachStatistic((name) => ratioOf(point, baseline, name)) };
+    }),
+  );
+  return meansCsv(means, ['answered', ...LATENCY_STATISTICS]);
+}
+
+/** Tables of throughput over time are mostly recorded to show a fault. The progress lines of a load tool are not. */
+async function mayHideFaults(data: Queryable): Promise<boolean> {
+  const series = await seriesByRun(data);
+  return (await allRuns(data)).every(
+    (run) => series.has(run.run_id) && run.fault === NO_FAULT && !run.client_version,
+  );
+}

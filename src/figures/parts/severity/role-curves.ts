@@ -1,0 +1,106 @@
+// Which faults on one role are drawn as curves against their severity or a parameter, and which stay bars.
+
+import { uncapitalize } from '../../../common/capitalize.js';
+import { commaList, faultLabel, faultWords } from '../../../format/phrases.js';
+import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
+import { isOwnLoad } from '../../../results/core/run-filters.js';
+import { bySystem } from '../../../results/derived/systems.js';
+import type { Mean } from '../../../results/performance/summaries.js';
+import { CONTROL_FAULT } from '../../../vocabulary/faults.js';
+import { labelFor, type Names, relabel } from '../choices.js';
+import { everyFault, roleOf, withBaselines } from '../faults/choice.js';
+import { finalLabel } from '../faults/labels.js';
+import { type FaultPlot, faultCurves, faultStrips } from '../faults/plot.js';
+import type { Strip } from '../layout/layout.js';
+import { warningLines } from '../layout/warning-lines.js';
+import { type LevelRow, levelGrid } from '../levels/grid.js';
+import { parameterRows, parameterSweep, sweepNames, variantOrder } from '../load/parameter-rows.js';
+import { levelNames, systemLabel } from '../text/names.js';
+import { severityTitle } from './axis.js';
+import { type SeverityPlot, severityRows, showsRatios, withSeverityCurve } from './rows.js';
+
+export interface RolePlot extends FaultPlot, SeverityPlot {
+  /** Set for a plot of the levels of this fault. */
+  levelsOf?: string;
+  /** The same fault on the leader if the plot is of a follower, and the other way round. */
+  counterparts?: readonly Mean[];
+}
+
+export interface RoleCurves {
+  /** What the x axis shows. */
+  against: string;
+  isRelative: boolean;
+  means: readonly Mean[];
+  rows: LevelRow[];
+  /** Further texts that the option `labels` can replace. */
+  names: Names[];
+}
+
+/** A plot of all faults keeps its bars, which carry their numbers, unless the severities of one system need more than this. */
+const MAX_SEVERITY_BARS = 12;
+
+export function roleStrips(plot: RolePlot, width: number): Strip[] {
+  const curves = roleCurves(plot);
+  const bars = remainingBars(plot, curves);
+  const grid = curves ? levelGrid(curves.rows, width) : [];
+  if (!bars) return grid;
+  const onLoadCurves = faultCurves(bars).flatMap(({ points }) => points);
+  return [...grid, ...faultStrips(bars, width), ...warningLines(onLoadCurves, width)];
+}
+
+export function roleCurves(plot: RolePlot): RoleCurves | undefined {
+  const { choices, means, levelsOf } = plot;
+  const asksForBars = choices.shares || choices.xRange || labelFor(choices, means.flatMap(levelNames));
+  if (asksForBars || (!levelsOf && faultCurves(plot).length > 0)) return undefined;
+  return severityCurves(plot) ?? parameterCurves(plot);
+}
+
+function severityCurves(plot: RolePlot): RoleCurves | undefined {
+  const own = withSeverityCurve(plot.means);
+  const maxBars = plot.levelsOf ? 0 : MAX_SEVERITY_BARS;
+  if (bySystem(own).every(({ length }) => length <= maxBars)) return undefined;
+  const means = [...own, ...withSeverityCurve(plot.counterparts ?? [])];
+  const drawn = { ...plot, means };
+  const [title = '', ...otherTitles] = new Set(means.map((mean) => severityTitle(mean, plot.choices)));
+  const against = otherTitles.length > 0 ? 'severity' : uncapitalize(title);
+  return { against, isRelative: showsRatios(drawn), means, rows: severityRows(drawn), names: [] };
+}
+
+function parameterCurves(plot: RolePlot): RoleCurves | undefined {
+  const { choices, statistic } = plot;
+  const labelOf = (mean: Mean) => finalLabel(mean, faultLabel(mean), plot);
+  const sweep =
+    parameterSweep(plot.means, choices) && parameterSweep(withBaselines(plot.means), choices, labelOf);
+  if (!sweep) return undefined;
+  return {
+    against: relabel(choices, sweep.title),
+    isRelative: false,
+    means: plot.means.filter((mean) => sweep.points.some((point) => point.mean === mean)),
+    rows: parameterRows(sweep, [statistic], choices),
+    names: sweepNames(sweep),
+  };
+}
+
+/** Undefined if only the control is left, which the caption then reports. */
+function remainingBars(plot: RolePlot, curves: RoleCurves | undefined): FaultPlot | undefined {
+  const remaining = plot.means.filter((mean) => !curves?.means.includes(mean));
+  const kinds = remaining.filter((mean) => roleOf(mean) !== 'control').map(({ kind }) => kind);
+  const means = curves ? remaining.filter(({ kind }) => kinds.includes(kind)) : remaining;
+  const choices = plot.levelsOf && curves?.isRelative ? { ...plot.choices, shares: true } : plot.choices;
+  const bars = { ...plot, choices, means: means.every(isOwnLoad) ? means.sort(variantOrder) : means };
+  const isOnlyControl = everyFault(bars).every((fault) => roleOf(fault) === 'control');
+  return curves && isOnlyControl ? undefined : bars;
+}
+
+/** The control has no severity, and so no point on a curve. */
+export function controlSentence({ means, statistic, choices }: SeverityPlot): string {
+  const hasSystems = bySystem(means).length > 1;
+  const results = means.flatMap((mean) => {
+    const ratio = mean.ratios[statistic];
+    if (roleOf(mean) !== 'control' || !ratio) return [];
+    const amount = formatRatio(ratio, ratioUnitOf(statistic));
+    return commaList(hasSystems && systemLabel(mean, means, choices), `${mean.kind}s ${amount}`);
+  });
+  const name = relabel(choices, faultWords(CONTROL_FAULT), CONTROL_FAULT);
+  return results.length > 0 ? `${name}: ${results.join('; ')}.` : '';
+}

@@ -1,0 +1,166 @@
+// Turns the means at several severities of a fault into curves.
+
+import { capitalize } from '../../../common/capitalize.js';
+import { groupBy } from '../../../common/group.js';
+import { naturalOrder } from '../../../common/natural-order.js';
+import { commaList, number, onRole } from '../../../format/phrases.js';
+import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
+import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { faultDurationS } from '../../../results/derived/trials.js';
+import { countExcluded } from '../../../results/performance/excluded-runs.js';
+import { faultName } from '../../../results/performance/names.js';
+import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { type Choices, labelFor } from '../choices.js';
+import { ROLES, roleOf } from '../faults/choice.js';
+import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
+import type { Interval } from '../layout/ticks.js';
+import { valueAxis } from '../layout/value-axis.js';
+import { type LevelPanel, type LevelRow, MIN_LEVELS } from '../levels/grid.js';
+import type { LevelPoint } from '../levels/panel.js';
+import { warningsOf } from '../levels/warnings.js';
+import { amountText, axisNames, type Statistic, THROUGHPUT } from '../statistic.js';
+import { faultsNamed, NO_FAULT_NAMES, systemLabel } from '../text/names.js';
+import { kindsIn } from '../text/operation-types.js';
+import { isWorseIfLower, severityLevel, severityTitle } from './axis.js';
+
+export interface SeverityPlot {
+  means: readonly Mean[];
+  statistic: Statistic;
+  choices: Choices;
+  /** The runs in which another node became the leader. */
+  failovers?: readonly string[];
+}
+
+/** One system has a panel for each fault. Several systems have a panel each, and a row for each fault. */
+export function severityRows(plot: SeverityPlot): LevelRow[] {
+  const { means, statistic, choices } = plot;
+  const isRelative = showsRatios(plot);
+  const pointOf = pointMaker(plot, isRelative);
+  const hasSystems = bySystem(means).length > 1;
+  const baselineName = labelFor(choices, NO_FAULT_NAMES) ?? (hasSystems ? 'no fault' : 'No fault');
+  const panelOf = (own: readonly [Mean, ...Mean[]]): LevelPanel => {
+    const [first] = own;
+    const ofFault = means.filter((mean) => severityTitle(mean) === severityTitle(first));
+    const baseline = commonBaseline(own, statistic);
+    const baselineText = baseline !== undefined && `${baselineName}: ${amountText(statistic, baseline)}`;
+    return {
+      heading: commaList(hasSystems && systemLabel(first, means, choices), baselineText),
+      levels: {
+        title: severityTitle(first, choices),
+        values: ofFault.flatMap((mean) => severityLevel(mean) ?? []),
+        isReversed: isWorseIfLower(first),
+      },
+      points: ROLES.flatMap((role) =>
+        own
+          .filter((mean) => roleOf(mean) === role)
+          .map(pointOf)
+          .sort((a, b) => naturalOrder(a.label, b.label)),
+      ),
+      reference: isRelative ? noChange(statistic) : baseline,
+    };
+  };
+  return kindsIn(means).flatMap((kind) => {
+    const faults = byFault(inChosenOrder(plot).filter((mean) => mean.kind === kind));
+    const panelsByFault = faults.map((ofFault) => bySystem(ofFault).map(panelOf));
+    const values = panelsByFault
+      .flat()
+      .flatMap(({ points, reference }) => [
+        ...points.flatMap((point) => point.y ?? []),
+        ...(reference === undefined ? [] : [exactly(reference)]),
+      ]);
+    const y = valueAxis(values, { statistic, kind, isRelative }, choices);
+    if (!hasSystems) return { y, panels: withoutRepeatedHeadings(panelsByFault.flat()) };
+    return panelsByFault.map((panels, i) => ({ y: i === 0 ? y : { ...y, title: '' }, panels }));
+  });
+}
+
+/** The means of each fault and operation type that some system has at three or more severities, all else being equal. */
+export function withSeverityCurve(all: readonly Mean[]): Mean[] {
+  const means = all.filter((mean) => severityLevel(mean) !== null && roleOf(mean) !== 'control');
+  const detailsOf = detailLabels(means);
+  const curveKey = (mean: Mean) => [systemKey(mean), mean.kind, mean.target_role, detailsOf(mean)].join();
+  const hasCurve = (ofFault: readonly Mean[]) => {
+    const results = ofFault.filter((mean) => isMeasured(mean) || countExcluded(mean, 'system') > 0);
+    return [...groupBy(results, curveKey).values()].some(
+      (curve) => new Set(curve.map(severityLevel)).size >= MIN_LEVELS,
+    );
+  };
+  return byFault(means).flatMap((ofFault) => {
+    const kinds = kindsIn(ofFault).filter((kind) => hasCurve(ofFault.filter((mean) => mean.kind === kind)));
+    return ofFault.filter(({ kind }) => kinds.includes(kind));
+  });
+}
+
+/** Ratios need a baseline for every value. A user's title for the absolute axis asks for that axis. */
+export function showsRatios({ means, statistic, choices }: SeverityPlot): boolean {
+  const absoluteNames = kindsIn(means).flatMap((kind) => axisNames(statistic, kind));
+  if (labelFor(choices, absoluteNames) !== undefined) return false;
+  return means.every((mean) => mean.ratios[statistic] || !mean.means[statistic]);
+}
+
+export function byFault(means: readonly Mean[]): Mean[][] {
+  return [...groupBy(means, (mean) => severityTitle(mean)).values()];
+}
+
+function inChosenOrder({ means, choices: { faults = [] } }: SeverityPlot): Mean[] {
+  const chosen = faults.flatMap((name) => faultsNamed(means, name));
+  const byName = means.toSorted((a, b) => naturalOrder(severityTitle(a), severityTitle(b)));
+  return [...new Set([...chosen, ...byName])];
+}
+
+const noChange = (statistic: Statistic): number => (statistic === THROUGHPUT ? 100 : 1);
+
+function pointMaker(
+  { means, statistic, failovers }: SeverityPlot,
+  isRelative: boolean,
+): (mean: Mean) => LevelPoint {
+  const hasRoles = new Set(means.map(({ target_role }) => target_role)).size > 1;
+  const detailsOf = detailLabels(means);
+  const textOf = (estimate: Interval) =>
+    isRelative ? formatRatioValue(estimate, ratioUnitOf(statistic)) : amountText(statistic, estimate.value);
+  return (mean) => {
+    const estimate = isRelative ? mean.ratios[statistic] : mean.means[statistic];
+    return {
+      label: commaList(hasRoles && capitalize(onRole(mean.target_role)), detailsOf(mean)),
+      role: mean.target_role,
+      level: severityLevel(mean) ?? 0,
+      y: estimate && scaleEstimate(estimate, isRelative ? noChange(statistic) : 1),
+      text: estimate ? textOf(estimate) : '',
+      warnings: warningsOf(mean, failovers, statistic),
+    };
+  };
+}
+
+/** Returns a function that names what else differs within a panel, such as the load or the duration of the fault. */
+function detailLabels(means: readonly Mean[]): (mean: Mean) => string {
+  const partsOf = (mean: Mean) =>
+    mean.setting
+      .replace(faultName(mean), '')
+      .replace(/lift_at_s=[\d.]+/, `for ${number(faultDurationS(mean) ?? 0)} s`)
+      .replace('variant=', '')
+      .split(', ');
+  const labels = new Map<Mean, string>();
+  for (const ofPanel of groupBy(means, (mean) =>
+    [systemKey(mean), mean.kind, severityTitle(mean)].join(),
+  ).values()) {
+    const allParts = ofPanel.map(partsOf);
+    const differs = (part: string) => allParts.some((parts) => !parts.includes(part));
+    for (const mean of ofPanel) labels.set(mean, commaList(...partsOf(mean).filter(differs)));
+  }
+  return (mean) => labels.get(mean) ?? '';
+}
+
+/** Undefined unless all have the same run without a fault as their baseline. */
+function commonBaseline(means: readonly Mean[], statistic: Statistic): number | undefined {
+  const values = means
+    .filter(isMeasured)
+    .map(({ baseline, fault }) =>
+      baseline?.fault === fault ? undefined : baseline?.means[statistic]?.value,
+    );
+  return new Set(values).size === 1 ? values[0] : undefined;
+}
+
+function withoutRepeatedHeadings(panels: readonly LevelPanel[]): LevelPanel[] {
+  const areEqual = new Set(panels.map(({ heading }) => heading)).size === 1;
+  return panels.map((panel, i) => (areEqual && i > 0 ? { ...panel, heading: '' } : panel));
+}

@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import type { Mean } from '../../../results/performance/summaries.js';
+import { NOTES } from '../../../vocabulary/notes.js';
+import type { Statistic } from '../statistic.js';
+import { captionsFrom, caveats } from './captions.js';
+
+test('many disturbed runs are counted, also if two sources have the same run IDs', () => {
+  const means = [...'abcabc'].map((setting, i) => ({
+    setting,
+    origin: i < 3 ? 'ours' : 'theirs',
+    notes: [`${NOTES.disturbed} in 1 of 2 trials`],
+    rows: [{ run_id: `${setting}1`, note: NOTES.disturbed }, { run_id: `${setting}2` }],
+  })) as unknown as Mean[];
+  assert.deepEqual(
+    caveats(means, ({ setting }) => setting, true),
+    ['Other programs competed for the CPU in 6 of 12 runs.'],
+  );
+});
+
+test('a note on one system’s client is not said of the others', () => {
+  const means = [
+    { database: 'dqlite', notes: [NOTES.queued] },
+    { database: 'etcd', notes: [] },
+  ] as unknown as Mean[];
+  assert.deepEqual(
+    caveats(means, () => ''),
+    [`With dqlite, ${NOTES.queued}.`],
+  );
+});
+
+test.for<[Statistic, RegExp]>([
+  ['throughput_per_s', /^Over 5% [^.]*\.$/],
+  ['mean_ms', /^Write latency [^.]*\.$/],
+  ['p99_ms', /^Write latency .* fewer than 1,000 requests \(Scan\)\.$/],
+  ['p50_ms', /^Write latency [^.]*\. No median latency was recorded \(Scan in 1 of 3 trials\)\.$/],
+])('a plot of %s has only the caveats that concern it', ([statistic, expected]) => {
+  const notes = [NOTES.late, NOTES.queued, NOTES.fewRequests, 'no p50_ms in 1 of 3 trials'];
+  assert.match(caveats([{ notes } as Mean], () => 'Scan', false, [statistic]).join(' '), expected);
+});
+
+test('each caption has a caveat once: the short one counts its configurations, and the long one names them', () => {
+  const means = [...'abc'].map((setting) => ({ setting, notes: [NOTES.loadIsLimit] }) as Mean);
+  const { short, caption } = captionsFrom<void>(() => ({
+    subject: 'Throughput.',
+    method: { full: '', brief: '' },
+    findings: [],
+    notes: caveats(means, ({ setting }) => setting),
+    details: caveats(means, ({ setting }) => setting, true),
+    choices: {},
+  }));
+  assert.equal(short(), 'Throughput. The load generator was the bottleneck (3 configurations).');
+  assert.equal(caption(), 'Throughput. The load generator was the bottleneck (a; b; c).');
+});

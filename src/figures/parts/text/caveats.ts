@@ -1,0 +1,39 @@
+// Which notes of `performance_summary` concern a figure, and how its caption words them.
+
+import { isUnclear } from '../../../format/phrases.js';
+import type { Mean } from '../../../results/performance/summaries.js';
+import { LATENCY_STATISTICS, METRICS } from '../../../results/performance/table.js';
+import { NOTES } from '../../../vocabulary/notes.js';
+import { type Statistic, statisticWords, THROUGHPUT } from '../statistic.js';
+
+/** Any other note concerns every statistic. */
+const CONCERNED_STATISTICS = new Map<string, readonly Statistic[]>([
+  [NOTES.queued, LATENCY_STATISTICS],
+  [NOTES.fewRequests, ['p99_ms']],
+  [NOTES.late, [THROUGHPUT]],
+  [NOTES.withdrawn, [THROUGHPUT]],
+  ...METRICS.map((metric) => [`no ${metric}`, [metric]] as const),
+]);
+
+export function concernsAny(note: string, mean: Mean, statistics: readonly Statistic[]): boolean {
+  if (note === NOTES.controlDiffers)
+    return statistics.flatMap((statistic) => mean.ratios[statistic] ?? []).some((ratio) => !isUnclear(ratio));
+  return (CONCERNED_STATISTICS.get(note) ?? METRICS).some((statistic) => statistics.includes(statistic));
+}
+
+/** Datasets store their notes, which are written to stand in a row of a table. */
+const CAPTION_WORDS = new Map<string, string>([
+  [NOTES.belowLimit, 'the node stayed below its resource limit'],
+  [NOTES.idle, 'under reads alone, a follower has nothing to replicate'],
+  [NOTES.outage, 'the mean includes an outage, so it depends on the run length'],
+  [NOTES.late, 'over 5% of the successful requests took more than 1 s'],
+  [NOTES.withdrawn, 'throughput is omitted for runs that counted responses after the fault ended'],
+  [NOTES.disturbed, 'other programs competed for the CPU'],
+  [NOTES.behind, 'the load generator fell behind its schedule'],
+  [NOTES.loadIsLimit, 'the load generator was the bottleneck'],
+  [NOTES.otherSession, 'the baseline was measured in a separate session'],
+  [NOTES.fewRequests, 'the p99 is estimated from fewer than 1,000 requests'],
+  ...METRICS.map((metric) => [`no ${metric}`, `no ${statisticWords(metric)} was recorded`] as const),
+]);
+
+export const caveatWords = (note: string): string => CAPTION_WORDS.get(note) ?? note;

@@ -1,0 +1,79 @@
+// The names by which the options `faults` and `labels` find a fault or a system.
+
+import { formerStudyLevels } from '../../../compat/figure-labels.js';
+import { systemAndLoadNames, systemAndLoadWords, systemLabels } from '../../../format/labels.js';
+import {
+  commaList,
+  faultLabel,
+  faultVariantWords,
+  faultWords,
+  levelLabel,
+  levelWords,
+} from '../../../format/phrases.js';
+import type { Configuration } from '../../../results/derived/configurations.js';
+import { bySystem } from '../../../results/derived/systems.js';
+import { formerFaultWords } from '../../../vocabulary/fault-labels.js';
+import { NO_FAULT } from '../../../vocabulary/faults.js';
+import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
+import { type Choices, isAmong, labelFor, type Names } from '../choices.js';
+
+export const NO_FAULT_NAMES: Names = [faultWords(NO_FAULT), NO_FAULT];
+
+/** The names of a fault at any level. */
+export function faultNames(one: Configuration): Names {
+  return [faultVariantWords(one), one.fault, faultWords(one.fault), formerFaultWords(one.fault)];
+}
+
+/** The names of a fault at its level, or in its scenario. */
+export function levelNames(one: Configuration): string[] {
+  const levels = one.severity == null ? [] : [levelWords(one), String(one.severity)];
+  const former = one.workload === SLICED_WORKLOAD ? formerStudyLevels(one.scenario, one.severity ?? 0) : [];
+  const details = [...levels, ...former, one.scenario, commaList(levelWords(one), one.scenario)];
+  return [
+    ...faultNames(one).flatMap((name) => details.map((detail) => `${name}, ${detail}`)),
+    ...levels.slice(0, 1),
+    ...(levelLabel(one) ? [faultLabel(one)] : []),
+  ];
+}
+
+export function allNames(one: Configuration): Names {
+  return [commaList(faultVariantWords(one), levelWords(one)), ...faultNames(one), ...levelNames(one)];
+}
+
+/** A label goes before a name: a host failure is a crash too, but is not meant if there is a row “Crash”. */
+export function faultsNamed<T extends Configuration>(all: readonly T[], name: string): T[] {
+  const labelled = all.filter((one) => isAmong(name, [faultVariantWords(one)]));
+  return labelled.length > 0 ? labelled : all.filter((one) => isAmong(name, allNames(one)));
+}
+
+/** The name of the database will do if only one of its releases is drawn. */
+export function systemNames(all: readonly Configuration[]): (one: Configuration) => Names {
+  const labelOf = systemLabels(all);
+  return (one) => {
+    const label = labelOf(one);
+    const isAlone = all.every((other) => other.database !== one.database || labelOf(other) === label);
+    return [label, `${label}, imported`, ...(isAlone && one.database ? [one.database] : [])];
+  };
+}
+
+export function systemLabel(one: Configuration, all: readonly Configuration[], choices: Choices): string {
+  const names = systemNames(all)(one);
+  return labelFor(choices, names) ?? names[0];
+}
+
+/** Names the systems, under the user's labels, and the load. */
+export function settingSentence(all: readonly Configuration[], choices: Choices): string {
+  return systemAndLoadWords(bySystem(all).flat(), ownSystemLabels(all, choices));
+}
+
+/** The names in `settingSentence`. */
+export function settingWords(
+  all: readonly Configuration[],
+  choices: Choices,
+): Record<'systems' | 'load', string> {
+  return systemAndLoadNames(bySystem(all).flat(), ownSystemLabels(all, choices));
+}
+
+function ownSystemLabels(all: readonly Configuration[], choices: Choices) {
+  return (system: Configuration) => choices.labels && labelFor(choices, systemNames(all)(system));
+}

@@ -1,0 +1,136 @@
+// What `timeline` reports of imported time series: in its headings, its captions, its CSV file and LaTeX.
+
+import { spreadsheetCsv } from '../../../common/csv.js';
+import { commaList, number } from '../../../format/phrases.js';
+import { gapText, seriesTime } from '../../../format/series.js';
+import type { TimelineRow } from '../../../results/runs/timeline.js';
+import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-series.js';
+import type { SeriesSummaryRow } from '../../../results/series/summary-table.js';
+import type { FigureNumbers } from '../numbers/numbers.js';
+import { configurationKeys } from '../numbers/value-keys.js';
+import { rangeWords } from '../text/range.js';
+
+export type SeriesRow = TimelineRow & { series: SeriesResult };
+type NameOf = (row: TimelineRow) => string;
+
+const RATE_NAMES = {
+  throughput_per_s: { heading: 'Whole run', key: 'throughput' },
+  before_per_s: { heading: 'Before', key: 'throughput-before' },
+  during_per_s: { heading: 'During', key: 'throughput-during' },
+  after_per_s: { heading: 'After', key: 'throughput-after' },
+};
+const CSV_COLUMNS = [
+  'series',
+  'run_id',
+  'kind',
+  'step_s',
+  ...SERIES_RATES,
+  'longest_gap_s',
+  'gap_start_s',
+  'is_lower_bound',
+  'ends_at_zero',
+  'missing_s',
+];
+const ABSENT = '–';
+
+export const isSeries = (row: TimelineRow): row is SeriesRow => row.series !== undefined;
+
+/** Returns `1,000/s before, 850/s during, 6 s at zero`. */
+export function seriesOutcome(series: SeriesResult): string {
+  const { throughput_per_s, before_per_s, during_per_s } = series.means;
+  const rate = (value: number | undefined, when: string) =>
+    value === undefined ? '' : `${number(value)}/s ${when}`;
+  const parts = [
+    commaList(rate(before_per_s, 'before'), rate(during_per_s, 'during')) ||
+      rate(throughput_per_s, 'on average'),
+    series.trials.some(({ longest_gap_s }) => longest_gap_s) ? `${gapRange(series)} s at zero` : '',
+    missingWords(series),
+  ];
+  // a line only breaks at a comma
+  return commaList(...parts).replace(/(?<!,) /g, '\u00a0');
+}
+
+/** Says how precise the times are. An outage shorter than two intervals need not leave one at zero. */
+export function precisionSentence(rows: readonly SeriesRow[]): string {
+  const trials = rows.flatMap(({ series }) => series.trials);
+  const step = `${stepRange(trials)} s`;
+  const since = trials.some(({ fault_s }) => fault_s !== null) ? ' since the fault' : '';
+  if (!trials.some(({ longest_gap_s }) => longest_gap_s))
+    return `No reported ${step} interval${since} is at zero.`;
+  return `Time at zero is the longest stretch${since}, in steps of ${step}.`;
+}
+
+export function seriesNumbers(rows: readonly SeriesRow[], nameOf: NameOf): FigureNumbers | undefined {
+  if (rows.length === 0) return undefined;
+  const rates = SERIES_RATES.filter((name) => rows.some(({ series }) => name in series.means));
+  const cellsOf = (series: SeriesResult) => [
+    String(series.trials.length),
+    ...rates.map((name) => rateText(series.means[name]) || ABSENT),
+    gapRange(series) || ABSENT,
+  ];
+  const section = {
+    title: 'Throughput (requests/s)',
+    headings: ['Trials', ...rates.map((name) => RATE_NAMES[name].heading), 'At zero (s)'],
+    rows: rows.map((row) => ({ label: nameOf(row), cells: cellsOf(row.series) })),
+  };
+  const keys = configurationKeys([...new Set(rows.map(({ configuration }) => configuration))]);
+  const hasTrials = rows.some(({ series }) => series.trials.length > 1);
+  return {
+    table: {
+      sections: [section],
+      notes: [
+        precisionSentence(rows),
+        hasTrials ? 'Throughput is the mean of the trials, and time their range.' : '',
+      ],
+    },
+    values: Object.fromEntries(
+      rows.flatMap(({ configuration, series }) => valuesOf(series, keys.get(configuration) ?? '')),
+    ),
+    runIds: [...new Set(rows.flatMap(({ series }) => series.trials.map(({ run_id }) => run_id)))],
+  };
+}
+
+/** A line for each run and operation type. */
+export function seriesCsv(rows: readonly SeriesRow[], nameOf: NameOf): Record<string, string> {
+  const lines = rows.flatMap((row) => row.series.trials.map((trial) => ({ ...trial, series: nameOf(row) })));
+  return lines.length > 0 ? { csv: spreadsheetCsv(CSV_COLUMNS, lines) } : {};
+}
+
+function valuesOf(series: SeriesResult, configurationKey: string): [string, string][] {
+  const prefix = `${configurationKey}/${series.kind === 'request' ? '' : `${series.kind}-`}`;
+  const values: [string, string][] = [
+    ...SERIES_RATES.map((name): [string, string] => [
+      prefix + RATE_NAMES[name].key,
+      rateText(series.means[name]),
+    ]),
+    [`${prefix}time-at-zero`, gapRange(series)],
+    [`${configurationKey}/step`, stepRange(series.trials)],
+    [`${configurationKey}/trials`, String(series.trials.length)],
+  ];
+  return values.filter(([, text]) => text !== '');
+}
+
+/** Returns `6`, or `2 to ≥ 8` for trials. Empty if it is not known. */
+function gapRange({ trials }: SeriesResult): string {
+  const known = trials.filter(({ longest_gap_s }) => longest_gap_s !== null);
+  const [shortest, longest] = [known[0], known.at(-1)];
+  // if any trial may have been longer, so may the longest
+  const isBound = trials.some((trial) => trial.is_lower_bound || trial.longest_gap_s === null);
+  if (!shortest || !longest || (isBound && longest.longest_gap_s === 0)) return '';
+  const high = gapText({ ...longest, is_lower_bound: isBound });
+  const low =
+    shortest.longest_gap_s === longest.longest_gap_s ? high : gapText({ ...shortest, is_lower_bound: false });
+  return [...new Set([low, high])].join(' to ').replaceAll(' s', '');
+}
+
+function stepRange(trials: readonly SeriesSummaryRow[]): string {
+  return rangeWords(trials.map(({ step_s }) => step_s));
+}
+
+function missingWords({ trials }: SeriesResult): string {
+  const [worst] = trials.toSorted((a, b) => b.missing_s - a.missing_s);
+  if (!worst?.missing_s) return '';
+  return `${trials.length > 1 ? 'up to ' : ''}${seriesTime(worst.missing_s, worst)} without data`;
+}
+
+const rateText = (value: number | undefined): string => (value === undefined ? '' : number(value));

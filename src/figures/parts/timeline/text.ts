@@ -1,0 +1,130 @@
+// What `timeline` and `overview` say about a timeline.
+
+import { someLostWords } from '../../../format/impact.js';
+import {
+  meanDisruptionWords,
+  NOT_BACK,
+  sicknessWords,
+  stallWords,
+  withThreshold,
+} from '../../../format/outage.js';
+import { commaList, faultOnRole, onRole } from '../../../format/phrases.js';
+import { isOwnLoad, isStated } from '../../../results/core/run-filters.js';
+import type { Configuration } from '../../../results/derived/configurations.js';
+import { type Impact, isNotBack } from '../../../results/derived/impacts.js';
+import { quantileOf } from '../../../results/runs/bins.js';
+import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
+import { NO_FAULT } from '../../../vocabulary/faults.js';
+import { BACK_FOR_S, LATE_AFTER_S } from '../../../vocabulary/recovery.js';
+import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
+import { type Choices, labelFor } from '../choices.js';
+import { allNames } from '../text/names.js';
+import { rangeWords } from '../text/range.js';
+import { hasBacklogPeak, latenciesOf } from './marks.js';
+import { isSeries, precisionSentence, type SeriesRow } from './series-numbers.js';
+
+const LATENCY_NAMES = {
+  mean_ms: 'mean latency',
+  p50_ms: 'median latency',
+  p95_ms: 'p95 latency',
+  p99_ms: 'p99 latency',
+  max_ms: 'maximum latency',
+};
+
+/** The statistics of latency that these rows show. */
+export function latencyNames({ rows }: Pick<Timeline, 'rows'>): string[] {
+  const measured = rows.filter((row) => latenciesOf(row).length > 0);
+  return [...new Set(measured.map(({ series }) => LATENCY_NAMES[series?.statistic ?? 'max_ms']))];
+}
+
+/** Returns `Crash of the leader, as stated`. */
+export function faultHeading(configuration: Configuration, choices: Choices): string {
+  const label = labelFor(choices, allNames(configuration));
+  if (configuration.fault === NO_FAULT)
+    return label ?? noFaultWords(configuration) ?? faultOnRole(configuration);
+  const name = label ? `${label} ${onRole(configuration.target_role)}` : faultOnRole(configuration);
+  return commaList(name, isStated(configuration) && 'as stated');
+}
+
+/** A request log counts as a run without a fault unless its owner states one, but that does not prove that there was none. */
+export function noFaultWords(run: Pick<Configuration, 'source' | 'workload' | 'fault'>): string | undefined {
+  return run.source === 'imported' && isOwnLoad(run) && run.fault === NO_FAULT
+    ? 'No fault stated'
+    : undefined;
+}
+
+/** Returns `quorum, batch=8`: the imported parameters that differ among all. The name of a column of throughput is one of them. */
+export function parameterWords(configuration: Configuration, all: readonly Configuration[]): string {
+  const parametersOf = ({ client_settings }: Configuration): Record<string, unknown> =>
+    JSON.parse(client_settings ?? '{}');
+  const needsName = /^([\d.-].*|true|false|on|off|yes|no|none)$/i;
+  return Object.entries(parametersOf(configuration))
+    .filter(([name, value]) => all.some((other) => parametersOf(other)[name] !== value))
+    .map(([name, value]) => (needsName.test(String(value)) ? `${name}=${value}` : value))
+    .join(', ');
+}
+
+/** Returns `down for 7.1 s`, or `no response for 0.7 s, no outage over 1 s`. Times are means over trials. */
+export function outcomeOf(configuration: Impact): string {
+  const { runs } = configuration;
+  return commaList(
+    someLostWords(runs, false),
+    stallWords(configuration),
+    withThreshold(meanDisruptionWords(configuration, { isShort: true })),
+    runs.every(sicknessWords) && runs[0] && sicknessWords(runs[0]),
+  );
+}
+
+/** What a reader needs to understand the numbers in the picture. */
+export function timelineNotes({ rows }: Timeline): string[] {
+  return [...requestNotes(rows.filter((row) => !isSeries(row))), ...seriesNotes(rows.filter(isSeries))];
+}
+
+function seriesNotes(rows: SeriesRow[]): string[] {
+  if (rows.length === 0) return [];
+  const mergedS = rows.flatMap(({ series }) => series.mergedS);
+  const latency = latencyNames({ rows }).length > 0 ? ' and the highest latency' : '';
+  return [
+    precisionSentence(rows),
+    mergedS.length > 0
+      ? `Bins of ${rangeWords(mergedS)} s show the mean throughput${latency}; sharp drops are kept.`
+      : '',
+  ];
+}
+
+function requestNotes(rows: readonly TimelineRow[]): string[] {
+  if (rows.length === 0) return [];
+  const usualWidthsS = rows
+    .flatMap(({ median, others }) => [median, ...others])
+    .map((bins) =>
+      quantileOf(
+        bins.map(({ fromS, toS }) => toS - fromS),
+        0.5,
+      ),
+    );
+  const hasRecovery = rows.some(({ configuration }) => configuration.runs.some(({ back_s }) => back_s));
+  return [
+    `Bins: ${rangeWords(usualWidthsS)} s${rows.some(hasBacklogPeak) ? '; the peak is the backlog draining' : ''}.`,
+    hasRecovery ? `An outage ends when requests succeed within ${LATE_AFTER_S} s again.` : '',
+  ];
+}
+
+/** How to read the marks. */
+export function timelineDetails({ rows }: Timeline): string[] {
+  const types = rows.flatMap(({ milestones }) => milestones.map(({ type }) => type));
+  return [
+    rows.some(({ series }) => series?.trials.some(({ missing_s }) => missing_s > 0)) &&
+      'Intervals without data are not counted as zero.',
+    rows.some(({ series }) => series?.means.during_per_s !== undefined) &&
+      !types.includes('removal') &&
+      '“During” is from the fault to the end of the run.',
+    !rows.every(isSeries) && 'Requests count when they end; those without a response count at their start.',
+    rows.some(({ configuration }) => configuration.runs.some(isNotBack)) &&
+      `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
+    rows.some(({ others }) => others.length > 0) &&
+      'The highlighted trial has the median outage, and marked events are its own.',
+    rows.some(({ configuration }) => configuration.workload === FILLING_WORKLOAD) &&
+      'The workload first fills the store, and writes that find it locked fail.',
+    types.includes('removal') && 'The time of a fault that was removed is shaded.',
+  ].flatMap((sentence) => sentence || []);
+}

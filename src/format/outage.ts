@@ -1,0 +1,201 @@
+import { sumOf } from '../results/core/interval.js';
+import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { LATE_AFTER_S } from '../vocabulary/recovery.js';
+import type { RunValues } from './measures.js';
+import { commaList } from './phrases.js';
+import {
+  meanAndRangeText,
+  meanOutage,
+  meanReading,
+  outageMeasureOf,
+  phraseOf,
+  type Reading,
+  runReading,
+  valueText,
+} from './readings.js';
+
+export const NO_DISRUPTION = 'no outage';
+export const NO_LONG_OUTAGE = `${NO_DISRUPTION} over ${LATE_AFTER_S} s`;
+export const NOT_BACK = 'not recovered';
+const NOT_SHOWN_BACK = 'recovery unclear';
+export const DOWN_BEFORE = 'already down before the fault';
+export const NOT_HEALTHY = 'requests failed even before the fault';
+const UNTIL_LIFT = 'until the fault was lifted';
+
+/** From this share on, requests are down. A queue lets some through in time as it drains, so the share is seldom 1. */
+const MIN_DOWN_SHARE = 0.75;
+/** If less than this share of the reads is hit, only the writes are named, and the other way round. */
+const MAX_SPARED_SHARE = 0.1;
+/** Beside writes that are down, reads may be hit more often than that and still go unnamed. */
+const MAX_SIDE_SHARE = 1 / 3;
+
+const FRACTIONS = [
+  [1 / 10, 'a tenth'],
+  [1 / 6, 'a sixth'],
+  [1 / 5, 'a fifth'],
+  [1 / 4, 'a quarter'],
+  [1 / 3, 'a third'],
+  [1 / 2, 'half'],
+  [2 / 3, 'two thirds'],
+  [3 / 4, 'three quarters'],
+] as const;
+
+function shareWords(share: number): string {
+  const [nearest] = FRACTIONS.toSorted(([a], [b]) => Math.abs(a - share) - Math.abs(b - share));
+  return share < 0.08 ? `${Math.max(1, Math.round(100 * share))} %` : nearest![1];
+}
+
+/** What a disruption hit. Without `share`, these were down. */
+export interface Depth {
+  readonly of: 'reads' | 'writes' | 'requests';
+  /** Such as `a third`. */
+  readonly share?: string;
+}
+
+/** A shorter gap makes no request late, and may be a normal pause of the workload. */
+const MIN_SILENCE_S = 1;
+
+/** Requests that are due in the last second of a silence still succeed in time, so the error rate understates a short one. */
+function wereMostlySilent(runs: readonly RunValues[]): boolean {
+  const silencesS = runs.map(({ longest_gap_s: gapS, disruption_s: lengthS }) =>
+    gapS && gapS > MIN_SILENCE_S ? Math.min(gapS, lengthS ?? 0) : 0,
+  );
+  return sumOf(silencesS) > MIN_DOWN_SHARE * sumOf(runs.map((run) => run.disruption_s ?? 0));
+}
+
+/** Each run counts by the length of its disruption, so that a single failed request does not make a long and shallow one look deep. */
+export function depthOf(runs: readonly RunValues[]): Depth {
+  if (wereMostlySilent(runs) && !wereOnlySlow(runs)) return { of: 'requests' };
+  const [reads, writes, all = 1] = (['reads_hit', 'writes_hit', 'requests_hit'] as const).map((name) => {
+    const told = runs.filter((run) => run[name] != null && run.disruption_s);
+    const totalS = sumOf(told.map((run) => run.disruption_s!));
+    return totalS > 0 ? sumOf(told.map((run) => run[name]! * run.disruption_s!)) / totalS : undefined;
+  });
+  if (reads !== undefined && writes !== undefined) {
+    const [most, least] = [Math.max(reads, writes), Math.min(reads, writes)];
+    const of = writes > reads ? 'writes' : 'reads';
+    if (most >= MIN_DOWN_SHARE && least < MAX_SIDE_SHARE) return { of };
+    if (least < MAX_SPARED_SHARE && least < most / 2) return { of, share: shareWords(most) };
+  }
+  return all >= MIN_DOWN_SHARE ? { of: 'requests' } : { of: 'requests', share: shareWords(all) };
+}
+
+const DOWN = 'down';
+/** If nothing is answered for longer than this, and for most of the disruption, service is down even if the requests succeed in the end. */
+const MAX_SLOW_GAP_S = 2;
+
+export const wereOnlySlow = (runs: readonly RunValues[]): boolean =>
+  runs.length > 0 && runs.every(wasOnlySlow);
+
+function wasOnlySlow({ failed, longest_gap_s: gapS, disruption_s: lengthS }: RunValues): boolean {
+  return failed === 0 && gapS != null && (gapS <= MAX_SLOW_GAP_S || gapS < (lengthS ?? 0) / 2);
+}
+
+/** Tells how deep the disruption of some runs was: `down`, `writes down`, `slow`, or `a third of the requests were late or failed`. */
+export function depthWords(runs: readonly RunValues[]): string {
+  const { of, share } = depthOf(runs);
+  const isSlow = wereOnlySlow(runs);
+  if (share) return `${share} of the ${of} were ${isSlow ? 'slow' : 'late or failed'}`;
+  return `${of === 'requests' ? '' : `${of} `}${isSlow ? 'slow' : DOWN}`;
+}
+
+/**
+ * The first answer for one run: `down for 5.3 s`, `a third of the requests were late or failed for 40 s` or `not recovered: writes down for ≥ 30 s`.
+ * Undefined if it is not measured.
+ * @param limit a length above it gets the decimals that show that
+ */
+export function runDisruptionWords(run: RunValues, limit?: number): string | undefined {
+  const length = runReading(run, 'disruption_s');
+  if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
+  if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : noOutageWords([run]);
+  const told = `${depthWords([run])} for ${valueText(length, limit)}`;
+  if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_BACK}: ${told}`;
+  return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
+}
+
+/** Warns that not all of a disruption may be the fault's work. Undefined after a healthy start, and where the first answer says it. */
+export const sicknessWords = (run: RunValues): string | undefined =>
+  run.healthy_before === false && !wasDownBefore(run) ? NOT_HEALTHY : undefined;
+
+/** The trials whose length and depth are told: those that were disrupted, and came back. */
+export const disruptedRuns = (runs: readonly RunValues[]): RunValues[] =>
+  runs.filter((run) => run.recovered && run.disruption_s);
+
+/** Tells the trials that no mean includes: `not recovered in 3 of 10 trials`. Empty if there are none. */
+function unfinishedWords(runs: readonly RunValues[], isShort: boolean): string {
+  const inTrials = (words: string, { length }: readonly RunValues[]) =>
+    length > 0 && `${words} in ${length} of ${runs.length}${isShort ? '' : ' trials'}`;
+  return commaList(
+    inTrials(NOT_BACK, runs.filter(isNotBack)),
+    inTrials(DOWN_BEFORE, runs.filter(wasDownBefore)),
+  );
+}
+
+/** Like `runDisruptionWords`, but a run of the oldest datasets gets its longest gap: `no answer for 5.5 s`. */
+export function runOutageWords(run: RunValues): string | undefined {
+  const gap = runReading(run, 'longest_gap_s');
+  return runDisruptionWords(run) ?? (gap && `${isNotBack(run) ? `${NOT_BACK}: ` : ''}${phraseOf(gap)}`);
+}
+
+/**
+ * The same over the trials of a configuration: `down for 5.3 s`, or `not recovered in 3 of 10 trials, otherwise down for 5.3 s`. The length is the
+ * mean of the trials that came back: say so with `meanTrialsWords`. `isShort` is for the row of a plot.
+ */
+export function meanDisruptionWords(
+  one: Impact,
+  { withRange = false, isShort = false } = {},
+): string | undefined {
+  const [first, second] = one.runs;
+  if (!second) return first && runOutageWords(first);
+  const mean = meanOutage(one);
+  const unfinished = unfinishedWords(one.runs, isShort);
+  if (!mean) {
+    const depth = depthWords(one.runs.filter(isNotBack));
+    return `${unfinished}${depth === DOWN ? '' : `: ${depth}`}` || undefined;
+  }
+  const lengthWords = (textOf: (length: Reading) => string) =>
+    withRange ? meanAndRangeText(mean, textOf) : textOf(mean);
+  const length =
+    outageMeasureOf(one.runs) === 'disruption_s'
+      ? depthAndLengthWords(one.runs, lengthWords(valueText))
+      : lengthWords(phraseOf);
+  if (isShort && !length.startsWith(NO_DISRUPTION))
+    return commaList(length, endsWithLift(one) && 'until lifted', unfinished);
+  const told = commaList(length, endsWithLift(one) && UNTIL_LIFT);
+  return unfinished ? `${unfinished}, otherwise ${told}` : told;
+}
+
+function depthAndLengthWords(runs: readonly RunValues[], length: string): string {
+  const disrupted = disruptedRuns(runs);
+  return disrupted.length === 0 ? noOutageWords(runs) : `${depthWords(disrupted)} for ${length}`;
+}
+
+/** A shorter time without a response also occurs in healthy runs. */
+const MIN_STALL_S = 0.25;
+
+/** Whether responses stopped, but so briefly that no request was late. */
+function hasStalled({ disruption_s, longest_gap_s: gapS }: RunValues): boolean {
+  return disruption_s === 0 && gapS != null && gapS >= MIN_STALL_S && gapS <= LATE_AFTER_S;
+}
+
+function noOutageWords(runs: readonly RunValues[]): string {
+  return runs.some(hasStalled) ? NO_LONG_OUTAGE : NO_DISRUPTION;
+}
+
+/** Adds the threshold to any `no outage`. Only for stored results, because `check` and `failover` can judge by another. */
+export function withThreshold(words: string | undefined): string | undefined {
+  return words === NO_DISRUPTION ? NO_LONG_OUTAGE : words;
+}
+
+/** Returns `no response for 0.7 s` if responses stopped, but no trial had an outage. */
+export function stallWords(impact: Impact): string | undefined {
+  const { runs } = impact;
+  if (!runs.some(hasStalled) || runs.some(({ disruption_s }) => disruption_s)) return undefined;
+  const gap = runs.length > 1 ? meanReading(impact, 'longest_gap_s') : runReading(runs[0], 'longest_gap_s');
+  return gap && phraseOf(gap);
+}
+
+/** Names one of the stated faults of a run: `fault 2, at 40 s`. */
+export function windowWords({ fault_no, inject_at_s }: { fault_no: number; inject_at_s: number }): string {
+  return `fault ${fault_no}, at ${Number(inject_at_s.toFixed(3))} s`;
+}

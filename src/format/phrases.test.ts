@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { waitsOf } from '../results/core/waits.js';
+import { evidenceWords, faultOnRole, percent, waitWords } from './phrases.js';
+
+test('only all is 100 %, and only none is 0 %', () => {
+  assert.deepEqual([0, 0.0001, 0.08, 0.435, 0.976, 0.9999, 1].map(percent), [
+    '0 %',
+    '< 1 %',
+    '8 %',
+    '44 %',
+    '98 %',
+    '> 99 %',
+    '100 %',
+  ]);
+});
+
+const over = (...times: number[]) => times.map((time) => ({ time, censored: false }));
+const lifted = (...times: number[]) => times.map((time) => ({ time, censored: true }));
+
+test('waits are grouped by length, and waits that were cut short are apart', () => {
+  const words = waitWords(waitsOf([...over(5.2, 5.24, 5.21, 10.6, 10.9), ...lifted(12, 12)]));
+  assert.equal(words, '5.2 s (3 of 7 trials), 10.6 to 10.9 s (2), ≥ 12.0 s (2)');
+  assert.equal(waitWords(waitsOf(lifted(10.5, 10.5))), '≥ 10.5 s');
+  assert.equal(waitWords(waitsOf(lifted(14.951))), '≥ 14.9 s');
+  assert.equal(waitWords(waitsOf(over(5.2, 5.6)), ''), '5.2 to 5.6');
+});
+
+test('evidence has its value, and the threshold that confirms the fault', () => {
+  const measured = { run_id: 'a', fault_no: 1, node: 'raft1', before: null };
+  assert.match(
+    evidenceWords({ ...measured, metric: 'packets_dropped', during: 12, threshold: 1, unit: 'packets' }),
+    /^raft1: packets dropped: 12 packets \(the fault is confirmed by at least 1 packets\)$/,
+  );
+  assert.match(
+    evidenceWords({
+      ...measured,
+      metric: 'write_rate',
+      before: 1e6,
+      during: 120_000,
+      threshold: 5e5,
+      unit: 'bytes_per_s',
+    }),
+    /120 kB\/s, 1 MB\/s before \(the fault is confirmed by at most 500 kB\/s\)/,
+  );
+  assert.equal(
+    evidenceWords({ ...measured, metric: 'exit_code', during: 137, threshold: 0, unit: 'code' }),
+    'raft1 ended with exit code 137',
+  );
+});
+
+test('a cut from the peers names its node before them', () => {
+  const cut = { fault: 'network-cut-peers', target_role: 'leader', severity: null, severity_unit: null };
+  assert.equal(faultOnRole(cut), 'Network cut of the leader from its peers');
+});

@@ -1,0 +1,83 @@
+import { capitalize } from '../common/capitalize.js';
+import type { Row } from '../dataset/schema.js';
+import type { Queryable } from '../results/core/query.js';
+import { hasTotals } from '../results/core/run-filters.js';
+import { faultWindows } from '../results/derived/fault-windows.js';
+import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
+import { allRuns } from '../results/runs/run.js';
+import { seriesByRun } from '../results/runs/series-summary.js';
+import { commonestErrorWords } from './causes.js';
+import { lostWritesWords } from './impact.js';
+import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
+import { runDisruptionWords, runOutageWords, sicknessWords, windowWords, withThreshold } from './outage.js';
+import { commaList } from './phrases.js';
+import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
+import { returnWords, slowerWords, stillWorseWords, whyNotShownBack } from './recovery.js';
+import { SERIES_NOTE, seriesSentences } from './series.js';
+
+/** Tells for each run how long its clients were without service, and what its requests cannot show. For the terminal. */
+export async function answersOfRuns(data: Queryable): Promise<string> {
+  const impacts = await impactByRun(data);
+  const windows = await faultWindows(data);
+  const series = await seriesByRun(data);
+  const answers: string[] = [];
+  for (const run of await allRuns(data)) {
+    const impact = impacts.get(run.run_id);
+    const summary = series.get(run.run_id);
+    if (summary)
+      answers.push(
+        `${run.run_id}${faultTimeWords(run)}:\n`,
+        ...seriesSentences(summary).map((line) => `  ${line}\n`),
+      );
+    if (!impact) continue;
+    const since = run.inject_at_s === null ? '' : `, after the fault at ${run.inject_at_s} s (as stated)`;
+    const [whole, ...others] = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
+    const ofWindows = (windows.get(run.run_id) ?? []).map(
+      (one) =>
+        `${windowWords(one)}: ${commaList(withThreshold(runDisruptionWords(one)) ?? NOT_MEASURED, sicknessWords(one))}`,
+    );
+    const sentences = [
+      ...ofWindows,
+      ...(whole ? [`${ofWindows.length > 0 ? 'in all: ' : ''}${whole}`] : []),
+      ...others,
+    ];
+    answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
+  }
+  if (series.size > 0) answers.push(`${SERIES_NOTE}\n`);
+  else if (await hasTotals(data))
+    answers.push(
+      `${capitalize(NOT_MEASURED)}, because only totals are known: outage, failover time, lost writes, consistency.\n`,
+    );
+  return answers.join('');
+}
+
+const faultTimeWords = ({ inject_at_s }: Row<'runs'>): string =>
+  inject_at_s === null ? '' : `, with the fault at ${inject_at_s} s (as stated)`;
+
+const isTold = (name: MeasureName) => !MEASURES[name].isDetail;
+
+function sentencesOf(run: Row<'runs'>, impact: RunImpact, error: string | undefined): string[] {
+  const readings = (names: readonly MeasureName[]) =>
+    names.filter(isTold).flatMap((name) => costReading(impact, name) ?? []);
+  const outage = outageMeasureOf([impact]);
+  // lost writes are told with the verdict
+  const counts = readings(COUNTS.filter((name) => name !== 'lost_writes')).filter(({ value }) => value > 0);
+  const unmeasured = MEASURE_NAMES.filter((name) => isTold(name) && impact[name] === null).flatMap((name) => {
+    const { text, advice } = MEASURES[name].missing(run);
+    return text === NOT_MEASURED ? `${MEASURES[name].label}${advice ? ` (${advice})` : ''}` : [];
+  });
+  const returned = returnWords(impact);
+  const missing = commaList(...unmeasured, run.consistency === null && 'consistency');
+  return [
+    withThreshold(runOutageWords(impact)),
+    sicknessWords(impact),
+    isNotBack(impact) && (stillWorseWords(impact) ?? whyNotShownBack(impact)),
+    slowerWords(impact),
+    returned && `the return of its node: ${returned}`,
+    commaList(...readings(TIMES.filter((name) => name !== outage)).map((one) => labelledText(one))),
+    ...counts.map(phraseOf),
+    error && `most common error, ${error}`,
+    commaList(run.consistency && `consistency: ${run.consistency}`, lostWritesWords([impact])),
+    missing && `${NOT_MEASURED}: ${missing}`,
+  ].flatMap((sentence) => sentence || []);
+}

@@ -1,0 +1,68 @@
+// How outputs word the results of an imported time series.
+
+import { capitalize } from '../common/capitalize.js';
+import { number } from '../common/quantities.js';
+import type { SeriesSummary } from '../results/runs/series-summary.js';
+import type { SeriesSummaryRow } from '../results/series/summary-table.js';
+import { NOT_MEASURED } from './measures.js';
+import { commaList } from './phrases.js';
+import { numberText, type Unit } from './units.js';
+
+export const SERIES_NOTE = `A time series has no single requests, so partial outages, failover time, lost writes and consistency are ${NOT_MEASURED}.`;
+
+export function seriesSentences({ kinds, worst }: SeriesSummary): string[] {
+  const sentences = kinds.flatMap((row) => [throughputWords(row), gapWords(row)]);
+  const missingS = Math.max(...kinds.map(({ missing_s }) => missing_s));
+  if (missingS > 0)
+    sentences.push(`rows are missing for ${seriesTime(missingS, worst)}, which does not count as zero`);
+  return sentences.map((sentence) => `${capitalize(sentence)}.`);
+}
+
+const throughputOf = ({ kind }: SeriesSummaryRow): string =>
+  kind === 'request' ? 'throughput' : `${kind} throughput`;
+
+function throughputWords(row: SeriesSummaryRow): string {
+  const rate = (perS: number | null): string => (perS === null ? NOT_MEASURED : `${number(perS)}/s`);
+  if (row.fault_s === null) return `mean ${throughputOf(row)}: ${rate(row.throughput_per_s)}`;
+  const phases = commaList(
+    `${rate(row.before_per_s)} before the fault`,
+    `${rate(row.during_per_s)} during it`,
+    row.after_per_s !== null && `${rate(row.after_per_s)} after it`,
+  );
+  return `${throughputOf(row)}: ${phases}`;
+}
+
+/** @param limitS a gap above it gets as many decimals as it takes to show that */
+export function gapWords(row: SeriesSummaryRow, limitS?: number): string {
+  if (row.longest_gap_s === null) return 'the series ends before the fault';
+  const precision = `(in steps of ${stepText(row)})`;
+  const since = row.fault_s === null ? '' : ' from the fault on';
+  if (row.gap_start_s === null)
+    return `no reported interval${since} has zero ${throughputOf(row)} ${precision}`;
+  return commaList(
+    `longest time at zero ${throughputOf(row)}: ${gapText(row, limitS)} ${precision}`,
+    `from ${seriesTime(row.gap_start_s, row)}`,
+    row.ends_at_zero && 'and the series ends at zero',
+  );
+}
+
+/** Such as `6 s` or `≥ 1.6 s`. */
+export function gapText(row: SeriesSummaryRow, limitS?: number): string {
+  const { longest_gap_s: value, is_lower_bound: isBound } = row;
+  if (value === null || (value === 0 && isBound)) return 'unknown';
+  // without the nanosecond, a bound of 0.29 would be rounded down to 0.28
+  const amount = { value: isBound ? value + 1e-9 : value, isBound };
+  return `${numberText(unitOfStep(row), amount, limitS ?? (value > 0 ? 0 : undefined))} s`;
+}
+
+export const stepText = ({ step_s }: SeriesSummaryRow): string => `${number(step_s)} s`;
+
+export function seriesTime(seconds: number, row: SeriesSummaryRow): string {
+  return `${numberText(unitOfStep(row), { value: seconds, isBound: false })} s`;
+}
+
+/** Times have as many decimals as the step. */
+function unitOfStep({ step_s }: SeriesSummaryRow): Unit {
+  const [, fraction = ''] = String(Number(step_s.toPrecision(2))).split('.');
+  return { symbol: 's', decimals: () => fraction.length };
+}

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { withDataset } from '../../open/dataset.js';
+import { allRuns } from '../../results/runs/run.js';
+import { describeMachines } from './machines.js';
+import { describeSystems } from './systems.js';
+import type { Run } from './values.js';
+import { describeWorkloads } from './workloads.js';
+
+const studyRuns = await withDataset(packagePath('data/shipped/study'), allRuns);
+const slicedRun = studyRuns.find((run) => run.workload === 'slices') ?? assert.fail();
+const runWith = (columns: Partial<Run>): Run => ({ ...slicedRun, ...columns });
+
+test('the crash runs of the included study have their own workload', () => {
+  const workloads = describeWorkloads(studyRuns);
+  assert.match(
+    workloads['Workload 1'] ?? '',
+    /workers; reads and writes measured separately; 10,000 keys, uniform distribution; 1,024-byte values$/,
+  );
+  assert.match(
+    workloads['Workload 2'] ?? '',
+    /\(leader crash\): open loop, 8 workers, 1,000 requests\/s; 97.5% reads, 2.5% writes; 10 keys/,
+  );
+});
+
+test.for(['read-mostly', { read: 19, write: 1 }])('a study with the mix %j is a mixed closed loop', (mix) => {
+  const client_settings = JSON.stringify({ mix, rate: '50%', keys: 500, zipf: 0.99, value_bytes: 100 });
+  assert.deepEqual(describeWorkloads([runWith({ workers: 64, client_settings })]), {
+    Workload:
+      'closed loop, 64 workers; 95% reads, 5% writes; 500 keys, Zipfian distribution (exponent 0.99); 100-byte values',
+  });
+});
+
+test('merged campaigns keep their own values, and an import gets no defaults', () => {
+  const runs = [
+    runWith({ campaign: 'a' }),
+    runWith({ campaign: 'b', node_settings: '{"count":5,"voters":5}' }),
+    runWith({ campaign: 'c', source: 'imported', workload: 'own', workers: null }),
+  ];
+  assert.equal(describeSystems(runs)['Nodes'], '3 (a); 5, voters: 5 (b); not recorded (c)');
+  assert.match(
+    describeWorkloads(runs)['Workload 2'] ?? '',
+    /^1 run of c .* workers not recorded; operation mix, keys and value size not recorded$/,
+  );
+});
+
+test('the controller is not described as the machine of remote nodes', () => {
+  const machine = describeMachines([runWith({ runtime: 'hosts' })], new Map());
+  assert.match(machine['Host'] ?? '', /the controller/);
+  assert.equal(machine['Swap'], 'not recorded');
+});

@@ -1,0 +1,69 @@
+import { naturalOrder } from '../../common/natural-order.js';
+import { number } from '../../common/quantities.js';
+import type { Queryable } from '../../results/core/query.js';
+import { seriesMeans } from '../../results/performance/series-means.js';
+import { seriesSummaryRows } from '../../results/runs/series-summary.js';
+import { seriesContents } from '../../results/runs/timeline-series.js';
+import { configurationLabel } from '../labels.js';
+import { plusMinus } from '../mean.js';
+import { gapText, seriesTime, stepText } from '../series.js';
+import type { CaptionedTable } from './formats.js';
+import type { FindingsRow, FindingsTable } from './table.js';
+
+const CAPTION =
+  'Time series: throughput per second before, during and after the fault, and the longest time at zero from the fault on. The step is its precision.';
+const BOUND_NOTE = '≥ marks a lower bound: the series ends at zero, or missing rows may hide a longer time.';
+const MISSING_NOTE = 'Missing rows count neither as zero nor in a mean.';
+const PERCENTILES_NOTE =
+  'Percentiles of intervals do not give those of a run. The figure timeline shows them.';
+
+export const seriesTable: FindingsTable = {
+  title: 'Throughput over time',
+  about: [CAPTION, BOUND_NOTE, MISSING_NOTE].join(' '),
+  rows: rowsOfRuns,
+};
+
+/** The tables of `summary`: each run, and the configurations that have several. */
+export async function seriesTables(data: Queryable): Promise<CaptionedTable[]> {
+  const all = await seriesSummaryRows(data);
+  const contents = [...(await seriesContents(data)).values()].flat();
+  const notes = [
+    all.some((row) => row.is_lower_bound && row.longest_gap_s) && BOUND_NOTE,
+    all.some(({ missing_s }) => missing_s > 0) && MISSING_NOTE,
+    contents.some(({ p50_ms, p95_ms, p99_ms }) => p50_ms || p95_ms || p99_ms) && PERCENTILES_NOTE,
+  ].filter((note) => note !== false);
+  return [{ name: 'series', caption: CAPTION, rows: await rowsOfRuns(data), notes }, await meansTable(data)];
+}
+
+async function rowsOfRuns(data: Queryable): Promise<FindingsRow[]> {
+  const rate = (perS: number | null): string | null => (perS === null ? null : number(perS));
+  const all = (await seriesSummaryRows(data)).toSorted((a, b) => naturalOrder(a.run_id, b.run_id));
+  return all.map((row) => ({
+    run: row.run_id,
+    type: `${row.kind}s`,
+    'whole run': row.fault_s === null ? rate(row.throughput_per_s) : null,
+    before: rate(row.before_per_s),
+    during: rate(row.during_per_s),
+    after: rate(row.after_per_s),
+    'at zero': gapText(row),
+    step: stepText(row),
+    missing: row.missing_s > 0 ? seriesTime(row.missing_s, row) : null,
+  }));
+}
+
+/** Without a fault time or a gap, the table of throughput has all that there is to say. */
+async function meansTable(data: Queryable): Promise<CaptionedTable> {
+  const means = (await seriesMeans(data)).filter(({ before, gap }) => before || gap?.value);
+  const rows = means.map(({ configuration, trials, before, during, gap }) => ({
+    configuration: configurationLabel(configuration),
+    type: `${configuration.kind}s`,
+    n: trials,
+    before: before && plusMinus(before),
+    during: during && plusMinus(during),
+    'at zero, s': gap && plusMinus(gap),
+    'lower bounds': trials - (gap?.trials ?? 0) || null,
+  }));
+  const caption =
+    'Time series: mean of n trials ± 95% confidence interval. Lower bounds are counted, and not averaged.';
+  return { name: 'series-means', caption, rows, notes: [] };
+}

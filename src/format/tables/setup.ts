@@ -1,0 +1,80 @@
+import { groupBy } from '../../common/group.js';
+import { naturalOrder } from '../../common/natural-order.js';
+import type { Row } from '../../dataset/schema.js';
+import { isOwnLoad, isStated } from '../../results/core/run-filters.js';
+import { performanceMeans } from '../../results/performance/summaries.js';
+import { conditionsByRun } from '../../results/runs/conditions.js';
+import { allRuns } from '../../results/runs/run.js';
+import { isStack } from '../../vocabulary/databases.js';
+import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../../vocabulary/flags.js';
+import { NOT_MEASURED } from '../measures.js';
+import { describeMachines } from '../setup/machines.js';
+import { describeSystems } from '../setup/systems.js';
+import { listNumbers, listValues, NOT_RECORDED } from '../setup/values.js';
+import { describeWorkloads } from '../setup/workloads.js';
+import type { FindingsTable } from './table.js';
+
+/** More lengths than this are told as a range. A run that ends once service is back has a length of its own. */
+const MAX_LENGTHS = 6;
+
+const lengthS = (run: Row<'runs'>): number =>
+  isOwnLoad(run) ? Number(run.duration_s.toPrecision(3)) : run.duration_s;
+
+/** The setup description of `dataset info`, the README and the report. If the runs differ, a row lists all values. */
+export const settingTable: FindingsTable = {
+  title: 'What was measured, and on what',
+  about:
+    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. If requests were left out to save space, their results had been computed before.',
+  rows: async (data) => {
+    const runs = (await allRuns(data)).filter(({ repeated: wasReplaced }) => !wasReplaced);
+    const distinct = (value: (run: Row<'runs'>) => string | number | null) =>
+      [...new Set(runs.map(value))]
+        .filter((one) => one !== null && one !== '')
+        .sort((a, b) => naturalOrder(String(a), String(b)))
+        .join('; ') || NOT_RECORDED;
+    const count = (predicate: (run: Row<'runs'>) => unknown) => runs.filter(predicate).length;
+    const meansByCampaign = groupBy(await performanceMeans(data), (mean) => mean.campaign);
+    const trialsByCampaign = new Map(
+      [...meansByCampaign].map(([campaign, means]) => [
+        campaign,
+        `${listNumbers(means.map(({ rows }) => rows.length))} per configuration`,
+      ]),
+    );
+    const measured = runs.filter(({ source }) => source === 'measured');
+    const lengths = runs.map(lengthS).filter((seconds) => seconds > 0); // totals may not tell theirs
+    // nobody watched the machine of an imported run
+    const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
+    return Object.entries({
+      Runs: runs.length,
+      'Not complete': count(({ status }) => status !== 'complete'),
+      'Fault not confirmed': ifMeasured(
+        count((run) => run.fault_confirmed === false && run.status !== 'failed'),
+      ),
+      ...(runs.some(isStated) && { 'Fault as stated': count(isStated) }),
+      [`Disturbed: other programs used over ${100 * MAX_OTHER_CPU_FRACTION} % of the CPU`]: ifMeasured(
+        count(isDisturbed),
+      ),
+      ...(measured.some((run) => isStack(run) && !isOwnLoad(run)) && {
+        [`The load fell over ${MAX_LOAD_LAG_MS} ms behind its schedule`]: count((run) =>
+          hasFlag(run, 'load_behind'),
+        ),
+      }),
+      Dates: distinct(({ started_at }) => started_at?.slice(0, 10) ?? null),
+      Campaign: distinct((run) => run.campaign),
+      ...describeSystems(runs),
+      ...describeWorkloads(runs),
+      Trials: listValues(runs, ({ campaign }) => trialsByCampaign.get(campaign)),
+      'Length of a run':
+        new Set(lengths).size > MAX_LENGTHS
+          ? `${Math.min(...lengths)} to ${Math.max(...lengths)} s`
+          : distinct((run) => (run.duration_s > 0 ? `${lengthS(run)} s` : null)),
+      ...describeMachines(runs, await conditionsByRun(data)),
+      'Origin of the runs': distinct(({ source }) => (source === 'measured' ? 'measured' : 'imported')),
+    }).map(([what, value]) => ({ what, value }));
+  },
+};
+
+/** Whether other programs used so much of the CPU during a run that they may have slowed it. */
+export function isDisturbed(run: Pick<Row<'runs'>, 'run_flags'>): boolean {
+  return hasFlag(run, 'other_cpu');
+}

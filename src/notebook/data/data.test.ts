@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { relative } from 'node:path';
+import { afterAll, test } from 'vitest';
+import { listDatasets } from '../../dataset/places.js';
+import { afterFile } from '../../tools/testing/after-file.js';
+import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
+import { openDataset } from './data.js';
+
+const { data: folder } = await madeUpDataset(afterFile);
+// the path in a notebook beside it
+const data = await openDataset(relative('.', folder));
+afterAll(() => data.close());
+
+test('listDatasets names the shipped datasets as openDataset takes them', () => {
+  const paths = listDatasets();
+  for (const path of ['data/faults', 'data/shipped/2022']) assert.ok(paths.includes(path), path);
+  assert.ok(!paths.includes('data/shipped'));
+});
+
+test('errors of a query name its columns and parameters', async () => {
+  await assertUserError(data.sql(' -- runs'), /the query is empty/);
+  const sql = 'select run_id from runs where run_id = $run';
+  await assertUserError(data.sql(sql, { rnu: 'a' }), /unknown parameter: rnu \(did you mean run\?\)/);
+  await assertUserError(data.sql('select run_id from runs where run_id = ?', { run: 'a' }), /pass an array/);
+  assert.deepEqual(await data.sql(sql, { run: 'a' }), []);
+});
+
+test('the table of requests has times in seconds beside nanoseconds, as a packed dataset', async () => {
+  const rows = await data.sql(`
+    select count(*) > 0 as some, max(abs(done_ns - due_ns - latency_ms * 1e6)) < 1 as alike,
+      bool_and(due_s >= 0 and sent_s >= due_s) as timed
+    from requests`);
+  assert.deepEqual(rows, [{ some: true, alike: true, timed: true }]);
+});
+
+test('an error for a figure without single runs lists the figures that have them', async () => {
+  await assertUserError(data.figure('errors', { run: 'a' }), /every-request.*\n.*npm run explore/);
+});
+
+test('an error for a missing dataset says where it was searched', async () => {
+  await assertUserError(
+    openDataset('./mine'),
+    /^no dataset in .*\/mine, nor .*\n.*ingest.*\nThere are: data\//,
+  );
+});

@@ -1,0 +1,53 @@
+import { UserError } from '../../common/errors.js';
+
+const MAX_LINES = 3;
+
+/** Describes an error in at most three lines. Unless it is a `UserError`, the last line quotes the code that failed. */
+export function shortError(error: unknown, script = '', locals: Record<string, unknown> = {}): string {
+  if (!(error instanceof Error)) return String(error);
+  const { name, message } = error;
+  if (error instanceof UserError) {
+    const lines = linesOf(message);
+    // keeps the last line of a long message, because it says what to do
+    const keptLines = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), lines.at(-1)] : lines;
+    return keptLines.join('\n');
+  }
+  const lines = linesOf(message ? `${name}: ${message}` : name);
+  const line = failingLine(script, error.stack);
+  const promise = line?.match(/(?<!await )\b\w+/g)?.find((one) => locals[one] instanceof Promise);
+  if (promise) lines.splice(1, Infinity, `${promise} is ${AWAIT_HINT}`);
+  return (line ? [...lines.slice(0, MAX_LINES - 1), `at: ${line}`] : lines.slice(0, MAX_LINES)).join('\n');
+}
+
+/** Keeps the first line of each compiler error, for up to three errors. A single error also keeps its last line, the most specific. */
+export function shortDiagnostics(texts: readonly string[]): string {
+  const lines = [...new Set(texts.map(explainMissingAwait).flatMap(linesOf))];
+  if (lines.length <= MAX_LINES) return lines.join('\n');
+  const firstLines = lines.filter((line, i) => positionIn(line) !== positionIn(lines[i - 1] ?? ''));
+  return (firstLines.length === 1 ? [lines[0], lines.at(-1)] : firstLines.slice(0, MAX_LINES)).join('\n');
+}
+
+/** Explains a missing `await`. The compiler's own error speaks only of types. */
+function explainMissingAwait(text: string): string {
+  return / [Tt]ype 'Promise</.test(text) ? `${positionIn(text)} - ${AWAIT_HINT}` : text;
+}
+
+const AWAIT_HINT = 'a Promise, not yet its value: write (await …)';
+
+/** Returns `3:14` for the compiler's error `3:14 - Cannot find name`, and an empty text for a line without a position. */
+function positionIn(line: string): string {
+  return /^(\S*\d+:\d+) - /.exec(line)?.[1] ?? '';
+}
+
+function linesOf(text: string): string[] {
+  return text.split('\n').filter((line) => line.trim() !== '');
+}
+
+/** Returns the line at which a cell failed. In a stack trace, each cell is called `evalmachine.<anonymous>`. */
+function failingLine(script: string, stack = ''): string | undefined {
+  const lines = script.split('\n');
+  // takes the outermost frame, which is always in this cell. Frames of functions from earlier cells have the same file name
+  const frames = [...stack.matchAll(/evalmachine\.<anonymous>:(\d+):\d+/g)].map(([, line]) => Number(line));
+  const compiled = lines[(frames.findLast((line) => line <= lines.length) ?? 0) - 1];
+  return compiled?.replace(/\bexports\.(tsLastExpr\d* = )?/g, '').trim();
+}

@@ -1,0 +1,174 @@
+/** The numbers behind the options `interval`, `points` and `baseline` of a plot. They are computed as those of the figures are. */
+
+import { UserError, unknownName } from '../../common/errors.js';
+import { isMissing } from '../../frames/values.js';
+import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../../results/core/interval.js';
+import { type BlockValue, ratioOfMeans } from '../../results/performance/ratio.js';
+import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
+import type { Columns, DataRow } from '../data/rows.js';
+import { columnTitle } from './column-titles.js';
+import { type DrawnRows, drawnRows } from './drawn-rows.js';
+import { numberOf, spreadFields } from './encoding.js';
+import { outOf } from './notes.js';
+import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions } from './options.js';
+import { valueAxisOf } from './panel.js';
+
+type Options = PlotOptions<DataRow>;
+
+const needsMean = (options: Options) =>
+  (Boolean(options.interval) && !hasIntervalColumns(options)) || options.baseline !== undefined;
+const needsAggregate = (options: Options) =>
+  needsMean(options) || (options.points && options.mark !== 'boxplot');
+
+/** Gives the axis of values the aggregate `mean`, if an option needs one and no axis has any. */
+export async function impliedMean(columns: Columns, options: Options): Promise<Options> {
+  if (!needsAggregate(options)) return options;
+  const aggregates = AXES.flatMap((axis) => channelOptions(options[axis]).aggregate ?? []);
+  const other = aggregates.find((one) => one !== 'mean');
+  if (other && needsMean(options))
+    throw new UserError(`"interval" and "baseline" are for a mean, not a ${other}: use aggregate: 'mean'`);
+  if (aggregates.includes('count')) throw new UserError('a count has no single values: leave out "points"');
+  if (aggregates.length > 0) return options;
+  const axis = valueAxisOf(await drawnRows(columns, options));
+  if (axis) return { ...options, [axis]: { ...channelOptions(options[axis]), aggregate: 'mean' } };
+  // a column without values has no type, and gives an empty plot
+  const isEmpty = (name: 'x' | 'y') =>
+    columns.get(channelOptions(options[name]).field ?? '')?.every(isMissing);
+  if (AXES.some(isEmpty)) return options;
+  throw new UserError(
+    '"interval", "points" and "baseline" need an axis of numbers, but x and y have names or bins',
+  );
+}
+
+/** Adds the interval and the single values of each aggregate, and divides all by the baseline. */
+export function withSpread(rows: DrawnRows, columns: Columns, options: Options): DrawnRows {
+  if (!needsAggregate(options)) return rows;
+  const result = { ...rows, values: rows.values.map((row) => ({ ...row })) };
+  const baselines = options.baseline === undefined ? [] : baselinesOf(rows, options);
+  for (const axis of AXES.filter((one) => rows[one].aggregate)) {
+    const { field: source = '', title, reference = 1 } = channelOptions(options[axis]);
+    const { field } = rows[axis];
+    const fields = spreadFields(field);
+    const samples = rows.groups.map((group) => valuesWithBlocks(columns, source, group));
+    const estimateOf = samples.flat().some(({ value }) => value < 0) ? unclippedMean : meanEstimate;
+    for (const [i, row] of result.values.entries()) {
+      const own = samples[i] ?? [];
+      const baseline = samples[baselines[i] ?? -1];
+      const divisor = baseline ? meanOf(numbersOf(baseline)) : 1;
+      if (!(divisor > 0))
+        throw new UserError(
+          `the baseline ${options.baseline} has no ${field} above 0, so there are no ratios`,
+        );
+      if (options.points)
+        row[fields.singles] = own.map(({ value }) => (Number.isFinite(value) ? value / divisor : null));
+      if ([i, baselines[i] ?? i].some((mark) => isUnbounded(columns, source, rows.groups[mark] ?? []))) {
+        row[field] = null;
+        continue;
+      }
+      if (numbersOf(own).length === 0) continue;
+      const { value, low, high } = baseline ? shareOf(own, baseline) : estimateOf(numbersOf(own));
+      if (baseline) row[field] = value;
+      if (options.interval) Object.assign(row, { [fields.low]: low, [fields.high]: high });
+    }
+    if (options.baseline === undefined) continue;
+    const withoutUnit = columnTitle(source)?.replace(/ \(.*/, '') ?? source;
+    const shareTitle = title === undefined ? `${withoutUnit}, relative to ${options.baseline}` : title;
+    result[axis] = {
+      ...rows[axis],
+      title: shareTitle,
+      reference,
+      ratioUnit: source.endsWith('_ms') ? '×' : '%',
+    };
+  }
+  return result;
+}
+
+function valuesWithBlocks(columns: Columns, field: string, rows: readonly number[]): BlockValue[] {
+  const [values = [], blocks = []] = [columns.get(field), columns.get('block_id') ?? columns.get('block')];
+  return rows.map((row) => ({ value: numberOf(values[row]), block: String(blocks[row]) }));
+}
+
+/** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */
+function isUnbounded(columns: Columns, field: string, group: readonly number[]): boolean {
+  if (field !== 'p50_ms' && field !== 'p99_ms') return false;
+  const rows = group.map((row) =>
+    eachStatistic((name) => {
+      const value = numberOf(columns.get(name)?.[row]);
+      return Number.isFinite(value) ? value : null;
+    }),
+  );
+  return countUnbounded({ rows }, field) > 0;
+}
+
+/** Reports the rows that an aggregate leaves out because they have no value. */
+function gapNotes(groups: DrawnRows['groups'], columns: Columns, options: Options): string[] {
+  return AXES.map((axis) => channelOptions(options[axis])).flatMap(({ field, aggregate }) => {
+    if (!field || !aggregate || aggregate === 'count') return [];
+    const unbounded = needsAggregate(options)
+      ? groups.filter((rows) => isUnbounded(columns, field, rows))
+      : [];
+    const gaps = groups.map((rows) => {
+      const known = numbersOf(valuesWithBlocks(columns, field, rows)).length;
+      return known > 0 && !unbounded.includes(rows) ? rows.length - known : 0;
+    });
+    return [
+      unbounded.length > 0 && `No ${aggregate} where ${field} falls on failed requests in a trial.`,
+      sumOf(gaps) > 0 &&
+        `Left out of the ${aggregate}: ${outOf(sumOf(gaps), groups.flat().length)} rows without ${field}.`,
+    ].filter((note) => note !== false);
+  });
+}
+
+const present = (sample: readonly BlockValue[]) => sample.filter(({ value }) => Number.isFinite(value));
+const numbersOf = (sample: readonly BlockValue[]) => present(sample).map(({ value }) => value);
+
+function shareOf(own: readonly BlockValue[], baseline: readonly BlockValue[]): Omit<Estimate, 'trials'> {
+  return own === baseline
+    ? { value: 1, low: null, high: null }
+    : ratioOfMeans(present(own), present(baseline));
+}
+
+/** Returns, for each mark, the position of its baseline among the marks. */
+function baselinesOf({ values, x, y, color }: DrawnRows, options: Options): number[] {
+  const shown = [x, y, color].flatMap((channel) => (channel && !channel.aggregate ? channel.field : []));
+  const keys = [...shown, ...facetsOf(options), options.order ?? ''].filter((key) =>
+    values.some((row) => key in row),
+  );
+  const name = String(options.baseline);
+  const field = keys.find((key) => values.some((row) => String(row[key]) === name));
+  if (field === undefined)
+    throw unknownName('baseline', name, [
+      ...new Set(keys.flatMap((key) => values.map((row) => String(row[key])))),
+    ]);
+  const baselines = values.filter((row) => String(row[field]) === name);
+  const others = values.filter((row) => String(row[field]) !== name);
+  // a baseline with a colour or panel of its own, such as the role `none`, serves all colours or panels
+  const shared = keys.filter((key) => others.some((row) => baselines.some((one) => one[key] === row[key])));
+  return values.map((row, i) => {
+    if (baselines.includes(row)) return i;
+    const [match, ...more] = baselines.filter((one) => shared.every((key) => one[key] === row[key]));
+    if (match && more.length === 0) return values.indexOf(match);
+    const mark = keys.map((key) => `${key} = ${row[key]}`).join(', ');
+    throw new UserError(
+      `there is ${match ? 'more than one' : 'no'} baseline ${name} for ${mark}\nChoose the rows so that each colour and panel has one`,
+    );
+  });
+}
+
+/** Tells of means without an interval, and of those over rows of `performance` that are no trials of the same thing. */
+export function meanNotes({ groups }: DrawnRows, columns: Columns, options: Options): string[] {
+  const gaps = gapNotes(groups, columns, options);
+  if (!needsMean(options)) return gaps;
+  const differs = (field: string) =>
+    groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
+  const mixed = ['setting', 'kind', 'metric'].filter(differs);
+  const averaged = AXES.map((axis) => channelOptions(options[axis])).filter(({ aggregate }) => aggregate);
+  const isSingle = (rows: readonly number[]) =>
+    averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, rows)).length === 1);
+  const single = options.interval ? groups.filter(isSingle).length : 0;
+  return [
+    ...gaps,
+    ...(mixed.length > 0 ? [`Some means mix rows that differ in ${mixed.join(' and ')}.`] : []),
+    ...(single > 0 ? [`No interval: ${single} of ${groups.length} means are of one value.`] : []),
+  ];
+}

@@ -1,0 +1,59 @@
+/** The notes below a plot, which tell of values that cannot be seen. */
+import { groupBy } from '../../common/group.js';
+import type { Columns, DataRow } from '../data/rows.js';
+import type { DrawnRows } from './drawn-rows.js';
+import { numberOf, type PlotChannel, typeOf } from './encoding.js';
+import { channelOptions, type PlotOptions } from './options.js';
+
+export const outOf = (part: number, all: number) =>
+  `${part.toLocaleString('en')} of ${all.toLocaleString('en')}`;
+
+/** Vega leaves out a row without a number or a time. A missing name is drawn, as `null`. */
+export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, rows: DrawnRows): string[] {
+  const notes = (['x', 'y', 'color'] as const).flatMap((name) => {
+    const channel = rows[name];
+    if (name === 'y' && options.mark === 'ecdf') return [];
+    if (!channel || typeOf(channel, rows.values) === 'nominal') return [];
+    const { field = '' } = channelOptions(options[name]!);
+    const column = channel.aggregate ? rows.values.map((row) => row[channel.field]) : columns.get(field)!;
+    const count = column.filter((value) => !Number.isFinite(numberOf(value ?? null))).length;
+    const lack = channel.aggregate
+      ? `groups without a ${channel.field}`
+      : `rows without a value for ${field}`;
+    return count === 0 ? [] : `Not drawn: ${outOf(count, column.length)} ${lack}.`;
+  });
+  return [...new Set(notes)];
+}
+
+export function cutOffNotes({ values, x, y }: DrawnRows, { mark }: PlotOptions<DataRow>): string[] {
+  // a line is seen to go on beyond the part of x that was chosen
+  const shown = mark === 'line' && !x.aggregate ? values.filter((row) => !isCutOff(x, row)) : values;
+  const count = shown.filter((row) => isCutOff(x, row) || isCutOff(y, row)).length;
+  return count === 0 || mark === 'ecdf' ? [] : [`Beyond the axes: ${outOf(count, shown.length)} values.`];
+}
+
+export function isCutOff({ field, domain }: PlotChannel, row: DataRow): boolean {
+  return domain !== undefined && (numberOf(row[field]) < domain[0] || numberOf(row[field]) > domain[1]);
+}
+
+/** Groups the rows that are equal in these fields. */
+export function equalIn(values: readonly DataRow[], fields: readonly string[]): DataRow[][] {
+  return [...groupBy(values, (row) => JSON.stringify(fields.map((field) => row[field]))).values()];
+}
+
+/** Returns the rows that lie exactly below a row with another colour. `place` names the fields of both axes and the facets. */
+export function coveredRows(
+  values: readonly DataRow[],
+  place: readonly string[],
+  color?: PlotChannel,
+): DataRow[] {
+  if (!color) return [];
+  const present = values.filter((row) => place.every((field) => row[field] !== null));
+  return equalIn(present, place).flatMap((rows) =>
+    rows.filter((row) => row[color.field] !== rows.at(-1)![color.field]),
+  );
+}
+
+export function coveredNote(count: number, all: number): string {
+  return `Hidden behind another colour: ${outOf(count, all)} values.`;
+}

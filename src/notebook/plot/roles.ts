@@ -1,0 +1,33 @@
+import type { DataRow } from '../data/rows.js';
+import type { DrawnRows } from './drawn-rows.js';
+import { distinctValues } from './encoding.js';
+import { channelOptions, type PlotOptions } from './options.js';
+
+type Options = PlotOptions<DataRow>;
+
+const ROLE_COLOURS = new Map([
+  ['leader', { light: '$leader', dark: '$second' }],
+  ['follower', { light: '$measured', dark: '$strong' }],
+  ['none', { light: '$ended', dark: '$muted' }],
+]);
+const OTHER_COLOURS = { light: '$node', dark: '$third' };
+
+/** Gives the leader and the follower the colours that they have in the figures. */
+export function withRoleColours(rows: DrawnRows, options: Options): { rows: DrawnRows; options: Options } {
+  const { color, values } = rows;
+  if (!color || options.palette) return { rows, options };
+  const names = color.names ?? distinctValues(color.field, values);
+  const roles = names.map((name) => roleOf(name, options));
+  // with intervals or points, bars are translucent, which makes the dark colours light
+  const shade = options.mark === 'bar' && !options.interval && !options.points ? 'light' : 'dark';
+  const palette = roles.map((role) => (ROLE_COLOURS.get(role) ?? OTHER_COLOURS)[shade]);
+  const showsRoles = roles.includes('leader') || roles.includes('follower');
+  if (!showsRoles || new Set(palette).size < names.length) return { rows, options };
+  return { rows: { ...rows, color: { ...color, names } }, options: { ...options, palette } };
+}
+
+function roleOf(name: unknown, options: Options): string {
+  const { rename = {} } = channelOptions(options.color);
+  const original = Object.keys(rename).find((key) => rename[key] === name) ?? String(name);
+  return original.toLowerCase().replace(/s$/, '');
+}

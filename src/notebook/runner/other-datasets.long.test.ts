@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { openClientDataset } from '../../tools/testing/open-client.js';
+import { type SyntheticOptions, writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
+import type { Notebook } from './ipynb.js';
+import { chooseNotebooks, runNotebook } from './run.js';
+
+test('every notebook runs on a dataset with several trials of each configuration', async (context) => {
+  await runAll(context, { operations: 20_000 });
+});
+
+test('every notebook runs on single trials, which have no intervals', async (context) => {
+  await runAll(context, { operations: 5_000, keep: (plan) => plan.trial === 1 });
+});
+
+test('every notebook runs on a campaign with the client', async (context) => {
+  await runOn((await openClientDataset(context)).folder);
+});
+
+test('a table of totals is drawn by every notebook that needs no requests', async (context) => {
+  const path = join(temporaryFolder(context), 'results.csv');
+  const lines = [
+    'fault,role,threads,ops_per_sec,avg_latency_us',
+    'none,,1,900,1100',
+    'none,,8,4400,1800',
+    'crash,leader,8,2300,3400',
+    'crash,follower,8,4000,2000',
+  ];
+  writeFileSync(path, `${lines.join('\n')}\n`);
+  const withPlots = (await runOn(path)).filter(({ text }) => text.includes('image/png'));
+  assert.deepEqual(
+    withPlots.map(({ name }) => name.slice(0, 2)),
+    ['00', '01', '02', '03', '04', '06'],
+  );
+});
+
+test('a section without data says so', async (context) => {
+  const keep = (plan: { scenario: string; trial: number }) =>
+    plan.scenario === 'baseline' && plan.trial === 1;
+  const notebooks = await runAll(context, { operations: 5_000, keep });
+  assert.match(notebooks.find(({ name }) => name.startsWith('05'))!.text, /left out, since this dataset has/);
+});
+
+test('two runs have the same outputs', async (context) => {
+  const dataset = await madeUp(context, { operations: 20_000 });
+  const [path] = chooseNotebooks(['01']);
+  const [first, second] = [await runNotebook(path!, { dataset }), await runNotebook(path!, { dataset })];
+  assert.deepEqual(first.notebook, second.notebook);
+  assert.ok(JSON.stringify(first.notebook).includes('image/png'));
+});
+
+/** Runs all notebooks on a made-up dataset, and returns them with their outputs. */
+async function runAll(
+  context: TestContext,
+  options: SyntheticOptions,
+): Promise<{ name: string; text: string }[]> {
+  return runOn(await madeUp(context, options));
+}
+
+async function runOn(dataset: string): Promise<{ name: string; text: string }[]> {
+  const done: { name: string; text: string }[] = [];
+  for (const path of chooseNotebooks([])) {
+    const { name, problem, notebook } = await runNotebook(path, { dataset });
+    assert.equal(problem, undefined, `${name}: ${problem}`);
+    assert.deepEqual(sentences(notebook!).filter(isBroken), [], name);
+    done.push({ name, text: JSON.stringify(notebook) });
+  }
+  return done;
+}
+
+/** The sentences that `say` displayed. */
+function sentences({ cells }: Notebook): string[] {
+  return cells
+    .flatMap(({ outputs }) => outputs ?? [])
+    .flatMap((output) =>
+      'data' in output && output.data['text/markdown'] ? [output.data['text/plain']] : [],
+    )
+    .map((text) => [text].flat().join(''));
+}
+
+/** Whether a sentence has a wrong plural, a range of one value, or a gap. */
+function isBroken(sentence: string): boolean {
+  return [
+    /(?<![\d.,])1 (runs|trials|workers|files|lines|ways|scenarios|operations|reads|writes|configurations|ratios)\b/,
+    /(?<![\d.,])([\d.,]*\d) (to|and) \1(?![\d.,])/,
+    /NaN|undefined|null|Infinity|\[object/,
+    / {2}| [,.;:]|\b(of|in|from|run) (was|were|is|are|,)/,
+  ].some((sign) => sign.test(sentence));
+}
+
+async function madeUp(context: TestContext, options: SyntheticOptions): Promise<string> {
+  const dataset = temporaryFolder(context);
+  await writeSyntheticDataset(dataset, options);
+  return dataset;
+}

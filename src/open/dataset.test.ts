@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import type { Row } from '../dataset/schema.js';
+import { verify } from '../sharing/verify/verify.js';
+import { ingestInto, madeUpDataset } from '../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
+import { openDataset, withDataset } from './dataset.js';
+
+test('whole numbers are numbers, nanoseconds are bigint, and queries take parameters', async (context) => {
+  const { data } = await madeUpDataset(context);
+  const dataset = await openDataset(data);
+  context.onTestFinished(() => dataset.close());
+  const [row] = await dataset.query(
+    `select count(*) as n, sum(latency_ns) as total_ns, sum(seq) as big, max(latency_ns) / 1e6 as most_ms, [1, 2] as list, null as nothing
+     from operations where run_id = $run and op = 'exec'`,
+    { run: 'baseline-1' },
+  );
+  assert.deepEqual(row, {
+    n: 8,
+    total_ns: 6_000_006n,
+    big: 13,
+    most_ms: 1.000002,
+    list: [1, 2],
+    nothing: null,
+  });
+  assert.deepEqual(await dataset.query('select ?::integer as a', [7]), [{ a: 7 }]);
+  const none = await dataset.query('select * from runs where run_id = $run', { run: "x' or true --" });
+  assert.deepEqual(none, []);
+  const [run] = await dataset.query<Row<'runs'>>(`select * from runs where run_id = 'large-1'`);
+  assert.equal(run?.status_reason, 'a "doubt", or two');
+});
+
+test('a closed dataset answers the running query, and refuses others', async (context) => {
+  const { data } = await madeUpDataset(context);
+  const dataset = await openDataset(data);
+  const answers = Promise.all(
+    [7, 11].map((by) =>
+      dataset.query('select count(*) as n from range(20_000_000) t(i) where i % $by = 0', { by }),
+    ),
+  );
+  dataset.close();
+  assert.deepEqual(await answers, [[{ n: 2_857_143 }], [{ n: 1_818_182 }]]);
+  await assert.rejects(dataset.query('select 1'), /was closed before this query/);
+  dataset.close();
+});
+
+test('a dataset without samples has an empty table of the right types', async (context) => {
+  const folder = temporaryFolder(context);
+  writeCapture(join(folder, 'in/a'), { samples: readFileSync(sampleHeader(folder), 'utf8') });
+  await ingestInto(folder, join(folder, 'data'));
+  assert.equal(existsSync(join(folder, 'data/samples.parquet')), false);
+  const dataset = await openDataset(join(folder, 'data'));
+  const [types] = await dataset.query('select count(*) as n, typeof(max(cpu_ns)) as t from samples');
+  dataset.close();
+  assert.deepEqual(types, { n: 0, t: 'BIGINT' });
+  assert.deepEqual(await verify(join(folder, 'data')), []);
+});
+
+function sampleHeader(folder: string): string {
+  writeCapture(join(folder, 'other'));
+  const path = join(folder, 'other/samples.csv');
+  writeFileSync(path, `${readFileSync(path, 'utf8').split('\n')[0]}\n`);
+  return path;
+}
+
+test('a query only reads the results that it names', async (context) => {
+  const { data } = await madeUpDataset(context);
+  writeFileSync(join(data, 'results/seconds.parquet'), 'damaged');
+  const dataset = await openDataset(data);
+  context.onTestFinished(() => dataset.close());
+  assert.deepEqual(
+    await dataset.query(`select sum(n) as n from OUTCOMES where run_id = 'baseline-1' and op = 'exec'`),
+    [{ n: 8 }],
+  );
+  await assert.rejects(dataset.query('service'), /seconds\.parquet cannot be read/);
+});
+
+test('a table is found before any query has named it', async (context) => {
+  const { data } = await madeUpDataset(context);
+  const first = (sql: string, parameters?: string[]) =>
+    withDataset(data, (one) => one.query(sql, parameters));
+  await assert.rejects(first('from latencis'), /Did you mean "latencies"/);
+  assert.equal((await first('describe steady'))[0]!['column_name'], 'run_id');
+  assert.equal((await first('from query_table(?) limit 1', ['errors'])).length, 1);
+  const listed = await first('select table_name from information_schema.tables');
+  assert.ok(listed.some(({ table_name }) => table_name === 'timelines'));
+});

@@ -1,0 +1,97 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { createEstimates } from '../compat/estimates/create.js';
+import { declareFormerResults, FORMER_RESULTS } from '../compat/former-results.js';
+import { completedImpactSql, declareDisruptionOfSeconds } from '../compat/impact-1.js';
+import { declareCorrectedWindows, withCorrectedWindows } from '../compat/overrun-windows.js';
+import { defineResultsOfFormat1 } from '../compat/results-1.js';
+import { storedSql, TRANSLATED_VERSION, translatedSql } from '../compat/translated.js';
+import { type Catalog, hasRows, untilSuccess } from '../dataset/catalog.js';
+import { defineTable } from '../dataset/views.js';
+import { copiedRuns } from '../results/core/copies.js';
+import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
+import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
+import { RESULTS } from '../results/index.js';
+import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
+import { PERFORMANCE } from '../results/performance/table.js';
+import { withSilentSeconds } from '../results/seconds.js';
+import { createPerformance, createPerformanceSummary } from '../results/store/derived-tables.js';
+import { RESULT_TABLES } from '../results/store/tables.js';
+
+/** The full name finds all runs, even if a temporary table hides those of other databases. */
+const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
+  AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM run_totals)`;
+
+/** These count late requests. */
+const OF_LATENESS: readonly Result[] = [RESULTS.seconds, RESULTS.impact];
+
+/**
+ * Declares the results of a dataset. Their rows are stored, or computed from requests, or converted from the tables of older datasets.
+ * @param hasOwnLateness whether requests are late after another time than in the stored results
+ */
+export function declareStoredResults(
+  catalog: Catalog,
+  folder: string,
+  format: number,
+  hasOwnLateness = false,
+): void {
+  const { duck } = catalog;
+  for (const result of [...RESULT_TABLES, ...Object.values(FORMER_RESULTS)]) {
+    const view = `stored_${result.name}`;
+    catalog.declare(view, async (earlier) => {
+      const isDefined = format === 1 && (await defineResultsOfFormat1(earlier, folder, result, view));
+      if (!isDefined) await defineTable(duck, folder, result, view);
+    });
+  }
+  const isStored = ({ file }: Result) => format > 1 && existsSync(join(folder, file));
+  // older datasets store the tables of `FORMER_RESULTS` instead of those of `RESULTS`
+  const hasNewTables = isStored(RESULTS.service_levels);
+  const lacksRequests = untilSuccess(() => hasRows(catalog, RUNS_WITHOUT_REQUESTS));
+
+  const sourceOf = async (result: Result): Promise<string> => {
+    const { name, from, mayMixVersions } = result;
+    const isUpToDate = !(await hasRows(catalog, `stored_${name} WHERE NOT ${isCurrentSql(result)}`));
+    const stored = isUpToDate ? `FROM stored_${name}` : storedSql(result);
+    const [computed, translated] = [rowsSql(result), translatedSql(result)];
+    // Rows with `TRANSLATED_VERSION` came from an older format. They count as current, because they cannot be recomputed without requests.
+    const outdatedRows = `stored_${name} WHERE NOT ${isCurrentSql(result)} AND definition <> ${TRANSLATED_VERSION}`;
+    const isCurrent = isStored(result) && (isUpToDate || !(await hasRows(catalog, outdatedRows)));
+    // Runs with requests get freshly computed rows, and the other runs keep their stored rows.
+    if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
+      return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
+    if (result === RESULTS.impact && !isCurrent) return completedImpactSql(computed);
+    if (isCurrent || (isStored(result) && from === 'requests' && (await lacksRequests()))) return stored;
+    if (from === 'samples' || !(await lacksRequests())) return computed;
+    // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed
+    return format > 1 ? translated : `${translated} UNION ALL BY NAME ${computed}`;
+  };
+  for (const result of RESULT_TABLES) {
+    if (result === RESULTS.impact) declareDisruptionOfSeconds(catalog);
+    if (result === RESULTS.service_levels) declareCorrectedWindows(catalog, sourceOf);
+    catalog.declareView(result.name, async () => {
+      const sql = hasOwnLateness && OF_LATENESS.includes(result) ? rowsSql(result) : await sourceOf(result);
+      if (result === RESULTS.service_levels) return withCorrectedWindows(sql);
+      return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
+    });
+  }
+  declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
+  catalog.declare(PERFORMANCE.name, createPerformance);
+  catalog.declare(PERFORMANCE_SUMMARY.name, createPerformanceSummary);
+  if (hasOwnLateness) catalog.declare(ESTIMATES.name, createEstimates);
+  else declareEstimates(catalog, folder);
+}
+
+function declareEstimates(catalog: Catalog, folder: string): void {
+  catalog.declare('stored_estimates', ({ duck }) => defineTable(duck, folder, ESTIMATES, 'stored_estimates'));
+  catalog.declare(ESTIMATES.name, async (earlier) => {
+    const currentRows = `stored_estimates WHERE definition = ${ESTIMATES_VERSION}`;
+    // up to release 0.4.0, estimates rested on other rules for the impact, and counted copies as trials
+    const mayBeWrong =
+      (await hasRows(earlier, `stored_impact WHERE NOT ${isCurrentSql(RESULTS.impact)}`)) ||
+      (await copiedRuns(earlier)).size > 0 ||
+      (await hasRows(earlier, 'corrected_windows'));
+    if (!mayBeWrong && (await hasRows(earlier, currentRows)))
+      await earlier.query(`CREATE VIEW estimates AS FROM ${currentRows}`);
+    else await createEstimates(earlier);
+  });
+}

@@ -1,0 +1,28 @@
+import { FORMER_RESULTS } from '../compat/former-results.js';
+import { FAULT_LABELS } from '../dataset/fault-labels.js';
+import { PACKED_REQUESTS, REQUESTS } from '../dataset/requests.js';
+import type { TableDef } from '../dataset/schema.js';
+import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
+import { PERFORMANCE } from '../results/performance/table.js';
+import { SERIES_SUMMARY } from '../results/series/summary-table.js';
+import { CURRENT_TABLES } from '../results/store/tables.js';
+
+/** The tables that a dataset may have. `FORMER_RESULTS` are there for older programs to read. */
+export const ALL_TABLES: readonly TableDef[] = [...CURRENT_TABLES, ...Object.values(FORMER_RESULTS)];
+/** The tables that SQL can query. The first five have no file in a dataset. */
+export const QUERY_TABLES: readonly TableDef[] = [
+  PERFORMANCE,
+  PERFORMANCE_SUMMARY,
+  SERIES_SUMMARY,
+  REQUESTS,
+  FAULT_LABELS,
+  ...ALL_TABLES,
+];
+export const PACKED_TABLES: readonly TableDef[] = [
+  PERFORMANCE,
+  PERFORMANCE_SUMMARY,
+  SERIES_SUMMARY,
+  PACKED_REQUESTS,
+  FAULT_LABELS,
+  ...ALL_TABLES,
+];

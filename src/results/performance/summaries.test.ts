@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { countUnbounded, type Mean, ratioOf } from './summaries.js';
+import type { PerformanceRow } from './table.js';
+
+/** A trial with 1,000 requests a second, of which `failed` fail. It has no latency unless `known` gives one. */
+const trial = (failed: number, known: Partial<PerformanceRow> = {}) =>
+  ({
+    throughput_per_s: 1000 - failed,
+    failed_per_s: failed,
+    mean_ms: null,
+    p50_ms: null,
+    p99_ms: null,
+    ...known,
+  }) as PerformanceRow;
+
+test('a percentile that no trial has is unbounded where more requests failed than lie above it', () => {
+  const rows = [0, 10, 11, 500, 501].map((failed) => trial(failed));
+  assert.deepEqual(
+    (['mean_ms', 'p50_ms', 'p99_ms'] as const).map((statistic) => countUnbounded({ rows }, statistic)),
+    [0, 1, 3],
+  );
+});
+
+test('if another trial has the percentile, any failure explains why it is missing', () => {
+  const rows = [trial(5, { p99_ms: 3, mean_ms: 1 }), trial(1), trial(0)];
+  assert.deepEqual([countUnbounded({ rows }, 'p99_ms'), countUnbounded({ rows }, 'mean_ms')], [1, 0]);
+});
+
+/** A setting whose trials have these latencies. */
+const setting = (mean: number | null, ...latencies: (number | null)[]) =>
+  ({
+    means: { mean_ms: mean === null ? null : { value: mean } },
+    rows: latencies.map((mean_ms, block_id) => trial(0, { mean_ms, block_id })),
+  }) as Mean;
+
+test('a share leaves out the trials that lack the statistic, and needs both means', () => {
+  const [measured, unmeasured] = [setting(2, 2, 2), setting(null, null)];
+  assert.equal(ratioOf(setting(6, 4, null, 8), measured, 'mean_ms')?.value, 3);
+  assert.equal(ratioOf(unmeasured, measured, 'mean_ms'), null);
+  assert.equal(ratioOf(measured, unmeasured, 'mean_ms'), null);
+  assert.equal(ratioOf(measured, setting(0, 0), 'mean_ms'), null);
+});
