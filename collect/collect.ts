@@ -22,7 +22,7 @@ import { whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
 import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
 import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
-import { localMachine } from './observe/resources.js';
+import { localResources } from './observe/resources.js';
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
@@ -94,7 +94,7 @@ export async function collect(
       };
       const runOptions = {
         runtime,
-        machine: localMachine,
+        machine: localResources,
         retries,
         repeatDisturbed,
         halfWidths,

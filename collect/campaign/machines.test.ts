@@ -11,7 +11,7 @@ import type { FaultContext } from '../faults/parts/fault.js';
 import { clientSchema } from '../model/client-settings.js';
 import { nodeNamed } from '../model/node.js';
 import type { ReadFile } from '../observe/cgroup.js';
-import { localMachine } from '../observe/resources.js';
+import { localResources } from '../observe/resources.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';
@@ -111,7 +111,7 @@ test('CPU hogs run only on their target’s host', async () => {
 });
 
 test('the smallest host decides how much runs at a time', async () => {
-  const { cpus, freeMemoryBytes } = resourcesOf(localMachine, await factsOfHosts());
+  const { cpus, freeMemoryBytes } = resourcesOf(localResources, await factsOfHosts());
   assert.deepEqual([cpus, freeMemoryBytes()], [4, 6 * GIB]);
 });
 

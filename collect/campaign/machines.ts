@@ -7,7 +7,7 @@ import { CLIENT } from '../model/node.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts } from '../model/runtime.js';
 import { type OfSystem, systemOf } from '../model/system.js';
-import type { Machine } from '../observe/resources.js';
+import type { Resources } from '../observe/resources.js';
 import { neededCapabilities } from '../planning/capabilities.js';
 import { readHosts } from '../runtimes/hosts/hosts-file.js';
 import { OVERLAY_CAPABILITIES } from '../runtimes/hosts.js';
@@ -54,7 +54,7 @@ function usedMachines(
 }
 
 /** The smallest machine decides how many clusters run at a time. Captures are still written to the local disk. */
-export function resourcesOf(local: Machine, remoteMachines: readonly MachineFacts[]): Machine {
+export function resourcesOf(local: Resources, remoteMachines: readonly MachineFacts[]): Resources {
   if (remoteMachines.length === 0) return local;
   const leastFreeBytes = Math.min(...remoteMachines.map(({ freeMemoryBytes }) => freeMemoryBytes));
   // a leader or the client needs more than an even part, so each host must have room for half of a cluster

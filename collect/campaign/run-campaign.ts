@@ -11,7 +11,7 @@ import { losesAddress } from '../model/cluster.js';
 import { type Load, requestRateOf } from '../model/load.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
-import type { Machine } from '../observe/resources.js';
+import type { Resources } from '../observe/resources.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
 import { canEndCampaign, type Until } from '../planning/until.js';
 import type { Findings } from '../run/findings.js';
@@ -29,7 +29,7 @@ import { faultsOfStudy } from './study-columns.js';
 
 export interface CampaignRunOptions {
   runtime: Runtime;
-  machine: Machine;
+  machine: Resources;
   retries: number;
   repeatDisturbed?: boolean;
   /**

@@ -9,12 +9,18 @@ import { createRandom } from '../../src/common/random.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts, Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
-import { localMachine, type Machine } from '../observe/resources.js';
+import { localResources, type Resources } from '../observe/resources.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';
 import { writeCaptures } from '../study/capture.js';
-import { countClusters, type Study, settingsOf } from '../study/configurations.js';
+import { configurationsOf, countClusters, type Study } from '../study/configurations.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
-import { ClusterSlots, findUsualUse, makeTrial, slicedSettings, type TrialOptions } from '../study/trial.js';
+import {
+  ClusterSlots,
+  findNormalUsage,
+  interleavedConfigurations,
+  makeTrial,
+  type TrialOptions,
+} from '../study/trial.js';
 import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
 import { expectedDurationS, formatDuration, type Progress } from './progress.js';
@@ -27,7 +33,7 @@ const UNKNOWN_CLUSTER_MB = 1500;
 interface StudyRunOptions {
   readonly runtime: Runtime;
   /** Default: this one. */
-  readonly machine?: Machine;
+  readonly machine?: Resources;
   /** Default: none. */
   readonly remoteMachines?: readonly MachineFacts[];
   readonly retries: number;
@@ -37,7 +43,7 @@ interface StudyRunOptions {
 }
 
 interface Context extends StudyRunOptions {
-  readonly machine: Machine;
+  readonly machine: Resources;
   readonly campaign: Campaign;
   readonly study: Study;
   readonly folder: string;
@@ -68,7 +74,7 @@ export async function runStudy(
 ): Promise<void> {
   const { captures } = campaignPaths(folder);
   const context = {
-    machine: localMachine,
+    machine: localResources,
     ...options,
     campaign,
     study,
@@ -134,7 +140,9 @@ function chooseJobs(system: PlannedRun, { study, runtime, machine, progress }: C
         machine.freeMemoryBytes(),
       )
     : 1;
-  const clusters = countClusters(slicedSettings(settingsOf(systemOf(system), study, jobs), study));
+  const clusters = countClusters(
+    interleavedConfigurations(configurationsOf(systemOf(system), study, jobs), study),
+  );
   const whyOnlyOne = system.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
   if (jobs < clusters)
     progress.note(
@@ -204,7 +212,7 @@ async function makeAndStore(
       folder: ofClusters,
     };
     // all trials have the same limits, so that they are trials of one configuration
-    study.usual = { ...study.usual, [release]: study.usual?.[release] ?? (await findUsualUse(options)) };
+    study.usual = { ...study.usual, [release]: study.usual?.[release] ?? (await findNormalUsage(options)) };
     const jobs = context.jobs.get(release) ?? chooseJobs(system, context);
     context.jobs.set(release, jobs);
     stepStartMs = Date.now();

@@ -4,16 +4,16 @@ import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import type { KnownColumns } from '../study/capture.js';
-import { designOf, type Setting, settingsOf } from '../study/configurations.js';
+import { configurationsOf, designOf, type StudyConfiguration } from '../study/configurations.js';
 import { clientSettingsOf, type Design } from '../study/design.js';
-import type { Outcome } from '../study/measure-clusters.js';
+import type { MeasuredRun } from '../study/measure-clusters.js';
 import type { Campaign } from './campaign.js';
 import { machineColumns } from './machines.js';
 import { plannedColumns } from './planned-columns.js';
 
 /** Describes a trial of a setting as a run, whose fault lasts throughout. A trial of the study is a block. */
 export function studyColumns(
-  { setting, severity }: Outcome,
+  { setting, severity }: MeasuredRun,
   system: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
   campaign: Campaign,
   provenance: RuntimeProvenance,
@@ -40,12 +40,14 @@ export function studyColumns(
 export function faultsOfStudy({ study, runs }: Pick<Campaign, 'study' | 'runs'>): PlannedRun[] {
   if (!study) return [];
   return runs.flatMap((run) =>
-    settingsOf(systemOf(run), study).map((setting) => plannedRunOf(setting, null, run, designOf(study))),
+    configurationsOf(systemOf(run), study).map((setting) =>
+      plannedRunOf(setting, null, run, designOf(study)),
+    ),
   );
 }
 
 function plannedRunOf(
-  { name, scenario, workers, fault }: Setting,
+  { name, scenario, workers, fault }: StudyConfiguration,
   severity: number | null,
   { release, stack, trial }: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
   design: Design,

@@ -7,9 +7,15 @@ import { textTable } from '../../src/common/table.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import { systemOf } from '../model/system.js';
 import { describePlan } from '../planning/plan.js';
-import { countClusters, designOf, type Setting, type Study, settingsOf } from '../study/configurations.js';
+import {
+  configurationsOf,
+  countClusters,
+  designOf,
+  type Study,
+  type StudyConfiguration,
+} from '../study/configurations.js';
 import { formatFaultLevel } from '../study/fault-table.js';
-import { slicedSettings } from '../study/trial.js';
+import { interleavedConfigurations } from '../study/trial.js';
 import type { Campaign } from './campaign.js';
 import { expectedDurationS, formatDuration } from './progress.js';
 import { clustersThatFit, systemsOf } from './run-study.js';
@@ -47,8 +53,8 @@ export function describeCampaign(campaign: Campaign, freeBytes: number): string 
 function describeSystem(run: PlannedRun, study: Study, freeBytes: number): string {
   const system = systemOf(run);
   const { client, crash } = designOf(study);
-  const settings = settingsOf(system, study);
-  const loadOf = ({ turns }: Setting) =>
+  const settings = configurationsOf(system, study);
+  const loadOf = ({ turns }: StudyConfiguration) =>
     [turns.read > 0 && 'reads', turns.write > 0 && 'writes'].filter(Boolean).join(', ');
   const rows = settings.map((setting) => ({
     fault: setting.fault ? formatFaultLevel(setting.fault) : setting.name,
@@ -64,7 +70,7 @@ function describeSystem(run: PlannedRun, study: Study, freeBytes: number): strin
     load: crashLoad,
   });
   const clusterMB = estimateClusterMB(run, study);
-  const wanted = Math.max(1, countClusters(slicedSettings(settings, study)));
+  const wanted = Math.max(1, countClusters(interleavedConfigurations(settings, study)));
   const clusters = Math.min(wanted, clustersThatFit(clusterMB, freeBytes));
   return [
     `${system.label}${system.debian ? ` (${system.debian})` : ''}, ${counted(system.nodes.length, 'node')}:\n`,

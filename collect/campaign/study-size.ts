@@ -1,9 +1,9 @@
 // How much time and memory a study needs.
 
 import { type OfSystem, systemOf } from '../model/system.js';
-import { countClusters, designOf, type Study, settingsOf } from '../study/configurations.js';
+import { configurationsOf, countClusters, designOf, type Study } from '../study/configurations.js';
 import { clientSettingsOf } from '../study/design.js';
-import { plannedUnbrokenRuns, slicedSettings } from '../study/trial.js';
+import { interleavedConfigurations, plannedUnbrokenRuns } from '../study/trial.js';
 
 /** A first guess of the time to start, fill, warm up and save a cluster. A driver also needs Compose and new networks each time. */
 const CLUSTER_OVERHEAD_S = { builtIn: 9, driver: 20 };
@@ -20,8 +20,8 @@ export class TimeLeft {
     study: Study,
     private trialsLeft: number,
   ) {
-    const settings = settingsOf(systemOf(system), study);
-    const clusters = countClusters(slicedSettings(settings, study));
+    const settings = configurationsOf(systemOf(system), study);
+    const clusters = countClusters(interleavedConfigurations(settings, study));
     const overheadS = CLUSTER_OVERHEAD_S[system.stack ? 'driver' : 'builtIn'];
     this.stepsPerTrial = {
       interleaved: Math.min(1, clusters),

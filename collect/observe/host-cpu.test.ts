@@ -1,19 +1,27 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { hostCpu, otherCpuShare, TICK_NS } from './host-cpu.js';
+import { hostCpu, otherCpuFractionBetween, TICK_NS } from './host-cpu.js';
 
 test('CPU time of the host that the experiment has not used was used by other programs', () => {
   const before = { usedNs: 100, totalNs: 1000 };
   const after = { usedNs: 500, totalNs: 2000 };
-  assert.equal(otherCpuShare(before, after, 300), 0.1);
-  assert.equal(otherCpuShare(before, after, 450), -0.05, 'clocks of different grain may explain too much');
+  assert.equal(otherCpuFractionBetween(before, after, 300), 0.1);
+  assert.equal(
+    otherCpuFractionBetween(before, after, 450),
+    -0.05,
+    'clocks of different grain may explain too much',
+  );
 });
 
 const otherPercent = (ticks: string, ownTicks: number) =>
   Math.round(
     100 *
       Number(
-        otherCpuShare(hostCpu('cpu  0 0 0 0 0 0 0 0'), hostCpu(`cpu  ${ticks} 0 0`), ownTicks * TICK_NS),
+        otherCpuFractionBetween(
+          hostCpu('cpu  0 0 0 0 0 0 0 0'),
+          hostCpu(`cpu  ${ticks} 0 0`),
+          ownTicks * TICK_NS,
+        ),
       ),
   );
 

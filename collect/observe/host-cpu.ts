@@ -36,7 +36,7 @@ export function ownCpuNs(): number {
  * Returns the share of the host's CPU time that other programs used between two readings; null if no time has passed. `runCpuNs` is the
  * CPU time of the run's own processes. Rounding can make the share slightly negative. It is not clamped to 0, as that would bias the mean.
  */
-export function otherCpuShare(before: HostCpu, after: HostCpu, runCpuNs: number): number | null {
+export function otherCpuFractionBetween(before: HostCpu, after: HostCpu, runCpuNs: number): number | null {
   const totalNs = after.totalNs - before.totalNs;
   if (totalNs <= 0) return null;
   // a hypervisor serves the run's own disk writes in stolen time, while the run waits for them

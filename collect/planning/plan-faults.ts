@@ -1,6 +1,6 @@
 import { combinationsOf } from '../../src/common/combinations.js';
 import { UserError } from '../../src/common/errors.js';
-import { faultVariantWords, typedName } from '../../src/vocabulary/fault-labels.js';
+import { formatFaultVariant, typedName } from '../../src/vocabulary/fault-labels.js';
 import { FAULTS, UNAVAILABILITY_FAULTS } from '../../src/vocabulary/faults.js';
 import { displayName } from '../../src/vocabulary/severity-units.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
@@ -100,7 +100,9 @@ export function describeFaults({
     else groups.push([fault]);
   }
   const describe = (flaps: readonly PlannedFault[]) => {
-    const name = typedName(faultVariantWords({ fault: flaps[0]!.kind, node_address: nodeSettings?.address }));
+    const name = typedName(
+      formatFaultVariant({ fault: flaps[0]!.kind, node_address: nodeSettings?.address }),
+    );
     const whole = describeFault(name, { ...flaps[0]!, liftAtS: flaps.at(-1)!.liftAtS });
     return flaps.length > 1 ? `${whole}, on and off ${flaps.length} times` : whole;
   };

@@ -1,7 +1,7 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import type { Injection } from '../faults/parts/fault.js';
 import type { Cluster } from '../model/cluster.js';
-import { otherCpuShare } from '../observe/host-cpu.js';
+import { otherCpuFractionBetween } from '../observe/host-cpu.js';
 import type { Sampler } from '../observe/sampler.js';
 import type { Surroundings } from './surroundings.js';
 
@@ -36,9 +36,9 @@ export function measureOtherCpu(
       // a reading fails if the runtime does not answer. The share is then unknown
       const [from, to] = (await Promise.all(readings).catch((error) => void rethrowBugs(error))) ?? [];
       if (!from || !to) return null;
-      const isBusy = (otherCpuShare(from.host, to.host, 0) ?? 0) > MAX_BUSY_SHARE;
+      const isBusy = (otherCpuFractionBetween(from.host, to.host, 0) ?? 0) > MAX_BUSY_SHARE;
       const besideNs = isBusy ? 0 : to.besideNs - from.besideNs;
-      return otherCpuShare(from.host, to.host, to.runCpuNs - from.runCpuNs + besideNs);
+      return otherCpuFractionBetween(from.host, to.host, to.runCpuNs - from.runCpuNs + besideNs);
     },
   };
 }

@@ -3,7 +3,7 @@ import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 import type { EngineInfo } from '../containers/machine.js';
 import { localEngine } from '../docker/api.js';
 import { cpusByCore } from '../observe/cores.js';
-import { localMachine } from '../observe/resources.js';
+import { localResources } from '../observe/resources.js';
 import { openTunnels, reportOn, requireUsableHosts } from './hosts/tunnel.js';
 import { runsInVm } from './parts/docker-vm.js';
 
@@ -30,7 +30,7 @@ export async function findCapacity({
   }
   return {
     cpus: cpusByCore(),
-    memoryBytes: process.platform === 'linux' ? localMachine.freeMemoryBytes() : undefined,
+    memoryBytes: process.platform === 'linux' ? localResources.freeMemoryBytes() : undefined,
   };
 }
 

@@ -10,7 +10,7 @@ import { SLICED_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { CAPTURE, type CapturedRun, type CapturedSlice, SLICE_COLUMNS } from '../capture/format.js';
 import { sealCapture, toCsv } from '../capture/write.js';
 import { CLIENT, CLIENT_NODE } from '../model/node.js';
-import type { Outcome } from './measure-clusters.js';
+import type { MeasuredRun } from './measure-clusters.js';
 
 const ATTEMPTS = 'attempts.csv';
 const REPORT = 'client.json';
@@ -20,9 +20,9 @@ export type KnownColumns = Omit<CapturedRun, keyof ReturnType<typeof measuredCol
 
 /** Writes a capture for each outcome into `folder`. It has the requests of its own slices, with their true times. */
 export async function writeCaptures(
-  outcomes: readonly Outcome[],
+  outcomes: readonly MeasuredRun[],
   folder: string,
-  columnsOf: (outcome: Outcome) => KnownColumns,
+  columnsOf: (outcome: MeasuredRun) => KnownColumns,
 ): Promise<CapturedRun[]> {
   const rows: CapturedRun[] = [];
   for (const [source, ofCluster] of groupBy(outcomes, (one) => one.folder)) {
@@ -55,7 +55,10 @@ export async function writeCaptures(
 }
 
 /** Nobody watches the leader during a run, so a new one has the time of the run's end. */
-function eventsOf({ roles, newLeader, target, injector, cpus }: Outcome, slices: readonly CapturedSlice[]) {
+function eventsOf(
+  { roles, newLeader, target, injector, cpus }: MeasuredRun,
+  slices: readonly CapturedSlice[],
+) {
   const [first, last] = [slices[0], slices.at(-1)];
   if (!first || !last) return [];
   const time_ns = first.start_ns;
@@ -68,7 +71,7 @@ function eventsOf({ roles, newLeader, target, injector, cpus }: Outcome, slices:
 }
 
 function measuredColumns(
-  { setting, target, turns, evidence, failure, otherCpuFraction }: Outcome,
+  { setting, target, turns, evidence, failure, otherCpuFraction }: MeasuredRun,
   [first]: readonly CapturedSlice[],
 ) {
   return {
@@ -88,7 +91,10 @@ function measuredColumns(
   } satisfies Partial<Row<'runs'>>;
 }
 
-function slicesOf({ setting: { fault }, turns, roles, target }: Outcome, offsetNs: bigint): CapturedSlice[] {
+function slicesOf(
+  { setting: { fault }, turns, roles, target }: MeasuredRun,
+  offsetNs: bigint,
+): CapturedSlice[] {
   const unixNs = (ns: number) => BigInt(Math.round(ns)) + offsetNs;
   const rounded = (cores: number | null) => cores && Number(cores.toFixed(3));
   return turns.map(
@@ -121,7 +127,7 @@ function clockOffsetNs(report: string): bigint {
 /** Gives each run the lines of its operations. Those of slices that do not count belong to none. */
 async function splitAttempts(
   path: string,
-  runs: readonly { outcome: Outcome; folder: string }[],
+  runs: readonly { outcome: MeasuredRun; folder: string }[],
 ): Promise<void> {
   const files = runs.map(({ folder }) => ({
     stream: createWriteStream(join(folder, CAPTURE.results, ATTEMPTS)),

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { groupBy } from '../../src/common/group.js';
 import { systemOf } from '../model/system.js';
-import { HEALTHY, settingsOf } from './configurations.js';
+import { configurationsOf, HEALTHY } from './configurations.js';
 
 const clustersOf = (jobs?: number) =>
   groupBy(
-    settingsOf(systemOf({ release: 'trixie' }), { without: [], unbroken: ['write'] }, jobs),
+    configurationsOf(systemOf({ release: 'trixie' }), { without: [], unbroken: ['write'] }, jobs),
     ({ cluster }) => cluster,
   );
 const workersOnBaselinesCluster = (jobs?: number) =>
@@ -25,7 +25,7 @@ test('where not all clusters fit, the curve stays with the baseline, so that the
 });
 
 const namesOfWrites = (study: object) =>
-  settingsOf(systemOf({ release: 'trixie' }), { without: [], ...study })
+  configurationsOf(systemOf({ release: 'trixie' }), { without: [], ...study })
     .filter(({ turns }) => turns.write > 0)
     .map(({ name, workers }) => (name === 'no-fault' ? workers : name));
 

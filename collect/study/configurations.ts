@@ -16,9 +16,9 @@ import {
 export interface Study {
   trials: number;
   /** For interleaved slices, the time of all configurations in a trial. For unbroken runs, the length of each. */
-  seconds: Record<Kind, number>;
+  seconds: Record<OperationType, number>;
   /** The operation types that get a run on a new cluster for each configuration. Missing in a study that 0.5.0 began. */
-  unbroken?: readonly Kind[];
+  unbroken?: readonly OperationType[];
   /** Missing, as `faults` may be, in a study from before study files. */
   design?: Design;
   /** Only in such a study: the CPUs to which the cluster is confined while hogs run. */
@@ -27,23 +27,23 @@ export interface Study {
   file?: string;
   faults?: readonly FaultLevel[];
   /** Default: reads and writes. A mixed workload counts as `write`. */
-  kind?: Kind;
+  kind?: OperationType;
   /** The faults that the machine cannot inject. */
   without: readonly FaultKind[];
   /** What the nodes of each release used without a fault, before the first trial. */
-  usual?: Record<string, UsualUse>;
+  usual?: Record<string, NormalUsage>;
   /** The releases whose faults each need a cluster, because one has killed a node or replaced the leader. */
   isolated?: readonly string[];
   /** For checks of the method: in place of those of `settingsOf`. */
-  settings?: readonly Setting[];
+  settings?: readonly StudyConfiguration[];
 }
 
-export type Kind = 'read' | 'write';
+export type OperationType = 'read' | 'write';
 
 /** With all keys stored: CPU time under writes, and memory once the caches are full. `clusterMB` includes the load generator. */
-export type UsualUse = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
+export type NormalUsage = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
 
-export interface Setting {
+export interface StudyConfiguration {
   /** The first part of the names of its runs. */
   readonly name: string;
   readonly scenario: string;
@@ -52,7 +52,7 @@ export interface Setting {
   /** The settings with the same name here share a cluster. */
   readonly cluster: string;
   /** How many slices it gets in a round. In unbroken runs, any number above 0 means one run. */
-  readonly turns: Record<Kind, number>;
+  readonly turns: Record<OperationType, number>;
 }
 
 /** The cluster of the baseline, and of the faults that can be switched. */
@@ -74,25 +74,25 @@ export function designOf({ design, faults }: Pick<Study, 'design' | 'faults'>): 
     : UNSTORED_DESIGN;
 }
 
-export const countClusters = (all: readonly Setting[]): number =>
+export const countClusters = (all: readonly StudyConfiguration[]): number =>
   new Set(all.map(({ cluster }) => cluster)).size;
 
 /**
  * Returns what a system is measured with. The crash of a leader is not among it: that is an outage, and needs a whole run.
  * @param jobs how many clusters can run at a time. The curve only gets its own if all fit
  */
-export function settingsOf(
+export function configurationsOf(
   system: System,
   study: Omit<Study, 'trials' | 'seconds'>,
   jobs = Infinity,
-): readonly Setting[] {
+): readonly StudyConfiguration[] {
   if (study.settings) return study.settings;
   const all = usualSettings(system, study);
   if (countClusters(all) <= jobs) return all;
   return all.map((one) => (one.cluster === CURVE ? { ...one, cluster: HEALTHY } : one));
 }
 
-function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>): Setting[] {
+function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>): StudyConfiguration[] {
   const { workers, curve, writeCurve, dqlite } = designOf(study);
   const { writers, faults } = study.unbroken
     ? {
@@ -101,7 +101,7 @@ function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>)
       }
     : earlierDesign(system);
   const loads = [...new Set([...curve, ...writers, workers])].sort((a, b) => a - b);
-  const curvePoint = (load: number): Setting => ({
+  const curvePoint = (load: number): StudyConfiguration => ({
     ...withoutFault(load),
     cluster: CURVE,
     turns: { read: Number(curve.includes(load)), write: Number(writers.includes(load)) },
@@ -113,7 +113,7 @@ function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>)
       turns: { read: STUDY_FAULTS[level.kind].isSwitched ? 2 : 4, write: 0 },
     }))
     .filter(({ name }) => !ofFaults.some((setting) => setting.name === name));
-  const all: Setting[] = [
+  const all: StudyConfiguration[] = [
     ...loads.map((load) => (load === workers ? withoutFault(load) : curvePoint(load))),
     ...(study.unbroken ? [control(workers)] : []),
     ...ofFaults,
@@ -128,7 +128,7 @@ function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>)
 }
 
 /** A healthy cluster that is treated like one with a lasting fault. It shows the noise, and is no baseline. */
-export function control(workers: number): Setting {
+export function control(workers: number): StudyConfiguration {
   return {
     name: CONTROL_FAULT,
     scenario: CONTROL_FAULT,
@@ -138,11 +138,11 @@ export function control(workers: number): Setting {
   };
 }
 
-export function withoutFault(workers: number): Setting {
+export function withoutFault(workers: number): StudyConfiguration {
   return { name: 'no-fault', scenario: 'no-fault', workers, cluster: HEALTHY, turns: TURNS.baseline };
 }
 
-export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers): Setting {
+export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers): StudyConfiguration {
   const { kind, role, amount, share } = fault;
   const { stem = kind, isSwitched } = STUDY_FAULTS[kind];
   const scenario = `${stem}-${role}`;
@@ -161,7 +161,7 @@ export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers):
 }
 
 /** Returns the amount of a fault in its own unit. That of a share has two digits. */
-export function severityOf({ kind, role, amount, share }: StudyFault, usual: UsualUse): number | null {
+export function severityOf({ kind, role, amount, share }: StudyFault, usual: NormalUsage): number | null {
   const { shareOf } = STUDY_FAULTS[kind];
   if (!share || !shareOf) return amount ?? null;
   return Math.max(MIN_CPUS, Number((share * (usual[role]?.[shareOf] ?? 0)).toPrecision(2)));

@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { withFault } from './configurations.js';
 import { repeatingIfDisturbed } from './disturbed.js';
-import type { Outcome } from './measure-clusters.js';
+import type { MeasuredRun } from './measure-clusters.js';
 
 test.for([
   ['a quiet run is not repeated', 'cpu-limit', 0.1, 3],
@@ -16,7 +16,7 @@ test.for([
   for (let run = 1; run <= 3; run++)
     await undisturbed(async () => {
       measurements++;
-      return [{ setting, otherCpuFraction, folder: temporaryFolder(context) } as Outcome];
+      return [{ setting, otherCpuFraction, folder: temporaryFolder(context) } as MeasuredRun];
     });
   assert.equal(measurements, expected);
 });

@@ -1,13 +1,13 @@
 import { rm } from 'node:fs/promises';
 import { FAULTS } from '../../src/vocabulary/faults.js';
-import type { Outcome } from './measure-clusters.js';
+import type { MeasuredRun } from './measure-clusters.js';
 
 /** More load from other programs changes what a fault costs. */
 const MAX_OTHER_CPU = 0.2;
 /** A machine that is always busy would only lose time. */
 const MAX_REPEATS_PER_TRIAL = 2;
 
-export type Undisturbed = (measure: () => Promise<Outcome[]>) => Promise<Outcome[]>;
+export type Undisturbed = (measure: () => Promise<MeasuredRun[]>) => Promise<MeasuredRun[]>;
 
 /** Returns a wrapper for the measurements of one trial. It repeats one that was disturbed. */
 export function repeatingIfDisturbed(note: (text: string) => void): Undisturbed {
@@ -23,6 +23,6 @@ export function repeatingIfDisturbed(note: (text: string) => void): Undisturbed 
 }
 
 /** The CPU time of some fault injectors cannot be told from that of other programs. */
-function isDisturbed({ setting: { fault }, otherCpuFraction }: Outcome): boolean {
+function isDisturbed({ setting: { fault }, otherCpuFraction }: MeasuredRun): boolean {
   return !(fault && FAULTS[fault.kind].usesCpu) && (otherCpuFraction ?? 0) > MAX_OTHER_CPU;
 }

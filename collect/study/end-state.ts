@@ -1,7 +1,7 @@
 import type { Failure } from '../../src/vocabulary/failures.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
-import type { Setting } from './configurations.js';
+import type { StudyConfiguration } from './configurations.js';
 import { findLeader, type Roles } from './members.js';
 
 /** What became of a cluster during its runs. Empty if it is as it began. */
@@ -14,7 +14,7 @@ export interface EndState {
 interface MeasuredCluster {
   readonly cluster: Cluster;
   readonly roles: Roles;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly StudyConfiguration[];
 }
 
 export async function endStateOf(

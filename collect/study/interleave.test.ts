@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom } from '../../src/common/random.js';
-import { type Setting, withoutFault } from './configurations.js';
-import { takeTurns } from './interleave.js';
+import { type StudyConfiguration, withoutFault } from './configurations.js';
+import { interleave } from './interleave.js';
 
 /** Plays settings whose requests take so many ms, on a clock that only their slices move. Null: no request succeeds. */
 async function play(
   latenciesMs: Record<string, number | null>,
-  { seconds = 10, seed = 1, changes = {} as Record<string, Partial<Setting>> } = {},
+  { seconds = 10, seed = 1, changes = {} as Record<string, Partial<StudyConfiguration>> } = {},
 ) {
   let now = 0;
   const order: string[] = [];
@@ -29,7 +29,7 @@ async function play(
       };
     },
   }));
-  const all = await takeTurns(players, {
+  const all = await interleave(players, {
     kind: 'read',
     workers: 9,
     seconds,
@@ -72,7 +72,7 @@ test('a setting that serves nothing keeps its slices, and gets no more', async (
 });
 
 test('a setting that is compared follows neither CPU hogs nor a slice on its own cluster', async () => {
-  const changes: Record<string, Partial<Setting>> = {
+  const changes: Record<string, Partial<StudyConfiguration>> = {
     b: { workers: 9, turns: { read: 3, write: 0 } },
     t: { workers: 9, cluster: 'twin' },
     h: { workers: 9, fault: { kind: 'cpu-contention', role: 'leader', amount: 3 } },

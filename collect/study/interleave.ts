@@ -1,6 +1,6 @@
 import { shuffled } from '../../src/common/random.js';
 import type { SliceOrder, SliceReport } from '../model/load.js';
-import type { Kind, Setting } from './configurations.js';
+import type { OperationType, StudyConfiguration } from './configurations.js';
 
 /** Shorter slices would share more of the machine's changing speed, but would be mostly their start. */
 const MIN_SLICE_MS = { read: 80, write: 200 };
@@ -16,12 +16,12 @@ const MIN_ROUNDS = 3;
 const MAX_IDLE_SLICES = 3;
 
 export interface SliceRunner<R extends SliceReport = SliceReport> {
-  readonly setting: Setting;
+  readonly setting: StudyConfiguration;
   readonly minSliceMs?: number | undefined;
-  run(kind: Kind, ms: number): Promise<R>;
+  run(kind: OperationType, ms: number): Promise<R>;
 }
 
-export interface Turn<R extends SliceReport = SliceReport> {
+export interface Slice<R extends SliceReport = SliceReport> {
   readonly kind: SliceOrder['kind'];
   /** From 1. */
   readonly round: number;
@@ -32,7 +32,7 @@ export interface Turn<R extends SliceReport = SliceReport> {
 }
 
 interface TurnOptions {
-  readonly kind: Kind;
+  readonly kind: OperationType;
   readonly seconds: number;
   /** The load of the faults and their baseline. */
   readonly workers: number;
@@ -44,10 +44,10 @@ interface TurnOptions {
  * Lets settings take turns, in a new order in each round, until the time is up. A first slice of each tells how long its requests take, and
  * does not count. Only whole rounds are made, so that all settings meet the same machine.
  */
-export async function takeTurns<R extends SliceReport>(
+export async function interleave<R extends SliceReport>(
   all: readonly SliceRunner<R>[],
   { kind, seconds, workers, random, nowMs = () => performance.now() }: TurnOptions,
-): Promise<Map<SliceRunner<R>, Turn<R>[]>> {
+): Promise<Map<SliceRunner<R>, Slice<R>[]>> {
   const runners = [];
   for (const runner of shuffled(
     all.filter(({ setting }) => setting.turns[kind] > 0),
@@ -58,15 +58,15 @@ export async function takeTurns<R extends SliceReport>(
         ? MIN_CPU_LIMIT_MS
         : Math.max(MIN_SLICE_MS[kind], runner.minSliceMs ?? 0);
     const ms = sliceLengthMs(await runner.run(kind, minMs), runner.setting.workers, minMs);
-    runners.push({ runner, ms, turns: [] as Turn<R>[] });
+    runners.push({ runner, ms, turns: [] as Slice<R>[] });
   }
   const slices = runners.flatMap((one) => Array.from({ length: one.runner.setting.turns[kind] }, () => one));
   const start = nowMs();
   // another round begins if more than half of it fits
   const hasTime = (done: number) => (nowMs() - start) * (1 + 0.5 / done) < 1000 * seconds;
   const hasTwins = new Set(all.map(({ setting }) => setting.cluster)).size > 1;
-  let last: Setting | undefined;
-  const isFairAfter = (previous: Setting | undefined, { setting }: SliceRunner<R>) =>
+  let last: StudyConfiguration | undefined;
+  const isFairAfter = (previous: StudyConfiguration | undefined, { setting }: SliceRunner<R>) =>
     kind === 'write' || setting.workers !== workers || mayFollow(previous, setting, hasTwins);
   for (let round = 1; round <= MIN_ROUNDS || (slices.some(isServing) && hasTime(round - 1)); round++)
     for (const waiting = shuffled(slices, random); waiting.length > 0; ) {
@@ -96,14 +96,18 @@ export async function takeTurns<R extends SliceReport>(
  * Reads are a few per cent faster right after a slice on their own cluster, and slower after CPU hogs. That would favour the cluster with the
  * most settings, and look like the effect of a fault on a follower. So no setting that is compared so finely follows either.
  */
-function mayFollow(previous: Setting | undefined, next: Setting, hasTwins: boolean): boolean {
+function mayFollow(
+  previous: StudyConfiguration | undefined,
+  next: StudyConfiguration,
+  hasTwins: boolean,
+): boolean {
   if (!previous || hasHogs(next)) return true;
   return !hasHogs(previous) && !(hasTwins && previous.cluster === next.cluster);
 }
 
-const hasHogs = ({ fault }: Setting) => fault?.kind.startsWith('cpu-contention') ?? false;
+const hasHogs = ({ fault }: StudyConfiguration) => fault?.kind.startsWith('cpu-contention') ?? false;
 
-function isServing({ turns }: { turns: readonly Turn[] }): boolean {
+function isServing({ turns }: { turns: readonly Slice[] }): boolean {
   return turns.length < MAX_IDLE_SLICES || turns.slice(-MAX_IDLE_SLICES).some(({ report }) => report.ok > 0);
 }
 

@@ -9,31 +9,31 @@ import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
 import { voterCountOf } from '../model/node-roles.js';
 import type { System } from '../model/system.js';
-import { hostCpu, otherCpuShare, ownCpuNs } from '../observe/host-cpu.js';
+import { hostCpu, otherCpuFractionBetween, ownCpuNs } from '../observe/host-cpu.js';
 import {
   designOf,
-  type Kind,
-  type Setting,
+  type NormalUsage,
+  type OperationType,
   type Study,
+  type StudyConfiguration,
   severityOf,
-  type UsualUse,
 } from './configurations.js';
 import { shortPeriodMs } from './cpu-faults.js';
 import { type EndState, endStateOf } from './end-state.js';
 import { type HeldFault, prepareFault } from './faults.js';
-import type { SliceRunner, Turn } from './interleave.js';
+import type { Slice, SliceRunner } from './interleave.js';
 import { findRoles, type Roles } from './members.js';
 import { startSlicedLoad } from './sliced-load.js';
 import { cpuNsOf, type MeasuredSlice, withUse } from './usage.js';
 import { type LoadedCluster, warmUpBeforeFaults, warmUpWithFaults } from './warm-up.js';
 
 /** What a setting came to in one trial. */
-export interface Outcome extends EndState {
-  readonly setting: Setting;
+export interface MeasuredRun extends EndState {
+  readonly setting: StudyConfiguration;
   readonly severity: number | null;
   readonly roles: Roles;
   readonly target: Node | undefined;
-  readonly turns: readonly Turn<MeasuredSlice>[];
+  readonly turns: readonly Slice<MeasuredSlice>[];
   readonly evidence: readonly Measurement[];
   /** How its fault was injected. */
   readonly injector?: string | undefined;
@@ -52,13 +52,13 @@ export interface MeasureOptions {
   readonly signal: AbortSignal;
 }
 
-export interface ClusterWithSettings {
+export interface ConfiguredCluster {
   readonly name: string;
   readonly cluster: Cluster;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly StudyConfiguration[];
 }
 
-type Loaded = ClusterWithSettings & LoadedCluster;
+type Loaded = ConfiguredCluster & LoadedCluster;
 
 /** A configuration on its cluster. `run` holds its fault for one slice, and `load` leaves that to the caller. */
 export interface PreparedRun extends SliceRunner<MeasuredSlice> {
@@ -66,20 +66,20 @@ export interface PreparedRun extends SliceRunner<MeasuredSlice> {
   readonly target: Node | undefined;
   readonly severity: number | null;
   fault?: HeldFault;
-  failure?: Outcome['failure'];
+  failure?: MeasuredRun['failure'];
   load(kind: SliceOrder['kind'], ms: number): Promise<MeasuredSlice>;
 }
 
 /** Puts the load on the runs, and returns the slices of each. */
-export type Schedule = (runs: readonly PreparedRun[]) => Promise<[SliceRunner, Turn<MeasuredSlice>[]][]>;
+export type Schedule = (runs: readonly PreparedRun[]) => Promise<[SliceRunner, Slice<MeasuredSlice>[]][]>;
 
-const warmUpKindOf = ({ can }: System): Kind => (can('reads') ? 'read' : 'write');
+const warmUpKindOf = ({ can }: System): OperationType => (can('reads') ? 'read' : 'write');
 
 /** Finds out what a healthy cluster uses. */
-export async function measureUsualUse(
-  clusters: readonly ClusterWithSettings[],
+export async function measureNormalUsage(
+  clusters: readonly ConfiguredCluster[],
   options: MeasureOptions,
-): Promise<UsualUse> {
+): Promise<NormalUsage> {
   const loaded = await allOrFirstError(clusters.map((cluster) => startLoad(cluster, options)));
   const usual = await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), designOf(options.study), true);
   for (const { load, name } of loaded) await load.end(await made(join(options.folder, name)));
@@ -88,10 +88,10 @@ export async function measureUsualUse(
 
 /** Stores the keys, warms up, injects the faults, follows the schedule, and checks that each cluster is still what it should be. */
 export async function measureClusters(
-  clusters: readonly ClusterWithSettings[],
+  clusters: readonly ConfiguredCluster[],
   schedule: Schedule,
   options: MeasureOptions,
-): Promise<Outcome[]> {
+): Promise<MeasuredRun[]> {
   const loaded = await allOrFirstError(clusters.map((cluster) => startLoad(cluster, options)));
   const runs = await allOrFirstError(
     loaded.flatMap((cluster) => cluster.settings.map((setting) => prepareRun(setting, cluster, options))),
@@ -105,7 +105,7 @@ export async function measureClusters(
     const before = await readCpu(loaded, faults);
     const slices = await schedule(runs.filter(({ failure }) => !failure));
     const after = await readCpu(loaded, faults);
-    const otherCpuFraction = otherCpuShare(before.host, after.host, after.ownNs - before.ownNs);
+    const otherCpuFraction = otherCpuFractionBetween(before.host, after.host, after.ownNs - before.ownNs);
     const finishing = loaded.map(async (cluster) => {
       const folder = join(options.folder, cluster.name);
       const outcomes = await finishCluster(
@@ -132,9 +132,9 @@ export async function measureClusters(
 async function finishCluster(
   loaded: Loaded,
   runs: readonly PreparedRun[],
-  slices: ReadonlyMap<SliceRunner, Turn<MeasuredSlice>[]>,
+  slices: ReadonlyMap<SliceRunner, Slice<MeasuredSlice>[]>,
   folder: string,
-): Promise<Omit<Outcome, 'otherCpuFraction'>[]> {
+): Promise<Omit<MeasuredRun, 'otherCpuFraction'>[]> {
   const evidence = await Promise.all(runs.map(({ fault }) => fault?.measure()));
   // a fault that cannot be lifted fails the trial, so that no later cluster inherits it
   const liftFaults = () => allOrFirstError(runs.flatMap(({ fault }) => fault?.end() ?? []));
@@ -170,7 +170,7 @@ async function readCpu(loaded: readonly Loaded[], faults: readonly HeldFault[]) 
 }
 
 async function startLoad(
-  started: ClusterWithSettings,
+  started: ConfiguredCluster,
   { study, system, signal }: MeasureOptions,
 ): Promise<Loaded> {
   const load = await startSlicedLoad(started.cluster, signal);
@@ -182,7 +182,7 @@ async function startLoad(
 const PERIODS_PER_SLICE = 12;
 
 async function prepareRun(
-  setting: Setting,
+  setting: StudyConfiguration,
   on: Loaded,
   { study, release }: MeasureOptions,
 ): Promise<PreparedRun> {
@@ -224,7 +224,7 @@ function failInjection(run: PreparedRun, error: unknown): void {
   run.failure = { kind: 'inject_failed', reason: rethrowBugs(error).message };
 }
 
-function emptyReadsOf(turns: readonly Turn[]): Outcome['failure'] {
+function emptyReadsOf(turns: readonly Slice[]): MeasuredRun['failure'] {
   const count = turns.reduce((sum, { report }) => sum + report.empty_reads, 0);
   if (count === 0) return undefined;
   const reason = `${count} reads found no value, although all keys had been stored. Let read() ask a node that has all acknowledged writes, and give the store room for them`;

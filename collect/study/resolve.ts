@@ -5,7 +5,7 @@ import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
 import { type NodeSettings, nodeSettingsSchema } from '../model/node-settings.js';
-import type { Kind, Study } from './configurations.js';
+import type { OperationType, Study } from './configurations.js';
 import type { StudyClient } from './design.js';
 import { type FaultLevel, formatFaultLevel, onOwnHost, parseFaultLevel } from './fault-table.js';
 import { readStudyFile, type StudyFile } from './study-file.js';
@@ -13,7 +13,7 @@ import { readStudyFile, type StudyFile } from './study-file.js';
 export interface StudyOptions {
   systems?: string[];
   faults?: readonly FaultLevel[];
-  kind?: Kind;
+  kind?: OperationType;
   trials?: number;
   writeSeconds?: number;
 }
@@ -65,7 +65,7 @@ export function resolveStudy(
 /** A mix of one operation type is that `kind`, so that reads alone are interleaved. */
 function resolveWorkload(
   { mix, ...client }: NonNullable<StudyFile['client']>,
-  kind: Kind | undefined,
+  kind: OperationType | undefined,
 ): Pick<ResolvedStudy, 'client' | 'kind'> {
   if (!mix || kind) return { client, kind };
   const { read = 0, write = 0 } = typeof mix === 'string' ? MIXES[mix] : mix;

@@ -11,16 +11,22 @@ import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
 import { KeptClusters } from '../run/kept-clusters.js';
-import { designOf, type Setting, type Study, settingsOf, type UsualUse } from './configurations.js';
+import {
+  configurationsOf,
+  designOf,
+  type NormalUsage,
+  type Study,
+  type StudyConfiguration,
+} from './configurations.js';
 import { clientSettingsOf, maxWorkers } from './design.js';
 import type { Undisturbed } from './disturbed.js';
-import { takeTurns } from './interleave.js';
+import { interleave } from './interleave.js';
 import {
-  type ClusterWithSettings,
+  type ConfiguredCluster,
+  type MeasuredRun,
   type MeasureOptions,
   measureClusters,
-  measureUsualUse,
-  type Outcome,
+  measureNormalUsage,
   type Schedule,
 } from './measure-clusters.js';
 import { awaitMembers } from './members.js';
@@ -57,12 +63,12 @@ export interface TrialOptions extends MeasureOptions {
 /** A fault has killed a node or replaced the leader, which spoils the other configurations on its cluster. */
 class SharedClusterChanged extends Error {}
 
-type PlannedCluster = Omit<ClusterWithSettings, 'cluster'>;
+type PlannedCluster = Omit<ConfiguredCluster, 'cluster'>;
 
-export function findUsualUse(options: TrialOptions): Promise<UsualUse> {
+export function findNormalUsage(options: TrialOptions): Promise<NormalUsage> {
   options.onStage('measuring normal CPU and memory use');
   return withClusters([{ name: 'usual', settings: [] }], options, (clusters) =>
-    measureUsualUse(clusters, options),
+    measureNormalUsage(clusters, options),
   );
 }
 
@@ -71,8 +77,8 @@ export function findUsualUse(options: TrialOptions): Promise<UsualUse> {
  * @param jobs how many clusters can be up at a time
  * @throws UserError if a configuration without a fault fails
  */
-export async function makeTrial(jobs: number, options: TrialOptions): Promise<Outcome[]> {
-  const all = settingsOf(options.system, options.study, jobs);
+export async function makeTrial(jobs: number, options: TrialOptions): Promise<MeasuredRun[]> {
+  const all = configurationsOf(options.system, options.study, jobs);
   const interleaved = await interleavedRuns(all, jobs, options).catch(async (error: unknown) => {
     if (!(error instanceof SharedClusterChanged)) throw error;
     options.study.isolated = [...(options.study.isolated ?? []), options.release];
@@ -89,27 +95,29 @@ export async function makeTrial(jobs: number, options: TrialOptions): Promise<Ou
 const slicedKinds = ({ unbroken = [] }: Study) =>
   (['read', 'write'] as const).filter((kind) => !unbroken.includes(kind));
 
-export const slicedSettings = (all: readonly Setting[], study: Study): Setting[] =>
-  all.filter(({ turns }) => slicedKinds(study).some((kind) => turns[kind] > 0));
+export const interleavedConfigurations = (
+  all: readonly StudyConfiguration[],
+  study: Study,
+): StudyConfiguration[] => all.filter(({ turns }) => slicedKinds(study).some((kind) => turns[kind] > 0));
 
 /** Clusters for which there is no room follow the others, and are not interleaved with them. */
 async function interleavedRuns(
-  all: readonly Setting[],
+  all: readonly StudyConfiguration[],
   jobs: number,
   options: TrialOptions,
-): Promise<Outcome[]> {
+): Promise<MeasuredRun[]> {
   const { study, random, onStage } = options;
   const kinds = slicedKinds(study);
-  const countSlices = (settings: readonly Setting[]) =>
+  const countSlices = (settings: readonly StudyConfiguration[]) =>
     settings.flatMap(({ turns }) => kinds.map((kind) => turns[kind])).reduce((sum, count) => sum + count, 0);
   const { workers } = designOf(study);
   const isIsolated = study.isolated?.includes(options.release);
-  const clusterOf = ({ fault, name, cluster }: Setting) => (fault && isIsolated ? name : cluster);
-  const waiting = [...groupBy(slicedSettings(all, study), clusterOf)].map(([name, settings]) => ({
+  const clusterOf = ({ fault, name, cluster }: StudyConfiguration) => (fault && isIsolated ? name : cluster);
+  const waiting = [...groupBy(interleavedConfigurations(all, study), clusterOf)].map(([name, settings]) => ({
     name,
     settings,
   }));
-  const outcomes: Outcome[] = [];
+  const outcomes: MeasuredRun[] = [];
   while (waiting.length > 0) {
     // a slot keeps its network and its position in the firewall's rules, so a configuration must not keep its slot
     const batch = shuffled(waiting.splice(0, jobs), random);
@@ -119,7 +127,7 @@ async function interleavedRuns(
       for (const kind of kinds) {
         onStage(`interleaved ${kind}s`);
         slices.push(
-          ...(await takeTurns(runs, { kind, seconds: timeShare * study.seconds[kind], workers, random })),
+          ...(await interleave(runs, { kind, seconds: timeShare * study.seconds[kind], workers, random })),
         );
       }
       return slices;
@@ -130,18 +138,21 @@ async function interleavedRuns(
   return outcomes;
 }
 
-export const plannedUnbrokenRuns = (all: readonly Setting[], { unbroken = [] }: Study) =>
+export const plannedUnbrokenRuns = (all: readonly StudyConfiguration[], { unbroken = [] }: Study) =>
   unbroken.flatMap((kind) =>
     all.filter(({ turns }) => turns[kind] > 0).map((setting) => ({ kind, setting })),
   );
 
 /** One cluster at a time, in random order. Two loaded clusters would compete, which changes what a fault costs. */
-async function unbrokenRuns(all: readonly Setting[], options: TrialOptions): Promise<Outcome[]> {
+async function unbrokenRuns(
+  all: readonly StudyConfiguration[],
+  options: TrialOptions,
+): Promise<MeasuredRun[]> {
   const { study, random, onStage } = options;
   const { mix } = designOf(study).client;
   const rarerFraction = mix ? Math.min(mix.read, mix.write) : 1;
   const planned = shuffled(plannedUnbrokenRuns(all, study), random);
-  const outcomes: Outcome[] = [];
+  const outcomes: MeasuredRun[] = [];
   for (const [i, { kind, setting }] of planned.entries()) {
     const operations = mix ? 'mixed' : `${kind}s`;
     const order = mix ? 'mixed' : kind;
@@ -165,7 +176,7 @@ function measure(
   planned: readonly PlannedCluster[],
   schedule: Schedule,
   options: TrialOptions,
-): Promise<Outcome[]> {
+): Promise<MeasuredRun[]> {
   return withClusters(planned, options, async (clusters) => {
     const outcomes = await measureClusters(clusters, schedule, options);
     for (const { settings } of planned.filter((plan) => plan.settings.some(({ fault }) => fault))) {
@@ -181,7 +192,7 @@ function measure(
 async function withClusters<T>(
   planned: readonly PlannedCluster[],
   { study, system, release, slots, seed, signal, logFolder }: TrialOptions,
-  use: (clusters: ClusterWithSettings[]) => Promise<T>,
+  use: (clusters: ConfiguredCluster[]) => Promise<T>,
 ): Promise<T> {
   const design = designOf(study);
   const nodes = { nodeSettings: design.nodes, volumeMB: design.nodes?.volume_MB };

@@ -1,5 +1,5 @@
 import type { SliceOrder, SliceReport } from '../model/load.js';
-import type { Turn } from './interleave.js';
+import type { Slice } from './interleave.js';
 
 /** The cost of dqlite's writes has a cycle of about 1,020, and a p99 needs about as many requests. */
 const MIN_REQUESTS = 1050;
@@ -18,8 +18,8 @@ export async function runUnbroken<R extends SliceReport>(
   kind: SliceOrder['kind'],
   seconds: number,
   countedFraction = 1,
-): Promise<Turn<R>[]> {
-  const parts: Turn<R>[] = [];
+): Promise<Slice<R>[]> {
+  const parts: Slice<R>[] = [];
   let [totalMs, succeeded] = [0, 0];
   for (let ms = 1000 * Math.max(MIN_RUN_S, seconds); ms > 0; ) {
     const report = await run(ms + WARM_UP_MS);

@@ -1,6 +1,6 @@
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import type { Cluster } from '../model/cluster.js';
-import type { Kind, UsualUse } from './configurations.js';
+import type { NormalUsage, OperationType } from './configurations.js';
 import { type Design, maxWorkers } from './design.js';
 import type { Roles } from './members.js';
 import type { SlicedLoad } from './sliced-load.js';
@@ -28,10 +28,10 @@ export interface LoadedCluster {
  */
 export async function warmUpBeforeFaults(
   all: readonly LoadedCluster[],
-  kind: Kind,
+  kind: OperationType,
   design: Design,
   setsLimits: boolean,
-): Promise<UsualUse> {
+): Promise<NormalUsage> {
   const ofWrites: MeasuredSlice[] = [];
   for (const { cluster, load } of all)
     ofWrites.push(
@@ -46,7 +46,7 @@ export async function warmUpBeforeFaults(
   const meanOver = (amountOf: (roles: Roles, i: number) => number | null | undefined) =>
     all.reduce((sum, { roles }, i) => sum + (amountOf(roles, i) ?? 0), 0) / all.length;
   const usages = (await Promise.all(all.map(({ cluster }) => cluster.usage()))).flat();
-  const usual: UsualUse = {
+  const usual: NormalUsage = {
     clusterMB: usages.reduce((sum, { memory_bytes }) => sum + (memory_bytes ?? 0), 0) / all.length / MIB,
   };
   for (const role of ['leader', 'follower', 'node'] as const) {
@@ -62,13 +62,13 @@ export async function warmUpBeforeFaults(
 /** Under a memory limit, the kernel must first learn which pages are in use. */
 export async function warmUpWithFaults(
   all: readonly LoadedCluster[],
-  kind: Kind,
+  kind: OperationType,
   design: Design,
 ): Promise<void> {
   await together(all, kind, design, READS_MS.withFaults);
 }
 
-function together(all: readonly LoadedCluster[], kind: Kind, design: Design, msOfEach: number) {
+function together(all: readonly LoadedCluster[], kind: OperationType, design: Design, msOfEach: number) {
   const order = { kind, workers: maxWorkers(design), ms: msOfEach * all.length };
   return allOrFirstError(all.map(({ cluster, load }) => withUse(cluster, () => load.run(order))));
 }

@@ -52,7 +52,7 @@ export async function chooseData(options: DataOptions): Promise<ChosenData> {
   const { interruptible } = await import('../common/interrupt.js');
   const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
   const { withDataset } = await import('../open/dataset.js');
-  const { answersOfRuns } = await import('../format/run-results.js');
+  const { formatRunResults } = await import('../format/run-results.js');
   const path = options.data;
   const told = Object.fromEntries(
     given.map((one) => [one.attributeName(), Reflect.get(options, one.attributeName())]),
@@ -63,7 +63,7 @@ export async function chooseData(options: DataOptions): Promise<ChosenData> {
     return {
       data: folder,
       database: undefined,
-      answers: await withDataset(folder, answersOfRuns),
+      answers: await withDataset(folder, formatRunResults),
       [Symbol.dispose]: remove,
     };
   } catch (error) {

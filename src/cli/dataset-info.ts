@@ -4,7 +4,7 @@ import { TERMINAL_COLUMNS, textTable } from '../common/table.js';
 import { readDataPackage, type StudyEntry } from '../dataset/datapackage.js';
 import { licenceWords } from '../dataset/licence.js';
 import { fitRows, TABLE_FORMATS, wrapColumns } from '../format/tables/formats.js';
-import { settingTable } from '../format/tables/setup.js';
+import { setupTable } from '../format/tables/setup.js';
 import { cellText, type FindingsRow, filledColumns } from '../format/tables/table.js';
 import { withDataset } from '../open/dataset.js';
 import { STUDY_CAUTION } from '../pages/readme/study-section.js';
@@ -22,7 +22,7 @@ export async function datasetInfo(folder: string): Promise<string> {
     const { lines, tables } = await datasetContents(dataset, description);
     const sections = [
       [description.title, byline, ...lines].map(paragraph).join(''),
-      (await settingTable.rows(dataset)).map(setupLines).join(''),
+      (await setupTable.rows(dataset)).map(setupLines).join(''),
       ...tables.map((rows) =>
         textTable(filledColumns(rows), fitRows(rows, TERMINAL_COLUMNS, ['scenario']).flat()),
       ),

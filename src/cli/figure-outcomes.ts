@@ -4,7 +4,7 @@ import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { pdflatexWarning } from '../common/latex.js';
 import { figures, MAIN_FIGURES } from '../figures/index.js';
-import { formerNamesOf, outdatedFigures } from '../figures/output/alias-files.js';
+import { aliasesOf, outdatedFigures } from '../figures/output/alias-files.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { added } from '../figures/parts/added.js';
@@ -34,7 +34,7 @@ export function describeLeftOut(
 
 /** Tells what a user of the folder could not expect: files of other figures or of earlier data, and captions that pdflatex cannot set. */
 export function describeFolder(job: FigureJob, outcomes: readonly FigureOutcome[]): string {
-  const links = job.withFormerNames ? formerNamesOf(outcomes) : [];
+  const links = job.withFormerNames ? aliasesOf(outcomes) : [];
   const outdated = outdatedFigures(job, outcomes);
   return [
     ...links.flatMap(([name, drawn]) =>

@@ -20,7 +20,7 @@ export const DATABASE_OPTION = [
   'show only the runs of this database, such as etcd, or of several: etcd,postgres; default: all, and a figure that can show only one names it',
 ] as const;
 
-export function commaList(text: string): string[] {
+export function parseCommaList(text: string): string[] {
   // the shell splits an unquoted `a, b` into two arguments, so a trailing comma means that the rest of the list is missing
   if (/,\s*$/.test(text))
     throw new InvalidArgumentError('expected a name after a comma: remove spaces, or quote the list.');

@@ -1,12 +1,12 @@
 import { published } from '../results/derived/published.js';
-import { faultVariantWords } from '../vocabulary/fault-labels.js';
+import { formatFaultVariant } from '../vocabulary/fault-labels.js';
 import { faultDescription, severityWords } from '../vocabulary/faults.js';
 
 /** Texts that the plots of 0.5.0 had for the values of 2022. The option `labels` accepts them, and they change nothing. */
 export function formerLabels(rowLabels: readonly string[] = []): string[] {
   const ofFaults = published().flatMap((value) => {
     const level = severityWords({ ...value, severity_unit: faultDescription(value.fault)?.unit ?? null });
-    const name = faultVariantWords({ ...value, node_address: 'goes' });
+    const name = formatFaultVariant({ ...value, node_address: 'goes' });
     return [level, `${name}, ${level}`, ...rowLabels.map((label) => `${label} (2022: ${level})`)];
   });
   return ['2022', ...new Set(ofFaults)];

@@ -4,7 +4,7 @@ import type { Catalog } from '../dataset/catalog.js';
 import { runId } from '../dataset/schema.js';
 import { impact } from '../results/impact.js';
 import type { Cell, Load } from '../results/outage/load.js';
-import { DISRUPTION, disruptionOf } from '../results/outage/outage.js';
+import { OUTAGE, outageOf } from '../results/outage/outage.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
@@ -35,7 +35,7 @@ export function completedImpactSql(computed: string): string {
   };
   const columns = [
     ...KEPT.map((name) => `coalesce(c.${name}, s.${name}) AS ${name}`),
-    ...DISRUPTION.columns.map(({ name }) => `if(d.run_id IS NULL, c.${name}, ${sourceOf(name)}) AS ${name}`),
+    ...OUTAGE.columns.map(({ name }) => `if(d.run_id IS NULL, c.${name}, ${sourceOf(name)}) AS ${name}`),
   ];
   return `WITH judged AS (
       SELECT run_id, s.definition = 2 AND met_locks AS counted_locks, arrivals IS DISTINCT FROM 'open' AS is_closed,
@@ -62,14 +62,14 @@ export function declareDisruptionOfSeconds(catalog: Catalog): void {
       `SELECT run_id, duration_s::DOUBLE AS "durationS", (fault_ns - start_ns) / 1e9 AS "faultS", (lift_ns - start_ns) / 1e9 AS "liftS",
          ${LATE_AFTER_S}::DOUBLE AS "lateAfterS", arrivals IS NOT DISTINCT FROM 'open' AS "isOpen", workload = '${OWN_WORKLOAD}' AS "isOwn", workers::INTEGER AS workers,
          workload = '${FILLING_WORKLOAD}' AS "fillsStore", coalesce(longest_gap_s, 0) AS gap_s
-       FROM runs JOIN load_times USING (run_id) LEFT JOIN recovery USING (run_id) ANTI JOIN ${DISRUPTION.name} USING (run_id)`,
+       FROM runs JOIN load_times USING (run_id) LEFT JOIN recovery USING (run_id) ANTI JOIN ${OUTAGE.name} USING (run_id)`,
     );
     const cells = await earlier.query<Cell & { run_id: string }>(
       // the seconds do not tell why writes were refused, so all refusals of such a run count as locks
       `SELECT run_id, second, kind, (offered - locked)::INTEGER AS offered, (s.offered - within_1s - locked)::INTEGER AS late,
          (fail - locked)::INTEGER AS refused, (ok - within_1s)::INTEGER AS slow
        FROM (SELECT *, if(kind = 'write' AND ${MET_LOCKS}, fail, 0) AS locked FROM seconds WHERE offered > 0 OR served > 0) s
-         JOIN runs USING (run_id) ANTI JOIN ${DISRUPTION.name} USING (run_id)
+         JOIN runs USING (run_id) ANTI JOIN ${OUTAGE.name} USING (run_id)
        WHERE second < duration_s ORDER BY run_id, second, kind`,
     );
     const byRun = groupBy(cells, ({ run_id }) => run_id);
@@ -77,13 +77,8 @@ export function declareDisruptionOfSeconds(catalog: Catalog): void {
       .filter(({ run_id }) => byRun.has(run_id))
       .map(({ run_id, gap_s, ...run }) => ({
         run_id,
-        ...disruptionOf({ ...run, cells: byRun.get(run_id)!, requests: [], longestGapS: () => gap_s }),
+        ...outageOf({ ...run, cells: byRun.get(run_id)!, requests: [], longestGapS: () => gap_s }),
       }));
-    await createTable(
-      earlier.duck,
-      { columns: [runId, ...DISRUPTION.columns] },
-      'disruption_of_seconds',
-      rows,
-    );
+    await createTable(earlier.duck, { columns: [runId, ...OUTAGE.columns] }, 'disruption_of_seconds', rows);
   });
 }

@@ -1,4 +1,4 @@
-import { type FaultVariant, faultVariantWords } from '../vocabulary/fault-labels.js';
+import { type FaultVariant, formatFaultVariant } from '../vocabulary/fault-labels.js';
 import type { Catalog } from './catalog.js';
 import { literal } from './duck.js';
 import { type TableDef, varchar } from './schema.js';
@@ -26,7 +26,7 @@ export function declareFaultLabels(catalog: Catalog): void {
     );
     const rows = all.map(
       (one) =>
-        `(${literal(one.fault)}, ${one.lifted}, ${literal(one.node_address!)}, ${literal(faultVariantWords(one))})`,
+        `(${literal(one.fault)}, ${one.lifted}, ${literal(one.node_address!)}, ${literal(formatFaultVariant(one))})`,
     );
     return `SELECT run_id, fault_label FROM (${variants})
       NATURAL JOIN (VALUES ${rows.join(', ')}) AS labels (fault, lifted, node_address, fault_label) ORDER BY run_id`;

@@ -1,9 +1,9 @@
 import { capitalize } from '../common/capitalize.js';
 import { formerLabels } from '../compat/figure-labels.js';
 import { formatRowWarnings } from '../format/failed-runs.js';
-import { commaList } from '../format/phrases.js';
+import { joinWithCommas } from '../format/phrases.js';
 import { loadOf } from '../results/performance/load-curve.js';
-import type { Mean } from '../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../results/performance/summaries.js';
 import { type BarCell, barTable } from './parts/bar-table.js';
 import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
@@ -32,7 +32,7 @@ import {
   seriesOf,
   statisticsOf,
 } from './parts/load/plot.js';
-import { absenceText, amountText, axisNames, metricWords, statisticWords } from './parts/statistic.js';
+import { absenceText, amountText, axisNames, formatMetric, formatStatistic } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
@@ -60,7 +60,7 @@ export default figure<LoadPlot>({
 
 function baselineStrips(plot: LoadPlot, width: number): Strip[] {
   const sweep = sweepOf(plot);
-  const isLeft = (mean: Mean) => !sweep?.points.some((point) => point.mean === mean);
+  const isLeft = (mean: ConfigurationSummary) => !sweep?.points.some((point) => point.mean === mean);
   const onLoadCurves = plot.curves.flat().filter(({ kind }) => hasCurve(plot, kind));
   const bars = plot.curves.flat().filter((mean) => isLeft(mean) && !onLoadCurves.includes(mean));
   return [
@@ -90,10 +90,10 @@ function showsTrials(plot: LoadPlot): boolean {
   return isVague && kindsIn(all).every((kind) => hasCurve(plot, kind));
 }
 
-const quantitiesOf = (plot: LoadPlot): string => statisticsOf(plot).map(statisticWords).join(' and ');
+const quantitiesOf = (plot: LoadPlot): string => statisticsOf(plot).map(formatStatistic).join(' and ');
 
 function subjectOf(plot: LoadPlot): string {
-  const names = statisticsOf(plot).map(statisticWords);
+  const names = statisticsOf(plot).map(formatStatistic);
   const sweep = sweepOf(plot);
   if (sweep) return `${quantitiesOf(plot)} against ${relabel(plot.choices, sweep.title)}`;
   if (!hasSeveralLoads(plot)) return quantitiesOf(plot);
@@ -137,7 +137,7 @@ function methodOf(plot: LoadPlot): CaptionParts['method'] {
 }
 
 /** Systems that were measured at one load get a bar each. */
-function systemBars(plot: LoadPlot, all: readonly Mean[], width: number): Strip[] {
+function systemBars(plot: LoadPlot, all: readonly ConfigurationSummary[], width: number): Strip[] {
   const statistics = statisticsOf(plot);
   const loadsDiffer = new Set(all.map(loadOf)).size > 1;
   return kindsIn(all).flatMap((kind) => {
@@ -145,17 +145,17 @@ function systemBars(plot: LoadPlot, all: readonly Mean[], width: number): Strip[
       points
         .filter((mean) => mean.kind === kind && all.includes(mean))
         .map((mean) => ({
-          label: commaList(label, loadsDiffer && loadOf(mean) > 0 && loadText(mean)),
+          label: joinWithCommas(label, loadsDiffer && loadOf(mean) > 0 && loadText(mean)),
           cells: statistics.map((statistic): BarCell => {
             const bar = mean.means[statistic];
             return bar
-              ? { bar, text: commaList(amountText(statistic, bar.value), formatRowWarnings(mean)) }
+              ? { bar, text: joinWithCommas(amountText(statistic, bar.value), formatRowWarnings(mean)) }
               : { text: absenceText(mean, statistic) };
           }),
         })),
     );
     const columns = statistics.map((statistic, i) => ({
-      title: capitalize(metricWords(statistic, kind)),
+      title: capitalize(formatMetric(statistic, kind)),
       axis: barAxis(
         rows.flatMap(({ cells }) => cells[i] ?? []),
         { statistic, kind, isRelative: false },

@@ -1,5 +1,5 @@
 import { settingLabels } from '../format/labels.js';
-import { commaList, faultOnRole, p99Words, round } from '../format/phrases.js';
+import { faultOnRole, formatP99, joinWithCommas, round } from '../format/phrases.js';
 import { type LoopPair, loopPairs } from '../results/performance/latency-distributions.js';
 import { figure, type Plot, type Spec } from './parts/figure.js';
 import { plotHeading, powersOfTen, styleEncoding } from './parts/layout/axis.js';
@@ -26,7 +26,7 @@ export default figure<LoopPair[]>({
     const { open, closed } = pair!;
     const firstWithRequests = open.findIndex(({ points }) => points.length > 0);
     const i = Math.max(0, firstWithRequests);
-    return `Latency CDF under the same fault in an open loop and in a closed loop, counted from when each request was due (${trialCount([...open, ...closed])}). ${faultOnRole(open[i]!)}: p99 ${open[i]!.kind} latency is ${p99Words(open[i]!.points)} in the open loop, and ${p99Words(closed[i]!.points)} in the closed loop, whose clients wait for each response.`;
+    return `Latency CDF under the same fault in an open loop and in a closed loop, counted from when each request was due (${trialCount([...open, ...closed])}). ${faultOnRole(open[i]!)}: p99 ${open[i]!.kind} latency is ${formatP99(open[i]!.points)} in the open loop, and ${formatP99(closed[i]!.points)} in the closed loop, whose clients wait for each response.`;
   },
 });
 
@@ -49,7 +49,7 @@ function spec(pairs: LoopPair[]): Spec {
     );
     return {
       height: pairs.length > 2 ? 44 : 80,
-      title: plotHeading(commaList(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
+      title: plotHeading(joinWithCommas(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
       data: { values: lines },
       mark: { type: 'line', strokeWidth: 1.4, interpolate: 'monotone' },
       encoding: {

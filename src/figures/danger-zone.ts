@@ -1,6 +1,6 @@
 import { spreadsheetCsv } from '../common/csv.js';
 import { faultOnRole, percent, round } from '../format/phrases.js';
-import { SETTING_COLUMNS } from '../results/core/run-filters.js';
+import { SETUP_COLUMNS } from '../results/core/run-filters.js';
 import { failoverRuns } from '../results/derived/failover-runs.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { CRITICAL_SHARES, type Sweep, sweeps } from '../results/derived/sweep.js';
@@ -72,7 +72,7 @@ function findings(all: readonly Sweep[]): string[] {
   const isAsHard = (share: typeof critical) =>
     share.rank >= critical.rank &&
     share.for_s >= critical.for_s &&
-    [...SETTING_COLUMNS, 'workers' as const].every((name) => share[name] === critical[name]);
+    [...SETUP_COLUMNS, 'workers' as const].every((name) => share[name] === critical[name]);
   const isHarmlessOnFollower = onFollower.some(isAsHard) && onFollower.every(({ lost }) => lost < MIN_SHARE);
   return [
     `${faultOnRole(critical)}: ${percent(critical.lost)} of the ${critical.kind}s are not served within 1 s.`,

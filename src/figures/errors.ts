@@ -2,7 +2,7 @@ import { groupBy } from '../common/group.js';
 import { faultLabels } from '../format/labels.js';
 import { NOT_MEASURED } from '../format/measures.js';
 import { roleHit } from '../format/outage-summary.js';
-import { capitalize, commaList, onRole, round } from '../format/phrases.js';
+import { capitalize, joinWithCommas, onRole, round } from '../format/phrases.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { KINDS, type Kind, type OutcomeShare } from '../results/derived/find-service-levels.js';
 import { BAD_OUTCOMES, OUTCOMES, type OutcomeUnit } from '../results/derived/request-outcomes.js';
@@ -98,14 +98,17 @@ function tableOf(
   const unitWords = {
     seconds: 'seconds of load',
     requests: 'per trial',
-    percent: commaList('%', !otherWindow && firstWindow),
+    percent: joinWithCommas('%', !otherWindow && firstWindow),
   };
   return {
     headings: kinds.map((kind) => `${capitalize(kind)}s`),
     axisTitle: `${affectedLabel(rows)} (${unitWords[unit]})`,
     rows: rows.map((row) => ({
       label: labelOf(row),
-      details: [commaList(!commonTarget(all) && targetOf(row), otherWindow && windowOf(row)), row.failedRuns],
+      details: [
+        joinWithCommas(!commonTarget(all) && targetOf(row), otherWindow && windowOf(row)),
+        row.failedRuns,
+      ],
       group: unit,
       cells: kinds.map((kind) => cellOf(row, kind, series)),
     })),

@@ -1,8 +1,8 @@
 import type { Row } from '../dataset/schema.js';
-import { someLostWords, trialsWords } from '../format/impact.js';
+import { formatSomeLost, formatTrials } from '../format/impact.js';
 import { softwareLabels, systemLabels } from '../format/labels.js';
-import { NO_LONG_OUTAGE, runOutageWords, sicknessWords } from '../format/outage.js';
-import { commaList, durationWords, faultOnRole, roleAndFaultWords } from '../format/phrases.js';
+import { formatOutageOrGap, formatSickness, NO_LONG_OUTAGE } from '../format/outage.js';
+import { describeDuration, faultOnRole, formatRoleAndFault, joinWithCommas } from '../format/phrases.js';
 import { orEmpty, type Queryable } from '../results/core/query.js';
 import { isStated } from '../results/core/run-filters.js';
 import { impactByRun, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
@@ -17,7 +17,7 @@ import { COLUMN_PX, captionsOf, type FigureOptions, figure, type Spec } from './
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { hasFailed, MAX_STACKED_RUNS, NO_SUCCESS, requestStrips } from './parts/single-run/request-panels.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
-import { noFaultWords } from './parts/timeline/text.js';
+import { formatNoFault } from './parts/timeline/text.js';
 
 interface Outcome {
   run: Row<'runs'>;
@@ -97,7 +97,10 @@ function spec(plot: RequestPlot, widthPx = COLUMN_PX): Spec {
   const panels = plot.runs.map((requests) => {
     const { run } = requests;
     const which = run.source === 'imported' ? run.run_id : `trial\u00a0${run.trial}`;
-    const name = commaList(noFaultWords(run) ?? roleAndFaultWords(run), plot.selection !== 'only' && which);
+    const name = joinWithCommas(
+      formatNoFault(run) ?? formatRoleAndFault(run),
+      plot.selection !== 'only' && which,
+    );
     return { ...requests, headings: [systemOf(run), name], outcome: costWords(requests).join(', ') };
   });
   return stackSpec(requestStrips(panels, contentWidth(widthPx)), '', caption(plot), widthPx);
@@ -135,8 +138,9 @@ function selectionSentence({ runs, selection }: RequestPlot): string {
 function findings(all: readonly RunRequests[]): string {
   const systemOf = differingSystems(all);
   const nameOf = ({ run }: Outcome) =>
-    commaList(noFaultWords(run) ?? faultOnRole(run), isStated(run) && 'as stated', systemOf(run));
-  const sentence = (one: RunRequests) => `${nameOf(one)}: ${costWords(one).join(', ')} in ${trialsWords(1)}.`;
+    joinWithCommas(formatNoFault(run) ?? faultOnRole(run), isStated(run) && 'as stated', systemOf(run));
+  const sentence = (one: RunRequests) =>
+    `${nameOf(one)}: ${costWords(one).join(', ')} in ${formatTrials(1)}.`;
   const worst = all
     .toReversed()
     .sort((a, b) => (a.impact && b.impact ? worstRunFirst(a.impact, b.impact) : 0))[0]!;
@@ -164,7 +168,7 @@ function outcomeWords({ impact }: Outcome): string[] {
   const isFelt =
     impact.recovered === false ||
     (impact.disruption_s === null ? impact.longest_gap_s! >= MIN_GAP_S : impact.disruption_s > 0);
-  return [someLostWords([impact]), isFelt && runOutageWords(impact), sicknessWords(impact)].flatMap(
+  return [formatSomeLost([impact]), isFelt && formatOutageOrGap(impact), formatSickness(impact)].flatMap(
     (words) => words || [],
   );
 }
@@ -178,7 +182,7 @@ function costWords(one: RunRequests): string[] {
   const slowest = Math.max(0, ...one.points.map(({ wait_ms }) => wait_ms ?? 0));
   return [
     ...(isSpared ? [NO_LONG_OUTAGE] : []),
-    hasFlag(one.run, 'no_latency') ? 'latency not measured' : `responses within ${durationWords(slowest)}`,
+    hasFlag(one.run, 'no_latency') ? 'latency not measured' : `responses within ${describeDuration(slowest)}`,
     ...(one.points.some(hasFailed) ? ['some fail'] : []),
   ];
 }

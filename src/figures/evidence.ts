@@ -1,5 +1,5 @@
 import { systemLabels } from '../format/labels.js';
-import { evidenceWords, faultOnRole, roleAndFaultWords, round } from '../format/phrases.js';
+import { faultOnRole, formatEvidence, formatRoleAndFault, round } from '../format/phrases.js';
 import { keepOneDatabase } from '../results/core/run-filters.js';
 import { type Evidence, evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidence.js';
 import { trials } from '../results/derived/trials.js';
@@ -49,7 +49,7 @@ export default figure<RunUse>({
   ...captionsFrom(caption),
 });
 
-const headingOf = (run: RunDetails) => `${roleAndFaultWords(run)}${run.window ? ' (shaded)' : ''}`;
+const headingOf = (run: RunDetails) => `${formatRoleAndFault(run)}${run.window ? ' (shaded)' : ''}`;
 
 function caption({ run, use, evidence }: RunUse): CaptionParts {
   const confirmation = run.fault_confirmed && evidence.find(confirmsFault);
@@ -69,7 +69,7 @@ function caption({ run, use, evidence }: RunUse): CaptionParts {
     details: [
       `Run: ${run.run_id}.`,
       confirmation
-        ? `The fault took effect: ${[confirmation, ...beside].map(evidenceWords).join('; ')}.`
+        ? `The fault took effect: ${[confirmation, ...beside].map(formatEvidence).join('; ')}.`
         : '',
     ],
     notes: [],

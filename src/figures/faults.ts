@@ -1,14 +1,14 @@
 import { uncapitalize } from '../common/capitalize.js';
 import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
-import { capitalize, commaList, faultWords, labelOnRole, onRole } from '../format/phrases.js';
+import { capitalize, formatFault, joinWithCommas, labelOnRole, onRole } from '../format/phrases.js';
 import { campaignAdvice } from '../results/core/run-filters.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { failoverRuns } from '../results/derived/failover-runs.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { bySystem } from '../results/derived/systems.js';
-import { isMeasured, type Mean } from '../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
-import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
+import { formatFormerFault, typedName } from '../vocabulary/fault-labels.js';
 import { faultDescription } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import {
@@ -47,13 +47,13 @@ import {
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { hasSeveralSeverityCurves, severityLevels } from './parts/severity/figure.js';
 import { controlSentence, type RolePlot, roleCurves, roleStrips } from './parts/severity/role-curves.js';
-import { type Measure, requireMeasured, statisticWords, THROUGHPUT } from './parts/statistic.js';
+import { formatStatistic, type Quantity, requireMeasured, THROUGHPUT } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
 import { allNames, NO_FAULT_NAMES } from './parts/text/names.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {
   role: Role;
-  measures: readonly Measure[];
+  measures: readonly Quantity[];
   /** Set for a figure of levels. It shows the first of these faults that has several. */
   faults?: readonly string[];
 }
@@ -65,7 +65,7 @@ const QUESTIONS = {
 const MEASURES = ['throughput', 'latency'] as const;
 
 /** These figures show all faults on one role. */
-function roleFigures(role: Role, orders: Record<Measure, number>): Definition[] {
+function roleFigures(role: Role, orders: Record<Quantity, number>): Definition[] {
   return MEASURES.map((measure) => ({
     name: `${role}-${measure}`,
     order: orders[measure],
@@ -109,7 +109,7 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
   const all = await faultsOf(data);
   const faults = [...new Set(all.means.filter(isMeasured).map(({ fault }) => fault))].sort();
   const stems = faults.map(
-    (fault) => typedName(formerFaultWords(fault)).slice(0, 80).replace(/^-|-$/g, '') || 'fault',
+    (fault) => typedName(formatFormerFault(fault)).slice(0, 80).replace(/^-|-$/g, '') || 'fault',
   );
   const levels = faults.flatMap((fault, i) => {
     const isUnique = stems.filter((other) => other === stems[i]).length === 1;
@@ -117,7 +117,7 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
       (role): Definition => ({
         name: `${stems[i]}${isUnique ? '' : `-${i + 1}`}-${role}-levels`,
         order: 8.5,
-        title: `${labelOnRole(capitalize(faultWords(fault)), role)}, by level`,
+        title: `${labelOnRole(capitalize(formatFault(fault)), role)}, by level`,
         question: `What does each level of this fault ${onRole(role)} cost?`,
         drawnAs: LEVELS_OF_2022.find((one) => one.role === role && plotOf(all, one)?.levelsOf === fault)
           ?.name,
@@ -188,16 +188,16 @@ function roleCaption(plot: RolePlot, role: Role): CaptionParts {
 }
 
 function subjectOf(plot: RolePlot, role: Role): string {
-  const quantity = capitalize(statisticWords(plot.statistic)).replace('P99', 'p99');
+  const quantity = capitalize(formatStatistic(plot.statistic)).replace('P99', 'p99');
   const curves = roleCurves(plot);
   const reference = referenceName(plot);
   if (reference)
-    return commaList(
+    return joinWithCommas(
       curves ? `${quantity} against ${curves.against}` : quantity,
       `compared with ${reference}`,
     );
   if (curves)
-    return commaList(
+    return joinWithCommas(
       `${quantity} against ${curves.against}`,
       `with a fault ${targetWords(plot, role)}`,
       curves.isRelative && 'relative to no fault',
@@ -240,8 +240,8 @@ export function headingNames(
   { statistic, levelsOf, choices }: Pick<RolePlot, 'statistic' | 'levelsOf' | 'choices'>,
   role: Role,
 ): Names {
-  const subject = levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults';
-  const ownSubject = levelsOf ? relabel(choices, subject, levelsOf, formerFaultWords(levelsOf)) : subject;
+  const subject = levelsOf ? capitalize(formatFault(levelsOf)) : 'Faults';
+  const ownSubject = levelsOf ? relabel(choices, subject, levelsOf, formatFormerFault(levelsOf)) : subject;
   const rest = `${onRole(role)}: ${statistic === THROUGHPUT ? 'throughput' : 'latency'}`;
   return [
     `${ownSubject} ${rest}`,
@@ -300,7 +300,11 @@ async function queryFaults(
   };
 }
 
-function counterpartsOf({ levelsOf, choices }: RolePlot, all: Faults, role: Role): readonly Mean[] {
+function counterpartsOf(
+  { levelsOf, choices }: RolePlot,
+  all: Faults,
+  role: Role,
+): readonly ConfigurationSummary[] {
   if (role === 'node') return [];
   const otherRole = role === 'leader' ? 'follower' : 'leader';
   const ofOtherRole = filterFaults(all, (item) => item.fault === levelsOf && roleOf(item) === otherRole);
@@ -310,7 +314,7 @@ function counterpartsOf({ levelsOf, choices }: RolePlot, all: Faults, role: Role
 export function noBarError(available: Faults, { faults = [], kind, statistic }: Choices): UnmetChoice {
   const labels = new Set(everyFault(available).map((item) => allNames(item)[0]));
   return new UnmetChoice(
-    `no bar for ${commaList(...faults, kind, statistic)}. There are: ${[...labels].join('; ')}`,
+    `no bar for ${joinWithCommas(...faults, kind, statistic)}. There are: ${[...labels].join('; ')}`,
   );
 }
 

@@ -14,7 +14,7 @@ import loadCurve from './load-curve.js';
 import outageAnatomy from './outage-anatomy.js';
 import overview from './overview.js';
 import { added } from './parts/added.js';
-import { type FormerName, withFormerNames } from './parts/aliases.js';
+import { type FigureAlias, withAliases } from './parts/aliases.js';
 import type { Figure, Queryable } from './parts/figure.js';
 import published from './published.js';
 import timeline from './timeline.js';
@@ -41,7 +41,7 @@ const builtIn: (Figure | Figure[])[] = [
 ];
 
 /** Every figure, in the order of the index page. */
-export const figures: readonly Figure[] = withFormerNames(
+export const figures: readonly Figure[] = withAliases(
   [...builtIn, ...added].flat().sort((a, b) => a.order - b.order),
 );
 
@@ -87,7 +87,7 @@ export function shippedDataOf(name: string, run?: string): string | undefined {
 
 /** The names of the built-in figures. */
 export type FigureName =
-  | FormerName
+  | FigureAlias
   | 'at-a-glance'
   | 'baseline'
   | 'closed-loop'

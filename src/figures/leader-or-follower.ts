@@ -3,8 +3,8 @@ import { MissingData, type Queryable } from '../results/core/query.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { systemKey } from '../results/derived/systems.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
-import type { Mean } from '../results/performance/summaries.js';
-import { faultVariantWords } from '../vocabulary/fault-labels.js';
+import type { ConfigurationSummary } from '../results/performance/summaries.js';
+import { formatFaultVariant } from '../vocabulary/fault-labels.js';
 import { textChoicesIn } from './parts/choices.js';
 import { faultCaption } from './parts/faults/caption.js';
 import {
@@ -51,12 +51,12 @@ function caption(faults: ChosenFaults): CaptionParts {
 
 async function query(data: Queryable): Promise<ChosenFaults> {
   const { means, outages } = await faultsOf(data);
-  const hasResult = (mean: Mean) =>
+  const hasResult = (mean: ConfigurationSummary) =>
     mean.ratios.throughput_per_s ||
     (mean.baseline?.means.throughput_per_s && countExcluded(mean, 'system') > 0);
   const measured = { means: means.filter(hasResult), outages };
-  const keyOf = (fault: Mean | Remark) =>
-    [systemKey(fault), faultVariantWords(fault), levelKey(fault)].join();
+  const keyOf = (fault: ConfigurationSummary | Remark) =>
+    [systemKey(fault), formatFaultVariant(fault), levelKey(fault)].join();
   const keysOn = (role: Role) =>
     new Set(
       everyFault(measured)

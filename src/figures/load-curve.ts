@@ -18,7 +18,7 @@ import {
   seriesOf,
   statisticsOf,
 } from './parts/load/plot.js';
-import { statisticWords } from './parts/statistic.js';
+import { formatStatistic } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 
 export default figure<LoadPlot>({
@@ -70,7 +70,7 @@ function gridOf(plot: LoadPlot, series: readonly LoadSeries[], width: number): S
 
 function caption(plot: LoadPlot): CaptionParts {
   return {
-    subject: `${capitalize(statisticsOf(plot).map(statisticWords).join(' and '))} against load, without a fault.`,
+    subject: `${capitalize(statisticsOf(plot).map(formatStatistic).join(' and '))} against load, without a fault.`,
     method: methodSentences(plot.curves.flat(), {}),
     findings: [plateauSentence(plot)],
     notes: loadNotes(plot),

@@ -1,18 +1,18 @@
 import { counted } from '../common/counted.js';
-import { leadsWithNotBack, shortOutage } from '../format/cells.js';
+import { isMostlyUnrecovered, shortOutage } from '../format/cells.js';
 import {
-  failoverWords,
-  meanOutcomeWords,
-  meanTrialsWords,
-  someLostWords,
+  formatFailover,
+  formatMeanOutcome,
+  formatMeanTrials,
+  formatSomeLost,
   trialsWordsOf,
 } from '../format/impact.js';
 import { faultLabels, settingLabels, shortDatabaseLabels } from '../format/labels.js';
-import { commaList, faultOnRole, faultVariantWords, uncapitalize } from '../format/phrases.js';
+import { faultOnRole, formatFaultVariant, joinWithCommas, uncapitalize } from '../format/phrases.js';
 import { meanOutage, meanReading, outageMeasureOf, phraseOf } from '../format/readings.js';
-import { mainSetting } from '../results/core/run-filters.js';
+import { mainSetup } from '../results/core/run-filters.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
-import { isNotBack, type LeaderOutage, leaderOutages, worstFirst } from '../results/derived/impacts.js';
+import { isUnrecovered, type LeaderOutage, leaderOutages, worstFirst } from '../results/derived/impacts.js';
 import type { TrialRecovery } from '../results/derived/leader-losses.js';
 import { trials } from '../results/derived/trials.js';
 import { isStack } from '../vocabulary/databases.js';
@@ -55,7 +55,7 @@ export default figure<Anatomy>({
 
 async function query(data: Queryable, options: Choices): Promise<Anatomy> {
   const all = await leaderOutages(data);
-  const noticed = all.filter(({ recovered, runs }) => recovered.some(isNoticed) || someLostWords(runs));
+  const noticed = all.filter(({ recovered, runs }) => recovered.some(isNoticed) || formatSomeLost(runs));
   if (noticed.length === 0)
     throw new MissingData('no loss of the leader after which clients were seen to wait');
   const preferred = await preferMainSetting(data, noticed);
@@ -80,10 +80,10 @@ function isNoticed({ firstWrite, back, leader_survived_s }: TrialRecovery): bool
 /** While there are too many rows, keeps only the database, release and campaign that the other figures show. A user's systems all stay. */
 async function preferMainSetting(data: Queryable, all: LeaderOutage[]): Promise<LeaderOutage[]> {
   if (all.some(isStack)) return all;
-  const main = await mainSetting(data);
+  const main = await mainSetup(data);
   let kept = all;
   for (const name of ['database', 'debian_release', 'campaign'] as const) {
-    const fewer = kept.filter((outage) => outage[name] === main[name] || someLostWords(outage.runs));
+    const fewer = kept.filter((outage) => outage[name] === main[name] || formatSomeLost(outage.runs));
     if (kept.length > MAX_ROWS && fewer.length > 0) kept = fewer;
   }
   return kept;
@@ -91,7 +91,7 @@ async function preferMainSetting(data: Queryable, all: LeaderOutage[]): Promise<
 
 function spec(anatomy: Anatomy, widthPx = COLUMN_PX): Spec {
   const { outages } = anatomy;
-  const [fault, otherFault] = new Set(outages.map(faultVariantWords));
+  const [fault, otherFault] = new Set(outages.map(formatFaultVariant));
   // if all rows have the same fault, the axis names it, and the labels do not
   const commonFault = outages.length > 1 && !otherFault ? fault : undefined;
   const labelOf = faultLabels(outages);
@@ -107,26 +107,26 @@ function spec(anatomy: Anatomy, widthPx = COLUMN_PX): Spec {
 /** A wait below the latency threshold is no outage, and the oldest runs measured none. Both get the longest time without a response. */
 function resultOf(outage: LeaderOutage): string {
   const { mean, remarks } = shortOutage(outage);
-  const length = leadsWithNotBack(outage) ? undefined : meanOutage(outage);
-  const lost = someLostWords(outage.runs, false);
-  if (!length) return commaList(mean, ...remarks, lost).replace(', in ', ' in ');
+  const length = isMostlyUnrecovered(outage) ? undefined : meanOutage(outage);
+  const lost = formatSomeLost(outage.runs, false);
+  if (!length) return joinWithCommas(mean, ...remarks, lost).replace(', in ', ' in ');
   const gap = meanReading(outage, 'longest_gap_s');
   const showsGap =
     gap &&
     (outageMeasureOf(outage.runs) === 'longest_gap_s' ||
       (length.value < MIN_WAIT_S && gap.value >= MIN_WAIT_S));
-  return commaList(showsGap ? phraseOf(gap) : `${mean} outage`, ...remarks, lost);
+  return joinWithCommas(showsGap ? phraseOf(gap) : `${mean} outage`, ...remarks, lost);
 }
 
 function caption({ outages, omitted, choices }: Anatomy): CaptionParts {
   const system = onlySystem(outages, choices);
   const settingOf = settingLabels(outages, ['workers', 'campaign']);
   const findings = outages.slice(-1).map((worst) => {
-    const outcome = commaList(meanOutcomeWords(worst), failoverWords(worst));
-    return `${commaList(faultOnRole(worst), settingOf(worst))}: ${outcome}${meanTrialsWords([worst])}.`;
+    const outcome = joinWithCommas(formatMeanOutcome(worst), formatFailover(worst));
+    return `${joinWithCommas(faultOnRole(worst), settingOf(worst))}: ${outcome}${formatMeanTrials([worst])}.`;
   });
   const lacksFailover = outages.some(({ recovered }) => recovered[0]?.newLeader === null);
-  const lacksRecovery = outages.some(({ runs }) => runs.some(isNotBack));
+  const lacksRecovery = outages.some(({ runs }) => runs.some(isUnrecovered));
   return {
     subject: `Time from a fault on the leader until recovery, with a bar for each trial${outages.length === MAX_ROWS && omitted.length > 0 ? ` of ${MAX_ROWS} selected configurations` : ''}.`,
     method: {

@@ -1,7 +1,7 @@
 import { capitalize } from '../common/capitalize.js';
-import { meanTrialsWords } from '../format/impact.js';
+import { formatMeanTrials } from '../format/impact.js';
 import { withThreshold } from '../format/outage.js';
-import { commaList } from '../format/phrases.js';
+import { joinWithCommas } from '../format/phrases.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { worstFirst } from '../results/derived/impacts.js';
 import { bySystem } from '../results/derived/systems.js';
@@ -30,14 +30,14 @@ import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load/plot.js';
 import { type Outage, overviewPanels } from './parts/overview-panels.js';
 import {
+  type DrawnStatistic,
+  formatMetric,
+  formatStatistic,
   isUnbounded,
-  metricWords,
   requireMeasured,
-  type Statistic,
-  statisticWords,
 } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
-import { settingWords, systemLabel } from './parts/text/names.js';
+import { formatSharedSetup, systemLabel } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
 import { timelineTitles } from './parts/timeline/panels.js';
 import { faultHeading, timelineDetails, timelineNotes } from './parts/timeline/text.js';
@@ -45,7 +45,7 @@ import type { Spec } from './render/spec.js';
 
 interface Overview {
   faults: ChosenFaults;
-  statistics: Statistic[];
+  statistics: DrawnStatistic[];
   load: LoadPlot | undefined;
   /** Of the worst outage. */
   timeline: Timeline | undefined;
@@ -64,13 +64,13 @@ export default figure<Overview>({
   spec,
   offer: ({ faults, statistics, load, timeline }) => {
     // earlier releases drew the mean, so papers may have labels for it
-    const named: Statistic[] = [...statistics, 'mean_ms'];
+    const named: DrawnStatistic[] = [...statistics, 'mean_ms'];
     const offer = faultOffer(chooseFaults(faults.available, faults.choices), named);
     const headings = ROLES.flatMap((role) =>
       named.flatMap((statistic) => headingNames({ statistic, choices: {} }, role)),
     );
     const titles = named.flatMap((statistic) =>
-      kindsIn(faults.means).map((kind): Names => [capitalize(metricWords(statistic, kind))]),
+      kindsIn(faults.means).map((kind): Names => [capitalize(formatMetric(statistic, kind))]),
     );
     return {
       options: CHOICE_NAMES.filter((name) => name !== 'xRange' && name !== 'yRange'),
@@ -118,7 +118,7 @@ async function query(data: Queryable, options: FigureOptions): Promise<Overview>
 }
 
 /** In a closed loop, mean latency only inverts the throughput. So p99 is preferred, unless a row would lose its bar. */
-function latencyStatistic(faults: ChosenFaults): Statistic | undefined {
+function latencyStatistic(faults: ChosenFaults): DrawnStatistic | undefined {
   const usual = comparableStatistic(faults, ['latency']);
   if (!usual || faults.choices.statistic) return usual;
   const hasP99 = faults.means.every(
@@ -134,7 +134,7 @@ function caption(overview: Overview): CaptionParts {
   const below = [load && 'the baseline at selected loads', timeline && `${outage} over time`]
     .filter(Boolean)
     .join(', and ');
-  const subject = `${capitalize(statistics.map(statisticWords).join(' and '))} relative to no fault${below && `; below, ${below}`}.`;
+  const subject = `${capitalize(statistics.map(formatStatistic).join(' and '))} relative to no fault${below && `; below, ${below}`}.`;
   const parts = faultCaption(faults, statistics, subject, '');
   const hasTrialDots = load && baselinePanels(load)[0]?.curves.some(({ trials = [] }) => trials.length > 0);
   const isSelection = chooseFaults(faults.available, faults.choices).means.length > faults.means.length;
@@ -152,7 +152,7 @@ function caption(overview: Overview): CaptionParts {
 
 function outageNotes({ faults, timeline }: Overview): string[] {
   if (!timeline) return [];
-  const { load } = settingWords(
+  const { load } = formatSharedSetup(
     timeline.rows.map(({ configuration }) => configuration),
     faults.choices,
   );
@@ -183,9 +183,9 @@ function drawnOutage({ faults, timeline }: Overview): Outage | undefined {
   const [worst] = faults.outages.toSorted(worstFirst);
   if (!timeline || !worst) return undefined;
   const all = everyFault(faults);
-  const name = commaList(
+  const name = joinWithCommas(
     faultHeading(worst, faults.choices),
     bySystem(all).length > 1 && systemLabel(worst, all, faults.choices),
   );
-  return { timeline, heading: `${name}: ${withThreshold(worst.text)}${meanTrialsWords([worst])}` };
+  return { timeline, heading: `${name}: ${withThreshold(worst.text)}${formatMeanTrials([worst])}` };
 }

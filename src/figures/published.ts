@@ -1,7 +1,7 @@
 import { spreadsheetCsv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
 import { systemLabels } from '../format/labels.js';
-import { commaList, faultOnRole } from '../format/phrases.js';
+import { faultOnRole, joinWithCommas } from '../format/phrases.js';
 import { MissingData } from '../results/core/query.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { published, publishedCurve, recomputedCurve } from '../results/derived/published.js';
@@ -9,7 +9,7 @@ import { systemKey } from '../results/derived/systems.js';
 import type { Comparison } from '../results/performance/beside-2022.js';
 import { comparePublished, repetitionOf2022 } from '../results/performance/beside-2022.js';
 import { loadOf } from '../results/performance/load-curve.js';
-import type { Mean } from '../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../results/performance/summaries.js';
 import { faultDescription, severityWords } from '../vocabulary/faults.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
 import { type Curve, type CurvePanel, curvePanel, seriesStyle } from './parts/curve-panel.js';
@@ -35,9 +35,9 @@ import type { Spec } from './render/spec.js';
 
 interface Beside2022 {
   comparisons: Comparison[];
-  curve: Mean[];
+  curve: ConfigurationSummary[];
   /** One configuration for each level of a fault. */
-  faults: Mean[];
+  faults: ConfigurationSummary[];
   choices: Choices;
 }
 
@@ -54,7 +54,7 @@ export default figure<Beside2022>({
   query: async (data, options) => {
     const { curve, faults: all } = await repetitionOf2022(data);
     const [first] = all;
-    const isOfSystem = (mean: Mean) => first && systemKey(mean) === systemKey(first);
+    const isOfSystem = (mean: ConfigurationSummary) => first && systemKey(mean) === systemKey(first);
     const levels = groupBy(
       all.filter((mean) => isOfSystem(mean) && mean.ratios.throughput_per_s),
       (mean) => [mean.fault, mean.target_role, levelKey(mean)].join(),
@@ -82,8 +82,8 @@ const publishedRates = () => published().filter(({ measure }) => measure === 're
 
 function caption(answer: Beside2022): CaptionParts {
   const { faults } = answer;
-  const limitsOf = (all: readonly Pick<Mean, 'fault' | 'severity'>[]) =>
-    commaList(
+  const limitsOf = (all: readonly Pick<ConfigurationSummary, 'fault' | 'severity'>[]) =>
+    joinWithCommas(
       ...all.map(({ fault, severity }) =>
         severityWords({ fault, severity, severity_unit: faultDescription(fault)?.unit ?? null }),
       ),
@@ -106,7 +106,7 @@ function caption(answer: Beside2022): CaptionParts {
 
 function loadPanel(answer: Beside2022): CurvePanel {
   const [first] = answer.faults;
-  const label = commaList(
+  const label = joinWithCommas(
     first && systemLabels([first])(first),
     first?.origin,
     isImported(answer) && 'imported',
@@ -212,7 +212,7 @@ function spec(answer: Beside2022, widthPx = COLUMN_PX): Spec {
     width >= MIN_ROW_PX
       ? [beside(...inRow())]
       : panels.map((panel) => alone({ ...panel, y: panels[0]?.y ?? panel.y }));
-  const loads = commaList(...new Set(answer.faults.filter(loadOf).map(loadText)));
+  const loads = joinWithCommas(...new Set(answer.faults.filter(loadOf).map(loadText)));
   const headingLines = linesOf(`Relative read throughput${loads && ` (here: ${loads})`}`, width - MARGIN_PX);
   const heading = {
     panels: [textPanel(textLines(headingLines, 0, { dx: MARGIN_PX }), width)],

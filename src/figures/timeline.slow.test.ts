@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { createRandom } from '../common/random.js';
-import { meanDisruptionWords } from '../format/outage.js';
-import { answersOfRuns } from '../format/run-results.js';
+import { formatMeanOutage } from '../format/outage.js';
+import { formatRunResults } from '../format/run-results.js';
 import { openDataset, withDataset } from '../open/dataset.js';
 import { sumOf } from '../results/core/interval.js';
 import type { Queryable } from '../results/core/query.js';
@@ -155,9 +155,9 @@ test('a failover of 0.7 s in a closed loop of five minutes is visible, and named
     ['0.0', '0.7'],
   );
   assertTells(JSON.stringify(spec), 'no response for 0.7 s, no outage over 1 s');
-  assertTells(await answersOfRuns(data), 'No outage over 1 s.');
+  assertTells(await formatRunResults(data), 'No outage over 1 s.');
   assert.deepEqual(
-    (await impacts(data)).map((impact) => meanDisruptionWords(impact)),
+    (await impacts(data)).map((impact) => formatMeanOutage(impact)),
     ['no outage over 1 s'],
   );
 });

@@ -1,8 +1,8 @@
 import { counted } from '../common/counted.js';
 import { formatSystemFailures } from '../format/failed-runs.js';
-import { meanTrialsWords } from '../format/impact.js';
+import { formatMeanTrials } from '../format/impact.js';
 import { faultLabels } from '../format/labels.js';
-import { capitalize, commaList, faultLabel } from '../format/phrases.js';
+import { capitalize, faultLabel, joinWithCommas } from '../format/phrases.js';
 import { MissingData, orEmpty, type Queryable } from '../results/core/query.js';
 import { type Impact, worstFirst } from '../results/derived/impacts.js';
 import { bySystem, systemKey } from '../results/derived/systems.js';
@@ -19,16 +19,16 @@ import { type Choices, choicesIn, type Names, type Offer, relabel } from './part
 import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
-import { allNames, faultsNamed, settingSentence, systemLabel, systemNames } from './parts/text/names.js';
-import { rangeWords } from './parts/text/range.js';
+import { allNames, faultsNamed, setupSentence, systemLabel, systemNames } from './parts/text/names.js';
+import { describeRange } from './parts/text/range.js';
 import { type RowHeading, timelineStrips } from './parts/timeline/layout.js';
 import { timelineTitles } from './parts/timeline/panels.js';
 import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/timeline/series-numbers.js';
 import {
   faultHeading,
+  formatParameter,
   latencyNames,
   outcomeOf,
-  parameterWords,
   timelineDetails,
   timelineNotes,
 } from './parts/timeline/text.js';
@@ -102,7 +102,7 @@ function spec(plot: TimelinePlot, widthPx = COLUMN_PX): Spec {
   const namesFault = !fault || (!title && !choices.withoutTitle);
   const headingOf = (row: TimelineRow): RowHeading => {
     const name = labelOf(row, plot, namesFault);
-    const outcome = commaList(
+    const outcome = joinWithCommas(
       row.series ? seriesOutcome(row.series) : outcomeOf(row.configuration),
       failures[rows.indexOf(row)],
     );
@@ -148,13 +148,13 @@ function caption(plot: TimelinePlot): CaptionParts {
     .slice(0, 3)
     .map(
       (row) =>
-        `${rowName(row, plot, true)}: ${outcomeOf(row)}${row.runs.length > 1 ? meanTrialsWords([row]) : ''}.`,
+        `${rowName(row, plot, true)}: ${outcomeOf(row)}${row.runs.length > 1 ? formatMeanTrials([row]) : ''}.`,
     );
   return {
     subject: latencies ? `Throughput and ${latencies} (log scale) over time.` : 'Throughput over time.',
     method: {
       full: sentences(
-        bySystem(drawn).length <= 3 && settingSentence(drawn, choices),
+        bySystem(drawn).length <= 3 && setupSentence(drawn, choices),
         trials,
         leftOutSentence(plot),
       ),
@@ -210,23 +210,23 @@ function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean):
   const hasSystems = bySystem(drawn).length > 1;
   const series = plot.rows.filter(isSeries).map((row) => row.configuration);
   const nameOf = (row: Impact) =>
-    commaList(
+    joinWithCommas(
       withFault && faultHeading(row, plot.choices),
       hasSystems && systemLabel(row, drawn, plot.choices),
-      series.includes(row) ? parameterWords(row, series) : !withFault && row.leaderless && 'no leader',
+      series.includes(row) ? formatParameter(row, series) : !withFault && row.leaderless && 'no leader',
     );
   const tied = drawn.filter((other) => nameOf(other) === nameOf(configuration));
   const settingsOf = faultLabels(tied, () => '');
   const settingsDiffer = new Set(tied.map(settingsOf)).size === tied.length;
-  return commaList(
+  return joinWithCommas(
     nameOf(configuration),
     settingsDiffer ? settingsOf(configuration) : configuration.trials[0]?.run_id,
   );
 }
 
 function trialsSentence({ rows }: Timeline): string {
-  const drawn = rangeWords(rows.map(({ others }) => others.length + 1));
-  const measured = rangeWords(rows.map(({ configuration }) => configuration.trials.length));
+  const drawn = describeRange(rows.map(({ others }) => others.length + 1));
+  const measured = describeRange(rows.map(({ configuration }) => configuration.trials.length));
   const each = new Set(rows.map(({ configuration }) => configuration)).size > 1 ? ' each' : '';
   if (measured === '1') return `One run${each}.`;
   const averaged = new Set(rows.map(({ series }) => (series ? 'rates' : 'outages')));

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { WitnessOperation } from '../results/runs/witness.js';
-import { operationWords } from './parts/single-run/witness-bars.js';
+import { formatOperation } from './parts/single-run/witness-bars.js';
 
 const words = (changes: Partial<WitnessOperation>) =>
-  operationWords({
+  formatOperation({
     ...{ operation: '1', client: 1, op: 'read', key: 3, argument: null, result: null },
     ...{ outcome: 'ok', node: 'raft1', sent_s: 0, done_s: 1, ...changes },
   });

@@ -1,4 +1,4 @@
-import { capitalize, roleAndFaultWords, round } from '../format/phrases.js';
+import { capitalize, formatRoleAndFault, round } from '../format/phrases.js';
 import { faultPeriods } from '../results/runs/milestones.js';
 import { type Witness, witnessOf } from '../results/runs/witness.js';
 import { figure, type Spec } from './parts/figure.js';
@@ -16,7 +16,7 @@ export default figure<Witness>({
   query: (data, { run }) => witnessOf(data, run),
   spec,
   caption: ({ run, reason }) =>
-    `Operations that contradict each other in run ${run.run_id}, each drawn from its request to its response. ${roleAndFaultWords(run)}. ${capitalize(reason.replace(/[:;].*/s, ''))}.`,
+    `Operations that contradict each other in run ${run.run_id}, each drawn from its request to its response. ${formatRoleAndFault(run)}. ${capitalize(reason.replace(/[:;].*/s, ''))}.`,
 });
 
 function spec({ run, operations }: Witness): Spec {
@@ -39,7 +39,7 @@ function spec({ run, operations }: Witness): Spec {
     .map(([fromS, toS]) => ({ from: toMs(Math.max(fromS, domain[0])), to: toMs(Math.min(toS, domain[1])) }));
   const leaderChanges = leadersIn(run).filter(({ time_s: s }) => s > Math.max(0, domain[0]) && s < domain[1]);
   return {
-    title: plotHeading(roleAndFaultWords(run)),
+    title: plotHeading(formatRoleAndFault(run)),
     spacing: 22,
     vconcat: [
       {

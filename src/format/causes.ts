@@ -8,7 +8,7 @@ import { countText } from './units.js';
  * Returns `100 times: "connection refused"`, or `100 of 180 times: …` if there were other errors too, for the runs that were disrupted.
  * Undefined if none was, or if requests were only late.
  */
-export async function commonestErrorWords(
+export async function formatCommonestError(
   data: Queryable,
   runs: readonly RunImpact[],
 ): Promise<string | undefined> {

@@ -1,8 +1,8 @@
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
-import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { endsWithLift, type Impact, isUnrecovered, wasDownBefore } from '../results/derived/impacts.js';
 import { FLAGS, type Flag } from '../vocabulary/flags.js';
 import { type MeasureName, NOT_MEASURED, type RunValues } from './measures.js';
-import { depthOf, disruptedRuns, NOT_BACK, wereOnlySlow } from './outage.js';
+import { depthOf, NOT_RECOVERED, runsWithOutage, wereOnlySlow } from './outage.js';
 import {
   costReading,
   meanCell,
@@ -32,27 +32,27 @@ export function shortRunOutage(run: RunValues): string {
   if (wasDownBefore(run)) return NOT_HEALTHY;
   const length = costReading(run, outageMeasureOf([run]));
   if (!length) return '';
-  return isNotBack(run) ? NOT_BACK : valueText(length);
+  return isUnrecovered(run) ? NOT_RECOVERED : valueText(length);
 }
 
 /** The mean of the trials that came back must not lead if they are the fewer, or if it looks as if nothing had happened. */
-export function leadsWithNotBack(one: Impact): boolean {
+export function isMostlyUnrecovered(one: Impact): boolean {
   const mean = meanOutage(one);
-  const { length } = one.runs.filter(isNotBack);
+  const { length } = one.runs.filter(isUnrecovered);
   return length > 0 && (2 * length > one.runs.length || !mean || rounded(SECONDS, mean) === 0);
 }
 
 export function shortOutage(one: Impact): ShortOutage {
   const { runs } = one;
-  const [ofOthers, notBack] = [meanOutage(one), runs.filter(isNotBack)];
-  const mean = leadsWithNotBack(one) ? undefined : ofOthers;
-  const told = mean ? disruptedRuns(runs) : notBack;
+  const [ofOthers, notBack] = [meanOutage(one), runs.filter(isUnrecovered)];
+  const mean = isMostlyUnrecovered(one) ? undefined : ofOthers;
+  const told = mean ? runsWithOutage(runs) : notBack;
   const inSome = (words: string, { length }: readonly RunValues[]) =>
     length > 0 && length < runs.length && `${words} in ${length} of ${runs.length}`;
   const remarks =
     ofOthers && !mean
       ? [`in ${notBack.length} of ${runs.length}`, `otherwise ${valueText(ofOthers)}`]
-      : [depthRemark(told), endsWithLift(one) && 'until lifted', inSome(NOT_BACK, notBack)];
+      : [depthRemark(told), endsWithLift(one) && 'until lifted', inSome(NOT_RECOVERED, notBack)];
   remarks.push(inSome(NOT_HEALTHY, runs.filter(wasDownBefore)));
   return {
     mean: mean ? valueText(mean) : shortRunOutage(notBack[0] ?? runs[0]!) || NOT_MEASURED,
@@ -66,8 +66,9 @@ export const STILL_DOWN = 'still down';
 /** A cell of a matrix has no room for “not recovered”. */
 export function matrixOutage(one: Impact): ShortOutage {
   const { mean, range, remarks } = shortOutage(one);
-  const shorten = (remark: string) => remark.replace(new RegExp(`${NOT_BACK} in (.*)`), `$1 ${STILL_DOWN}`);
-  return { mean: mean === NOT_BACK ? STILL_DOWN : mean, range, remarks: remarks.map(shorten) };
+  const shorten = (remark: string) =>
+    remark.replace(new RegExp(`${NOT_RECOVERED} in (.*)`), `$1 ${STILL_DOWN}`);
+  return { mean: mean === NOT_RECOVERED ? STILL_DOWN : mean, range, remarks: remarks.map(shorten) };
 }
 
 /** The same for a table: `40 s (39 to 40), a third affected`. */
@@ -92,15 +93,15 @@ export function timeCell(
   textOf: (time: Reading) => string = valueText,
 ): string | undefined {
   const mean = meanReading(one, name);
-  if (mean && LAST_UNTIL_BACK.includes(name) && leadsWithNotBack(one))
-    return `${NOT_BACK} in ${mean.allTrials - mean.trials} of ${mean.allTrials} trials, otherwise ${textOf(mean)}`;
+  if (mean && LAST_UNTIL_BACK.includes(name) && isMostlyUnrecovered(one))
+    return `${NOT_RECOVERED} in ${mean.allTrials - mean.trials} of ${mean.allTrials} trials, otherwise ${textOf(mean)}`;
   if (mean) return meanCell(mean, textOf);
   const [bound] = one.runs.flatMap((run) => costReading(run, name) ?? []);
   if (!bound || !LAST_UNTIL_BACK.includes(name)) return undefined;
-  return one.runs.length === 1 ? textOf(bound) : NOT_BACK;
+  return one.runs.length === 1 ? textOf(bound) : NOT_RECOVERED;
 }
 
 /** Stands beside the number of a cell whose runs have a flag. */
 export const FLAGGED = '†';
 
-export const flagWords = (flag: Flag): string => FLAGS[flag].split(/[;:]/)[0]!;
+export const formatFlag = (flag: Flag): string => FLAGS[flag].split(/[;:]/)[0]!;

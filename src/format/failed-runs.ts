@@ -1,11 +1,11 @@
 import { counted } from '../common/counted.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
-import type { Mean } from '../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../results/performance/summaries.js';
 import { NOTES } from '../vocabulary/notes.js';
-import { commaList } from './phrases.js';
+import { joinWithCommas } from './phrases.js';
 
 /** `rows` has an entry for each run that counts. */
-type Runs = Pick<Mean, 'excluded'> & { rows: readonly unknown[] };
+type Runs = Pick<ConfigurationSummary, 'excluded'> & { rows: readonly unknown[] };
 
 /** Returns `7 runs failed` or `2 of 7 runs failed`. Empty if the system under test never failed. */
 export function formatSystemFailures(runs: Runs): string {
@@ -22,12 +22,12 @@ export function formatNoTrials(runs: Runs): string {
 }
 
 /** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `new leader in 3 of 5` or `limit not reached`. */
-export function formatRowWarnings(runs: Pick<Mean, 'rows' | 'excluded'>): string {
+export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'excluded'>): string {
   const trials = runs.rows.length;
   const countWith = (text: string) => runs.rows.filter(({ note }) => note?.includes(text)).length;
   const replaced = countWith(NOTES.leaderReplaced);
   const belowLimit = countWith(NOTES.belowLimit);
-  return commaList(
+  return joinWithCommas(
     formatSystemFailures(runs),
     replaced > 0 && `new leader in ${replaced} of ${trials}`,
     belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,

@@ -2,23 +2,25 @@ import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import type { Impact, RunImpact } from '../results/derived/impacts.js';
 import type { RunValues } from './measures.js';
-import { meanDisruptionWords, runOutageWords, sicknessWords } from './outage.js';
-import { commaList } from './phrases.js';
+import { formatMeanOutage, formatOutageOrGap, formatSickness } from './outage.js';
+import { joinWithCommas } from './phrases.js';
 import { bareText, meanOutage, meanReading, phraseOf, runReading, sumReading } from './readings.js';
-import { returnWords } from './recovery.js';
+import { formatReturn } from './recovery.js';
 import { countText } from './units.js';
 
 /** Returns `Down for 4.9 s, failover time 5.1 s; no write lost, 480 of 500 verified`. */
-export function runOutcomeWords(run: RunImpact): string {
+export function formatRunOutcome(run: RunImpact): string {
   const failover = runReading(run, 'failover_s');
-  const times = commaList(runOutageWords(run), failover && phraseOf(failover));
-  const returned = returnWords(run);
+  const times = joinWithCommas(formatOutageOrGap(run), failover && phraseOf(failover));
+  const returned = formatReturn(run);
   const ofReturn = returned && `at the return of its node, ${returned}`;
-  return capitalize([times, ofReturn, sicknessWords(run), lostWritesWords([run])].filter(Boolean).join('; '));
+  return capitalize(
+    [times, ofReturn, formatSickness(run), formatLostWrites([run])].filter(Boolean).join('; '),
+  );
 }
 
 /** Says what a number is of: `one run` or `mean of 10 trials`. */
-export function trialsWords(trials: number): string {
+export function formatTrials(trials: number): string {
   return trials === 1 ? 'one run' : `mean of ${trials} trials`;
 }
 
@@ -26,11 +28,11 @@ export function trialsWords(trials: number): string {
 export function trialsWordsOf(all: readonly Pick<Impact, 'trials'>[]): string {
   const counts = all.map(({ trials }) => trials.length);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  return least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`;
+  return least === most ? formatTrials(most) : `mean of ${least} to ${most} trials`;
 }
 
 /** Returns what follows the first answer of these configurations: ` (mean of 10 trials)`. Empty if it has no number. */
-export function meanTrialsWords(all: readonly Impact[]): string {
+export function formatMeanTrials(all: readonly Impact[]): string {
   const withNumber = all.filter((one) => one.runs.length === 1 || meanOutage(one));
   if (withNumber.length === 0) return '';
   const hasOthers = withNumber.some((one) => (meanOutage(one)?.trials ?? 1) < one.trials.length);
@@ -39,7 +41,7 @@ export function meanTrialsWords(all: readonly Impact[]): string {
 }
 
 /** Returns `failover time 5.1 s`, and says so if only some trials had a failover. Undefined if none had. */
-export function failoverWords(one: Impact): string | undefined {
+export function formatFailover(one: Impact): string | undefined {
   const failover = meanReading(one, 'failover_s');
   if (!failover) return undefined;
   const { trials, allTrials } = failover;
@@ -47,8 +49,8 @@ export function failoverWords(one: Impact): string | undefined {
 }
 
 /** Tells both answers, the worse first: `509 writes lost in 2 runs, down for 28 s`. Lost writes are only told if there are any. */
-export function meanOutcomeWords(one: Impact): string {
-  return commaList(someLostWords(one.runs), meanDisruptionWords(one));
+export function formatMeanOutcome(one: Impact): string {
+  return joinWithCommas(formatSomeLost(one.runs), formatMeanOutage(one));
 }
 
 /** Returns `111 unreadable`. Empty if the final reads could read every write. */
@@ -57,12 +59,12 @@ export function unreadableText(runs: readonly RunValues[], noun = false): string
   return value > 0 ? `${noun ? counted(value, 'write') : countText(value)} unreadable` : '';
 }
 
-/** Like `lostWritesWords`, but undefined unless writes were lost or unreadable. Without `withRuns`, it is only `509 writes lost`. */
-export function someLostWords(runs: readonly RunImpact[], withRuns = true): string | undefined {
+/** Like `formatLostWrites`, but undefined unless writes were lost or unreadable. Without `withRuns`, it is only `509 writes lost`. */
+export function formatSomeLost(runs: readonly RunImpact[], withRuns = true): string | undefined {
   const lost = sumReading(runs, 'lost_writes');
   if (lost.value === 0) return unreadableText(runs, true) || undefined;
   const inRuns = withRuns && runs.length > 1 ? ` in ${counted(totalWrites(runs).losingRuns, 'run')}` : '';
-  return commaList(`${phraseOf(lost)}${inRuns}`, unreadableText(runs));
+  return joinWithCommas(`${phraseOf(lost)}${inRuns}`, unreadableText(runs));
 }
 
 /** Returns `509 lost in 2 of 10`, which counts the trials that lost any, `509 lost` for one run, or `111 unreadable`. Empty if all is well. */
@@ -76,7 +78,7 @@ export function lostInTrialsText(runs: readonly RunImpact[]): string {
 export function lostOfAllText(runs: readonly RunImpact[]): string {
   const [lost, unreadable] = [sumReading(runs, 'lost_writes'), unreadableText(runs)];
   if (lost.value === 0 && unreadable) return unreadable;
-  return commaList(`${bareText(lost)} of ${countText(totalWrites(runs).acknowledged)}`, unreadable);
+  return joinWithCommas(`${bareText(lost)} of ${countText(totalWrites(runs).acknowledged)}`, unreadable);
 }
 
 /** Adds up the acknowledged writes of those runs whose keys are stored. */
@@ -88,8 +90,8 @@ export function totalWrites(runs: readonly RunValues[]) {
 }
 
 /** Returns `509 writes lost in 2 runs`, `111 writes unreadable` or `no write lost, 480 of 500 verified`. Undefined if no write was checked. */
-export function lostWritesWords(runs: readonly RunImpact[]): string | undefined {
+export function formatLostWrites(runs: readonly RunImpact[]): string | undefined {
   const { verified, acknowledged } = totalWrites(runs);
   const none = `no write lost, ${countText(verified)} of ${countText(acknowledged)} verified`;
-  return someLostWords(runs) ?? (verified > 0 ? none : undefined);
+  return formatSomeLost(runs) ?? (verified > 0 ? none : undefined);
 }

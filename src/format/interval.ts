@@ -5,7 +5,7 @@ const MAX_NAMED = 3;
 const lengthOf = ({ from_s, to_s }: OutageInterval): number => to_s - from_s;
 
 /** Names the longest intervals of an outage. */
-export function intervalWords(all: readonly OutageInterval[]): string {
+export function formatInterval(all: readonly OutageInterval[]): string {
   const longest = all.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_NAMED);
   const ranges = all
     .filter((interval) => longest.includes(interval))
@@ -15,7 +15,7 @@ export function intervalWords(all: readonly OutageInterval[]): string {
 }
 
 /** Returns why a run is inconclusive if it only exceeds its limit through stalls that are too rare to recur in its baseline. */
-export function shortBaselineWords(
+export function formatShortBaseline(
   [first, ...later]: readonly OutageInterval[],
   limitS: number,
 ): string | undefined {

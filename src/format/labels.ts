@@ -15,7 +15,7 @@ import {
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { OWN_WORKLOAD, RUN_WORKLOADS, SLICED_WORKLOAD } from '../vocabulary/workloads.js';
-import { capitalize, commaList, faultLabel, number, uncapitalize } from './phrases.js';
+import { capitalize, faultLabel, joinWithCommas, number, uncapitalize } from './phrases.js';
 
 /** Formats the value of each setting that labels can name; other settings are left out. The nodes' settings have the prefix `nodes.`. */
 const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
@@ -79,7 +79,7 @@ export function settingLabels(all: readonly Settings[], ignored: readonly string
       .map((text, _, texts) => (texts.some((other) => text === `client’s ${other}`) ? 'client’s too' : text));
     const nodes = nodesOf(one);
     const software = hasMixedReleases && !isStack(one) ? `${clientOf(one)}${nodes && ` on ${nodes}`}` : nodes;
-    return nodesFirst ? commaList(software, ...words) : commaList(...words, software);
+    return nodesFirst ? joinWithCommas(software, ...words) : joinWithCommas(...words, software);
   };
 }
 
@@ -116,14 +116,14 @@ export function softwareLabels(all: readonly Software[]): (one: Software) => str
   if (!haveSeveralReleases(all)) return databaseOf;
   const hasTwin = (one: Software) =>
     all.some(
-      (other) => other.debian_release !== one.debian_release && versionWords(other) === versionWords(one),
+      (other) => other.debian_release !== one.debian_release && formatVersion(other) === formatVersion(one),
     );
   return (one) =>
-    (!hasTwin(one) && versionWords(one)) || [databaseOf(one), one.debian_release].filter(Boolean).join(' ');
+    (!hasTwin(one) && formatVersion(one)) || [databaseOf(one), one.debian_release].filter(Boolean).join(' ');
 }
 
 /** Returns `dqlite 1.18.1` for a release of Debian. A user's build is known by its name, and has none. */
-export function versionWords(one: Software): string | undefined {
+export function formatVersion(one: Software): string | undefined {
   const isPackaged = RELEASES.some((release) => release === one.debian_release);
   return isPackaged && one.database_version
     ? `${databaseLabel(one)} ${upstreamVersion(one.database_version)}`
@@ -135,7 +135,7 @@ export function systemLabels(all: readonly Sourced[]): (system: Sourced) => stri
   const nameOf = releaseLabels(all);
   if (new Set(all.map(({ origin }) => origin ?? null)).size < 2) return nameOf;
   const namesDiffer = new Set(all.map(nameOf)).size > 1;
-  return (system) => commaList(system.origin, (namesDiffer || !system.origin) && nameOf(system));
+  return (system) => joinWithCommas(system.origin, (namesDiffer || !system.origin) && nameOf(system));
 }
 
 type Sourced = Software & { origin?: string | null };
@@ -144,11 +144,11 @@ function releaseLabels(all: readonly Software[]): (one: Software) => string {
   if (haveSeveralReleases(all)) return softwareLabels(all);
   if (all.every(({ database, database_label }) => database === NOT_KNOWN && !database_label)) return () => '';
   const databaseOf = shortDatabaseLabels(all);
-  return (one) => versionWords(one) ?? databaseOf(one);
+  return (one) => formatVersion(one) ?? databaseOf(one);
 }
 
 /** Names the system and the load of some runs in a sentence: `System: dqlite 1.18.1; load: 2022’s reads, 9 workers.` */
-export function systemAndLoadWords(
+export function formatSystemAndLoad(
   all: readonly Configuration[],
   ownLabelOf?: (configuration: Configuration) => string | undefined,
 ): string {
@@ -164,7 +164,7 @@ export function systemAndLoadNames(
 ): Record<'systems' | 'load', string> {
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
   const systemOf = (one: Configuration) =>
-    (ownLabelOf?.(one) || versionWords(one)) ?? shortDatabaseLabels(all)(one);
+    (ownLabelOf?.(one) || formatVersion(one)) ?? shortDatabaseLabels(all)(one);
   const systems = new Intl.ListFormat('en-GB').format(new Set(named.map(systemOf)));
   const [{ workload, arrivals }] = all as [Configuration];
   const rangeOf = (values: readonly (number | null)[], unit: string) => {
@@ -188,7 +188,7 @@ export function systemAndLoadNames(
   const isMixed = all.some(
     (other) => other.workload !== workload || (other.arrivals === 'open') !== (arrivals === 'open'),
   );
-  const load = isMixed ? 'several workloads' : commaList(mixLabel(all) ?? name, amount);
+  const load = isMixed ? 'several workloads' : joinWithCommas(mixLabel(all) ?? name, amount);
   return { systems, load };
 }
 
@@ -245,7 +245,7 @@ const TIE_BREAKERS = [
 ];
 
 export const faultAndRoleLabel = (configuration: Configuration): string =>
-  commaList(faultLabel(configuration), namedRole(configuration));
+  joinWithCommas(faultLabel(configuration), namedRole(configuration));
 
 /** The label of the fault, followed by all else that the column `setting` needs to tell the configuration from the others. */
 export function configurationLabel(configuration: Configuration & { setting: string }): string {
@@ -258,7 +258,7 @@ export function faultLabels(
   nameOf: (configuration: Configuration) => string = faultLabel,
 ) {
   const settings = settingLabels(all, ['workers', 'campaign']);
-  const shortLabel = (one: Configuration) => commaList(nameOf(one), settings(one));
+  const shortLabel = (one: Configuration) => joinWithCommas(nameOf(one), settings(one));
   const keyOf = (one: Configuration) => `${one.target_role}\n${shortLabel(one)}`;
   const byLabel = groupBy(all, keyOf);
   return (one: Configuration) => {
@@ -268,6 +268,6 @@ export function faultLabels(
       ties = ties.filter((other) => detailOf(other) === detailOf(one));
       return detailOf(one);
     });
-    return commaList(shortLabel(one), ...details);
+    return joinWithCommas(shortLabel(one), ...details);
   };
 }

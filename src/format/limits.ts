@@ -1,4 +1,4 @@
-import { isUsual, type Lateness, latenessFor } from '../results/core/lateness.js';
+import { isDefaultLateness, type Lateness, latenessFor } from '../results/core/lateness.js';
 import type { Queryable } from '../results/core/query.js';
 import { type FaultWindow, faultWindows } from '../results/derived/fault-windows.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
@@ -6,12 +6,12 @@ import { type OutageInterval, outageIntervals } from '../results/derived/outage-
 import { type SeriesSummary, seriesByRun } from '../results/runs/series-summary.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './caveats.js';
-import { intervalWords, shortBaselineWords } from './interval.js';
+import { formatInterval, formatShortBaseline } from './interval.js';
 import { MEASURES, type MeasureName } from './measures.js';
-import { runDisruptionWords, windowWords } from './outage.js';
+import { formatOutageOfRun, formatWindow } from './outage.js';
 import { labelledText, type Reading, runReading } from './readings.js';
-import { returnWords, stillWorseWords } from './recovery.js';
-import { gapWords } from './series.js';
+import { formatReturn, formatStillWorse } from './recovery.js';
+import { formatGap } from './series.js';
 import { withUnit } from './units.js';
 
 export interface Limits {
@@ -36,7 +36,7 @@ export function latenessOf(limits: Limits): Lateness {
 /** Tells when requests count as late, unless that is as in the stored results. */
 export function latenessNote(limits: Limits): string {
   const lateness = latenessOf(limits);
-  if (isUsual(lateness)) return '';
+  if (isDefaultLateness(lateness)) return '';
   const { afterS, beyondUsualS } = lateness;
   const sooner =
     beyondUsualS === undefined
@@ -76,7 +76,7 @@ export async function judgeLimits(data: Queryable, limits: Limits, run?: string)
     problems.push(...found);
     lines.push(
       ...found,
-      ...(found.length > 0 && intervals.length > 0 ? [`  ${intervalWords(intervals)}`] : []),
+      ...(found.length > 0 && intervals.length > 0 ? [`  ${formatInterval(intervals)}`] : []),
     );
   }
   const passed = problems.length === 0;
@@ -99,7 +99,7 @@ function* problemsOf(
   const losesTooMany = lost && maxLost !== undefined && lost.value > maxLost;
   if (losesTooMany) yield excessWords(lost, maxLost);
   if (run.repeated) return;
-  if (run.failed === null && !isUsual(latenessOf(limits)))
+  if (run.failed === null && !isDefaultLateness(latenessOf(limits)))
     return yield cannotTell(
       `its requests are not stored, and its results only show which took over ${LATE_AFTER_S} s`,
     );
@@ -107,16 +107,16 @@ function* problemsOf(
   const unseenS = Math.min(limits.lateAfterS ?? LATE_AFTER_S, shortestLimitS(limits));
   doubts.push(...listOf(doubtOfLength(run, unseenS)));
   if (maxDisruptionS !== undefined) {
-    const told = runDisruptionWords(run, maxDisruptionS);
+    const told = formatOutageOfRun(run, maxDisruptionS);
     const isTooLong = (run.disruption_s ?? 0) > maxDisruptionS;
-    const shortBaseline = isTooLong && windows.length === 0 && shortBaselineWords(intervals, maxDisruptionS);
+    const shortBaseline = isTooLong && windows.length === 0 && formatShortBaseline(intervals, maxDisruptionS);
     // each of several stated faults has the limit to itself, if service was back between them
     if (
       windows.length > 0 &&
       windows.every(({ recovered, disruption_s }) => recovered && disruption_s != null)
     )
       for (const one of windows.filter(({ disruption_s }) => disruption_s! > maxDisruptionS))
-        yield `${windowWords(one)}: ${runDisruptionWords(one, maxDisruptionS)}, expected at most ${maxDisruptionS} s`;
+        yield `${formatWindow(one)}: ${formatOutageOfRun(one, maxDisruptionS)}, expected at most ${maxDisruptionS} s`;
     else if (shortBaseline) return yield cannotTell(shortBaseline);
     else if (isTooLong) yield `${told}, expected at most ${maxDisruptionS} s`;
     else if (told === undefined) doubts.push(whyMissing('disruption_s', run));
@@ -127,7 +127,7 @@ function* problemsOf(
     else if (downtime.value > maxDowntimeS) yield excessWords(downtime, maxDowntimeS);
   }
   if (maxLost !== undefined && !losesTooMany) doubts.push(...listOf(doubtOfWrites(run)));
-  yield* listOf(stillWorseWords(run));
+  yield* listOf(formatStillWorse(run));
   yield* problemsOfReturn(run, limits);
   yield* doubts.map(cannotTell);
 }
@@ -135,9 +135,9 @@ function* problemsOf(
 /** A time at zero proves an outage. Throughput above zero does not disprove one, so a series never passes. */
 function* problemsOfSeries({ worst }: SeriesSummary, limits: Limits): Generator<string> {
   const limitS = shortestLimitS(limits);
-  if ((worst.longest_gap_s ?? 0) > limitS) yield `${gapWords(worst, limitS)}; expected at most ${limitS} s`;
+  if ((worst.longest_gap_s ?? 0) > limitS) yield `${formatGap(worst, limitS)}; expected at most ${limitS} s`;
   else if (Number.isFinite(limitS))
-    yield cannotTell(`a time series does not show which requests failed or were slow; ${gapWords(worst)}`);
+    yield cannotTell(`a time series does not show which requests failed or were slow; ${formatGap(worst)}`);
   if (limits.maxLost !== undefined) yield cannotTell('a time series does not show lost writes');
 }
 
@@ -145,7 +145,7 @@ function* problemsOfSeries({ worst }: SeriesSummary, limits: Limits): Generator<
 function* problemsOfReturn(run: LimitedRun, limits: Limits): Generator<string> {
   if (run.return_ending == null) return;
   const { maxDisruptionS = Infinity, maxDowntimeS = Infinity } = limits;
-  const told = `the return of its node: ${returnWords(run, maxDisruptionS)}`;
+  const told = `the return of its node: ${formatReturn(run, maxDisruptionS)}`;
   if ((run.return_disruption_s ?? 0) > maxDisruptionS) yield `${told}, expected at most ${maxDisruptionS} s`;
   else if (run.return_ending === 'unclear')
     yield `${told}, because its errors may be chance: measure at a higher rate`;

@@ -3,7 +3,7 @@ import type { Queryable } from '../results/core/query.js';
 import { limitedRuns } from '../results/derived/limits.js';
 import { lostOfAllText } from './impact.js';
 import { headingOf, NOT_MEASURED } from './measures.js';
-import { runDisruptionWords } from './outage.js';
+import { formatOutageOfRun } from './outage.js';
 import { percent, returnCell } from './recovery.js';
 
 const change = (values: readonly (number | null)[], format: (value: number) => string): string =>
@@ -18,7 +18,7 @@ export async function measurementTable(data: Queryable, runId?: string): Promise
   const rows = runs.map(
     (run): Record<string, string> => ({
       run: run.run_id,
-      [headingOf('disruption_s')]: runDisruptionWords(run) ?? NOT_MEASURED,
+      [headingOf('disruption_s')]: formatOutageOfRun(run) ?? NOT_MEASURED,
       'errors, before → after': change([run.share_before, run.share_after], percent),
       'latency, before → after': change([run.latency_before_ms, run.latency_after_ms], (ms) => `${ms} ms`),
       [headingOf('lost_writes')]:

@@ -23,7 +23,7 @@ export interface Missing {
   readonly isUsual?: boolean;
 }
 
-export interface Measure {
+export interface ImpactMetric {
   readonly label: string;
   /** The label after the number 1, for a count. */
   readonly singular?: string;
@@ -143,10 +143,10 @@ const DECLARED = {
     missing: () => ({ text: NOT_MEASURED, why: 'it is not known which requests were writes', isUsual: true }),
     isDetail: true,
   },
-} satisfies Record<MeasureName, Measure>;
+} satisfies Record<MeasureName, ImpactMetric>;
 
 /** How each column of the table `impact` is told, in the order in which outputs list them. */
-export const MEASURES: Readonly<Record<MeasureName, Measure>> = DECLARED;
+export const MEASURES: Readonly<Record<MeasureName, ImpactMetric>> = DECLARED;
 
 export const MEASURE_NAMES = Object.keys(MEASURES) as MeasureName[];
 

@@ -3,14 +3,14 @@
 import {
   endsWithLift,
   type Impact,
-  isNotBack,
+  isUnrecovered,
   type RunImpact,
   wasDownBefore,
 } from '../results/derived/impacts.js';
 import { faultDescription } from '../vocabulary/faults.js';
-import { leadsWithNotBack, NOT_HEALTHY, STILL_DOWN } from './cells.js';
+import { isMostlyUnrecovered, NOT_HEALTHY, STILL_DOWN } from './cells.js';
 import { lostInTrialsText, totalWrites } from './impact.js';
-import { depthOf, disruptedRuns } from './outage.js';
+import { depthOf, runsWithOutage } from './outage.js';
 import { bareText, costReading, meanOutage, outageMeasureOf, sumReading } from './readings.js';
 
 export const UNTIL_LIFTED = 'until lifted';
@@ -43,11 +43,11 @@ export function summarizeOutage(impact: Impact, otherWarnings: readonly (string 
   const { runs } = impact;
   const measure = outageMeasureOf(runs);
   const readingsOf = (some: readonly RunImpact[]) => some.flatMap((run) => costReading(run, measure) ?? []);
-  const unrecovered = runs.filter(isNotBack);
+  const unrecovered = runs.filter(isUnrecovered);
   const bounds = readingsOf(unrecovered).sort((a, b) => a.value - b.value);
-  const isBound = leadsWithNotBack(impact);
+  const isBound = isMostlyUnrecovered(impact);
   const reading = isBound ? bounds[0] : meanOutage(impact);
-  const depth = depthOf(isBound ? unrecovered : disruptedRuns(runs));
+  const depth = depthOf(isBound ? unrecovered : runsWithOutage(runs));
   const { lost, verified, acknowledged, losingRuns } = totalWrites(runs);
   return {
     role: roleHit(impact),
@@ -57,7 +57,7 @@ export function summarizeOutage(impact: Impact, otherWarnings: readonly (string 
     isLongestGap: measure === 'longest_gap_s',
     isPartial: depth.share !== undefined || depth.of !== 'requests',
     trials: runs.length,
-    recoveredS: readingsOf(runs.filter((run) => !isNotBack(run))).map(({ value }) => value),
+    recoveredS: readingsOf(runs.filter((run) => !isUnrecovered(run))).map(({ value }) => value),
     unrecoveredS: bounds.map(({ value }) => value),
     lostWrites: lost,
     lostText:
@@ -80,10 +80,10 @@ export function roleHit({
 
 function warningsOf(impact: Impact): (string | false)[] {
   const { runs } = impact;
-  const unrecovered = runs.filter(isNotBack).length;
+  const unrecovered = runs.filter(isUnrecovered).length;
   const downBefore = runs.filter(wasDownBefore).length;
   // the marks of several such trials hide each other, and a lower bound would seem to be of all trials
-  const needsCount = unrecovered > 1 || leadsWithNotBack(impact);
+  const needsCount = unrecovered > 1 || isMostlyUnrecovered(impact);
   return [
     endsWithLift(impact) && UNTIL_LIFTED,
     needsCount && unrecovered < runs.length && `${unrecovered} ${STILL_DOWN}`,

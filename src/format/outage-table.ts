@@ -1,11 +1,11 @@
 import { orEmpty, type Queryable } from '../results/core/query.js';
-import { type Impact, impacts, isNotBack, outageS } from '../results/derived/impacts.js';
+import { type Impact, impacts, isUnrecovered, outageS } from '../results/derived/impacts.js';
 import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { seriesByRun } from '../results/runs/series-summary.js';
-import { lostWritesWords } from './impact.js';
+import { formatLostWrites } from './impact.js';
 import { faultAndRoleLabel, faultLabels } from './labels.js';
 import { headingOf, NOT_MEASURED } from './measures.js';
-import { meanDisruptionWords } from './outage.js';
+import { formatMeanOutage } from './outage.js';
 import { costReading, meanOutage, outageMeasureOf, valueText } from './readings.js';
 import { SERIES_NOTE } from './series.js';
 
@@ -24,8 +24,8 @@ export async function outageTable(data: Queryable, isShown: (impact: Impact) => 
   const rows = all.map((one) => ({
     configuration: labelOf(one),
     trials: one.trials.length,
-    [headingOf('disruption_s')]: meanDisruptionWords(one, { withRange: true }) ?? NOT_MEASURED,
-    [headingOf('lost_writes')]: lostWritesWords(one.runs) ?? NOT_MEASURED,
+    [headingOf('disruption_s')]: formatMeanOutage(one, { withRange: true }) ?? NOT_MEASURED,
+    [headingOf('lost_writes')]: formatLostWrites(one.runs) ?? NOT_MEASURED,
   }));
   return {
     name: 'outages',
@@ -39,7 +39,7 @@ export async function outageTable(data: Queryable, isShown: (impact: Impact) => 
 const STANDS_OUT = 1.5;
 
 function longestOutageNote(impact: Impact, label: string): string | undefined {
-  const [run] = impact.runs.filter((trial) => !isNotBack(trial)).sort((a, b) => outageS(b) - outageS(a));
+  const [run] = impact.runs.filter((trial) => !isUnrecovered(trial)).sort((a, b) => outageS(b) - outageS(a));
   const longest = costReading(run, outageMeasureOf(impact.runs));
   const mean = meanOutage(impact);
   if (!run || !longest || !mean) return undefined;

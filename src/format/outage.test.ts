@@ -6,10 +6,10 @@ import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { outageCell, timeCell } from './cells.js';
 import { failoverTables } from './failover/table.js';
-import { meanTrialsWords } from './impact.js';
-import { depthWords, meanDisruptionWords, runOutageWords } from './outage.js';
+import { formatMeanTrials } from './impact.js';
+import { formatDepth, formatMeanOutage, formatOutageOrGap } from './outage.js';
 import { outageTable } from './outage-table.js';
-import { answersOfRuns } from './run-results.js';
+import { formatRunResults } from './run-results.js';
 
 /** A run of 30 s with a fault at 5 s. */
 const hit = (scenario: string, load: MadeUpLoad, run: MadeUpLoad['run'] = {}): MadeUpLoad => ({
@@ -36,7 +36,7 @@ const all = await impacts(data);
 const of = (name: string) => all.find(({ scenario }) => scenario === name)!;
 
 test('the phrase and the cell tell the length and the depth apart', () => {
-  const told = (name: string) => [meanDisruptionWords(of(name)), outageCell(of(name))];
+  const told = (name: string) => [formatMeanOutage(of(name)), outageCell(of(name))];
   assert.deepEqual(told('cut-off'), ['writes down for 10 s', '10 s, only writes']);
   assert.deepEqual(told('cut-off-from-peers'), ['no outage', '0.0 s']);
   assert.match(
@@ -49,10 +49,10 @@ test('the phrase and the cell tell the length and the depth apart', () => {
 test('a trial that was not back is counted, and is in no mean of any time', () => {
   const one = of('killed');
   assert.equal(
-    meanDisruptionWords(one, { withRange: true }),
+    formatMeanOutage(one, { withRange: true }),
     'not recovered in 1 of 3 trials, otherwise down for 4.0 s (3.0 to 5.0)',
   );
-  assert.equal(meanTrialsWords([one]), ' (mean of the trials that recovered)');
+  assert.equal(formatMeanTrials([one]), ' (mean of the trials that recovered)');
   assert.equal(outageCell(one), '4.0 s (3.0 to 5.0), not recovered in 1 of 3');
   for (const time of ['downtime_s', 'longest_gap_s'] as const)
     assert.equal(timeCell(one, time), '4.0 s (3.0 to 5.0), in 2 of 3 trials');
@@ -60,22 +60,22 @@ test('a trial that was not back is counted, and is in no mean of any time', () =
 
 test('if no trial was back, no time is told, but the depth is', () => {
   const one = of('never');
-  assert.equal(meanDisruptionWords(one), 'not recovered in 2 of 2 trials: a third of the requests were slow');
-  assert.deepEqual([timeCell(one, 'downtime_s'), meanTrialsWords([one])], ['not recovered', '']);
+  assert.equal(formatMeanOutage(one), 'not recovered in 2 of 2 trials: a third of the requests were slow');
+  assert.deepEqual([timeCell(one, 'downtime_s'), formatMeanTrials([one])], ['not recovered', '']);
 });
 
 test('over trials, a long disruption counts for more of the depth than a short one', () => {
   const trial = (disruption_s: number, share: number) => ({ disruption_s, requests_hit: share });
   // 0.1 + 0.1 + 1 of 10.2 s
   assert.equal(
-    depthWords([trial(0.1, 1), trial(0.1, 1), trial(10, 0.1)]),
+    formatDepth([trial(0.1, 1), trial(0.1, 1), trial(10, 0.1)]),
     'a tenth of the requests were late or failed',
   );
 });
 
 test('late requests are not called failed because a few others failed', () => {
   const run = { disruption_s: 10, longest_gap_s: 0.2, requests_hit: 0.5, failed: 1 };
-  assert.equal(depthWords([run]), 'half of the requests were late or failed');
+  assert.equal(formatDepth([run]), 'half of the requests were late or failed');
   const frozen = of('frozen');
   const withFailure = { ...frozen, runs: frozen.runs.map((trial) => ({ ...trial, failed: 1 })) };
   assert.match(outageCell(withFailure), /^12 s, a third affected/);
@@ -83,22 +83,22 @@ test('late requests are not called failed because a few others failed', () => {
 
 test('an outage without responses is down, although requests due in its last second succeed in time', () => {
   const run = { disruption_s: 1.8, longest_gap_s: 1.6, requests_hit: 0.5, failed: 32 };
-  assert.equal(depthWords([run]), 'down');
-  assert.equal(depthWords([{ ...run, reads_hit: 0.3, writes_hit: 1 }]), 'down');
+  assert.equal(formatDepth([run]), 'down');
+  assert.equal(formatDepth([{ ...run, reads_hit: 0.3, writes_hit: 1 }]), 'down');
   assert.equal(
-    depthWords([{ ...run, disruption_s: 0.2, longest_gap_s: 0.2 }]),
+    formatDepth([{ ...run, disruption_s: 0.2, longest_gap_s: 0.2 }]),
     'half of the requests were late or failed',
   );
 });
 
 test('a run of the oldest datasets has its longest gap', () => {
   const old = { disruption_s: null, longest_gap_s: 5.5 };
-  assert.equal(runOutageWords({ ...old, recovered: true }), 'no response for 5.5 s');
-  assert.equal(runOutageWords({ ...old, recovered: false }), 'not recovered: no response for ≥ 5.5 s');
+  assert.equal(formatOutageOrGap({ ...old, recovered: true }), 'no response for 5.5 s');
+  assert.equal(formatOutageOrGap({ ...old, recovered: false }), 'not recovered: no response for ≥ 5.5 s');
 });
 
 test('the answers of a run lead with the phrase, and name the most common error', async () => {
-  const answers = (await answersOfRuns(data)).split(/^(?=\S)/m);
+  const answers = (await formatRunResults(data)).split(/^(?=\S)/m);
   const answerOf = (run: string) => answers.find((one) => one.startsWith(`${run},`))!;
   // 30 writes a second are refused for 10 s
   assert.match(

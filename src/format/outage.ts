@@ -1,8 +1,8 @@
 import { sumOf } from '../results/core/interval.js';
-import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { endsWithLift, type Impact, isUnrecovered, wasDownBefore } from '../results/derived/impacts.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import type { RunValues } from './measures.js';
-import { commaList } from './phrases.js';
+import { joinWithCommas } from './phrases.js';
 import {
   meanAndRangeText,
   meanOutage,
@@ -14,9 +14,9 @@ import {
   valueText,
 } from './readings.js';
 
-export const NO_DISRUPTION = 'no outage';
-export const NO_LONG_OUTAGE = `${NO_DISRUPTION} over ${LATE_AFTER_S} s`;
-export const NOT_BACK = 'not recovered';
+export const NO_OUTAGE = 'no outage';
+export const NO_LONG_OUTAGE = `${NO_OUTAGE} over ${LATE_AFTER_S} s`;
+export const NOT_RECOVERED = 'not recovered';
 const NOT_SHOWN_BACK = 'recovery unclear';
 export const DOWN_BEFORE = 'already down before the fault';
 export const NOT_HEALTHY = 'requests failed even before the fault';
@@ -92,7 +92,7 @@ function wasOnlySlow({ failed, longest_gap_s: gapS, disruption_s: lengthS }: Run
 }
 
 /** Tells how deep the disruption of some runs was: `down`, `writes down`, `slow`, or `a third of the requests were late or failed`. */
-export function depthWords(runs: readonly RunValues[]): string {
+export function formatDepth(runs: readonly RunValues[]): string {
   const { of, share } = depthOf(runs);
   const isSlow = wereOnlySlow(runs);
   if (share) return `${share} of the ${of} were ${isSlow ? 'slow' : 'late or failed'}`;
@@ -104,53 +104,55 @@ export function depthWords(runs: readonly RunValues[]): string {
  * Undefined if it is not measured.
  * @param limit a length above it gets the decimals that show that
  */
-export function runDisruptionWords(run: RunValues, limit?: number): string | undefined {
+export function formatOutageOfRun(run: RunValues, limit?: number): string | undefined {
   const length = runReading(run, 'disruption_s');
   if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
   if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : noOutageWords([run]);
-  const told = `${depthWords([run])} for ${valueText(length, limit)}`;
-  if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_BACK}: ${told}`;
+  const told = `${formatDepth([run])} for ${valueText(length, limit)}`;
+  if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_RECOVERED}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
 }
 
 /** Warns that not all of a disruption may be the fault's work. Undefined after a healthy start, and where the first answer says it. */
-export const sicknessWords = (run: RunValues): string | undefined =>
+export const formatSickness = (run: RunValues): string | undefined =>
   run.healthy_before === false && !wasDownBefore(run) ? NOT_HEALTHY : undefined;
 
 /** The trials whose length and depth are told: those that were disrupted, and came back. */
-export const disruptedRuns = (runs: readonly RunValues[]): RunValues[] =>
+export const runsWithOutage = (runs: readonly RunValues[]): RunValues[] =>
   runs.filter((run) => run.recovered && run.disruption_s);
 
 /** Tells the trials that no mean includes: `not recovered in 3 of 10 trials`. Empty if there are none. */
 function unfinishedWords(runs: readonly RunValues[], isShort: boolean): string {
   const inTrials = (words: string, { length }: readonly RunValues[]) =>
     length > 0 && `${words} in ${length} of ${runs.length}${isShort ? '' : ' trials'}`;
-  return commaList(
-    inTrials(NOT_BACK, runs.filter(isNotBack)),
+  return joinWithCommas(
+    inTrials(NOT_RECOVERED, runs.filter(isUnrecovered)),
     inTrials(DOWN_BEFORE, runs.filter(wasDownBefore)),
   );
 }
 
-/** Like `runDisruptionWords`, but a run of the oldest datasets gets its longest gap: `no answer for 5.5 s`. */
-export function runOutageWords(run: RunValues): string | undefined {
+/** Like `formatOutageOfRun`, but a run of the oldest datasets gets its longest gap: `no answer for 5.5 s`. */
+export function formatOutageOrGap(run: RunValues): string | undefined {
   const gap = runReading(run, 'longest_gap_s');
-  return runDisruptionWords(run) ?? (gap && `${isNotBack(run) ? `${NOT_BACK}: ` : ''}${phraseOf(gap)}`);
+  return (
+    formatOutageOfRun(run) ?? (gap && `${isUnrecovered(run) ? `${NOT_RECOVERED}: ` : ''}${phraseOf(gap)}`)
+  );
 }
 
 /**
  * The same over the trials of a configuration: `down for 5.3 s`, or `not recovered in 3 of 10 trials, otherwise down for 5.3 s`. The length is the
- * mean of the trials that came back: say so with `meanTrialsWords`. `isShort` is for the row of a plot.
+ * mean of the trials that came back: say so with `formatMeanTrials`. `isShort` is for the row of a plot.
  */
-export function meanDisruptionWords(
+export function formatMeanOutage(
   one: Impact,
   { withRange = false, isShort = false } = {},
 ): string | undefined {
   const [first, second] = one.runs;
-  if (!second) return first && runOutageWords(first);
+  if (!second) return first && formatOutageOrGap(first);
   const mean = meanOutage(one);
   const unfinished = unfinishedWords(one.runs, isShort);
   if (!mean) {
-    const depth = depthWords(one.runs.filter(isNotBack));
+    const depth = formatDepth(one.runs.filter(isUnrecovered));
     return `${unfinished}${depth === DOWN ? '' : `: ${depth}`}` || undefined;
   }
   const lengthWords = (textOf: (length: Reading) => string) =>
@@ -159,15 +161,15 @@ export function meanDisruptionWords(
     outageMeasureOf(one.runs) === 'disruption_s'
       ? depthAndLengthWords(one.runs, lengthWords(valueText))
       : lengthWords(phraseOf);
-  if (isShort && !length.startsWith(NO_DISRUPTION))
-    return commaList(length, endsWithLift(one) && 'until lifted', unfinished);
-  const told = commaList(length, endsWithLift(one) && UNTIL_LIFT);
+  if (isShort && !length.startsWith(NO_OUTAGE))
+    return joinWithCommas(length, endsWithLift(one) && 'until lifted', unfinished);
+  const told = joinWithCommas(length, endsWithLift(one) && UNTIL_LIFT);
   return unfinished ? `${unfinished}, otherwise ${told}` : told;
 }
 
 function depthAndLengthWords(runs: readonly RunValues[], length: string): string {
-  const disrupted = disruptedRuns(runs);
-  return disrupted.length === 0 ? noOutageWords(runs) : `${depthWords(disrupted)} for ${length}`;
+  const disrupted = runsWithOutage(runs);
+  return disrupted.length === 0 ? noOutageWords(runs) : `${formatDepth(disrupted)} for ${length}`;
 }
 
 /** A shorter time without a response also occurs in healthy runs. */
@@ -179,16 +181,16 @@ function hasStalled({ disruption_s, longest_gap_s: gapS }: RunValues): boolean {
 }
 
 function noOutageWords(runs: readonly RunValues[]): string {
-  return runs.some(hasStalled) ? NO_LONG_OUTAGE : NO_DISRUPTION;
+  return runs.some(hasStalled) ? NO_LONG_OUTAGE : NO_OUTAGE;
 }
 
 /** Adds the threshold to any `no outage`. Only for stored results, because `check` and `failover` can judge by another. */
 export function withThreshold(words: string | undefined): string | undefined {
-  return words === NO_DISRUPTION ? NO_LONG_OUTAGE : words;
+  return words === NO_OUTAGE ? NO_LONG_OUTAGE : words;
 }
 
 /** Returns `no response for 0.7 s` if responses stopped, but no trial had an outage. */
-export function stallWords(impact: Impact): string | undefined {
+export function formatStall(impact: Impact): string | undefined {
   const { runs } = impact;
   if (!runs.some(hasStalled) || runs.some(({ disruption_s }) => disruption_s)) return undefined;
   const gap = runs.length > 1 ? meanReading(impact, 'longest_gap_s') : runReading(runs[0], 'longest_gap_s');
@@ -196,6 +198,6 @@ export function stallWords(impact: Impact): string | undefined {
 }
 
 /** Names one of the stated faults of a run: `fault 2, at 40 s`. */
-export function windowWords({ fault_no, inject_at_s }: { fault_no: number; inject_at_s: number }): string {
+export function formatWindow({ fault_no, inject_at_s }: { fault_no: number; inject_at_s: number }): string {
   return `fault ${fault_no}, at ${Number(inject_at_s.toFixed(3))} s`;
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { waitsOf } from '../results/core/waits.js';
-import { evidenceWords, faultOnRole, percent, waitWords } from './phrases.js';
+import { faultOnRole, formatEvidence, percent, waitWords } from './phrases.js';
 
 test('only all is 100 %, and only none is 0 %', () => {
   assert.deepEqual([0, 0.0001, 0.08, 0.435, 0.976, 0.9999, 1].map(percent), [
@@ -29,11 +29,11 @@ test('waits are grouped by length, and waits that were cut short are apart', () 
 test('evidence has its value, and the threshold that confirms the fault', () => {
   const measured = { run_id: 'a', fault_no: 1, node: 'raft1', before: null };
   assert.match(
-    evidenceWords({ ...measured, metric: 'packets_dropped', during: 12, threshold: 1, unit: 'packets' }),
+    formatEvidence({ ...measured, metric: 'packets_dropped', during: 12, threshold: 1, unit: 'packets' }),
     /^raft1: packets dropped: 12 packets \(the fault is confirmed by at least 1 packets\)$/,
   );
   assert.match(
-    evidenceWords({
+    formatEvidence({
       ...measured,
       metric: 'write_rate',
       before: 1e6,
@@ -44,7 +44,7 @@ test('evidence has its value, and the threshold that confirms the fault', () => 
     /120 kB\/s, 1 MB\/s before \(the fault is confirmed by at most 500 kB\/s\)/,
   );
   assert.equal(
-    evidenceWords({ ...measured, metric: 'exit_code', during: 137, threshold: 0, unit: 'code' }),
+    formatEvidence({ ...measured, metric: 'exit_code', during: 137, threshold: 0, unit: 'code' }),
     'raft1 ended with exit code 137',
   );
 });

@@ -8,18 +8,18 @@ import type { Latencies } from '../results/performance/latency-distributions.js'
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../vocabulary/evidence.js';
 import {
   type FaultVariant,
-  faultOrRestartWords,
-  faultVariantWords,
-  faultWords,
+  formatFault,
+  formatFaultOrRestart,
+  formatFaultVariant,
   hostSuffix,
 } from '../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { BOUND_SIGN, rounded, SECONDS } from './units.js';
 
-export { capitalize, faultVariantWords, faultWords, number, severityWords, uncapitalize };
+export { capitalize, formatFault, formatFaultVariant, number, severityWords, uncapitalize };
 
-export function commaList(...words: (string | number | false | null | undefined)[]): string {
+export function joinWithCommas(...words: (string | number | false | null | undefined)[]): string {
   return words.filter(Boolean).join(', ');
 }
 
@@ -28,7 +28,7 @@ type FaultOnRole = FaultVariant &
   FaultSeverity & { target_role: string } & Partial<Pick<Configuration, 'inject_at_s'>>;
 
 /** Like `severityWords`, but also tells a level to which its user gave no unit. */
-export function levelWords(one: FaultSeverity): string {
+export function formatLevel(one: FaultSeverity): string {
   const isBareNumber = one.severity != null && one.severity_unit === null && !faultDescription(one.fault);
   return isBareNumber ? String(one.severity) : severityWords(one);
 }
@@ -36,10 +36,10 @@ export function levelWords(one: FaultSeverity): string {
 /** A relative limit is a fraction, because a percentage beside a bar would be read as throughput: `1/2 (40 MB)`. */
 export function levelLabel(level: FaultSeverity): string {
   const { severity_share: share } = level;
-  if (share == null) return levelWords(level);
+  if (share == null) return formatLevel(level);
   const denominator = [2, 4, 5, 8, 10].find((divisor) => Number.isInteger(share * divisor));
   const fraction = denominator ? `${share * denominator}/${denominator}` : String(share);
-  const amount = levelWords({ ...level, severity_share: null });
+  const amount = formatLevel({ ...level, severity_share: null });
   return amount ? `${fraction} (${amount})` : fraction;
 }
 
@@ -57,7 +57,7 @@ const isHogCount = ({ fault, severity, severity_unit }: FaultSeverity): boolean 
 /** A fault with its level, as every text and figure names it: `Network delay, 10 ms` or `3 CPU hogs (whole host)`. */
 export function faultLabel(fault: FaultVariant & FaultSeverity): string {
   if (isHogCount(fault)) return `${levelLabel(fault)} ${HOG_PLACES.get(fault.fault)}`;
-  return commaList(faultVariantWords(fault), levelLabel(fault));
+  return joinWithCommas(formatFaultVariant(fault), levelLabel(fault));
 }
 
 export function onRole(role: string): string {
@@ -84,7 +84,7 @@ export function faultOnRole(target: FaultOnRole): string {
   const description = faultDescription(target.fault);
   const ofRole = `${onRole(target.target_role).replace('on', 'of')}${hostSuffix(target)}`;
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;
-  const label = faultOrRestartWords(target);
+  const label = formatFaultOrRestart(target);
   if (description?.label.endsWith('of a member')) return label.replace('of a member', ofNode);
   if (label.startsWith('All ')) return label.replace('All', 'All nodes');
   if (label.startsWith('Cut off')) return label.replace('Cut off', `Network cut ${ofNode}`);
@@ -98,17 +98,17 @@ export function faultOnRole(target: FaultOnRole): string {
 /** A user may tell when a fault came, and on which role, without giving it a name. */
 function unnamedFaultWords({ fault, inject_at_s, target_role }: FaultOnRole): string {
   if (target_role !== NOT_KNOWN && target_role !== 'none') return `A fault ${onRole(target_role)}`;
-  return inject_at_s == null ? faultWords(fault) : 'A fault';
+  return inject_at_s == null ? formatFault(fault) : 'A fault';
 }
 
 /** Returns a role with its fault: `Leader: crash` or `Follower: CPU limit, 0.05 CPU`. */
-export function roleAndFaultWords(target: FaultOnRole): string {
-  if (target.fault === NO_FAULT || target.fault === CONTROL_FAULT) return faultWords(target.fault);
+export function formatRoleAndFault(target: FaultOnRole): string {
+  if (target.fault === NO_FAULT || target.fault === CONTROL_FAULT) return formatFault(target.fault);
   if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
   if (target.target_role === NOT_KNOWN) return faultOnRole(target);
   // a user's own name of a fault may begin with a proper noun
   const isOurs = faultDescription(target.fault.split('+')[0]!) !== undefined;
-  const fault = isOurs ? uncapitalize(faultLabel(target)) : commaList(target.fault, levelLabel(target));
+  const fault = isOurs ? uncapitalize(faultLabel(target)) : joinWithCommas(target.fault, levelLabel(target));
   return `${capitalize(target.target_role)}: ${fault}`;
 }
 
@@ -119,22 +119,22 @@ export const LATENCY_LABELS = {
 } as const;
 
 /** Returns a load in words: `1 worker` or `60 % of the capacity`. */
-export function loadWords(load: string): string {
+export function formatLoad(load: string): string {
   if (load.endsWith('%')) return `${load.replace('%', ' %')} of the capacity`;
   if (load.endsWith('/s')) return `${load.replace('/s', '')} requests/s`;
   return `${load} ${load === '1' ? 'worker' : 'workers'}`;
 }
 
 /** Returns a time in words: `0.4 ms`, `52 ms` or `5.4 s`. */
-export function durationWords(ms: number): string {
+export function describeDuration(ms: number): string {
   if (ms < 1000) return `${round(ms, 2)} ms`;
   return `${ms < 100_000 ? (ms / 1000).toFixed(1) : number(ms / 1000)} s`;
 }
 
 /** Returns the 99th percentile in words, or `an unknown time` if `points` lacks it, which can happen with fewer than 100 requests. */
-export function p99Words(points: Latencies['points']): string {
+export function formatP99(points: Latencies['points']): string {
   const p99 = points.find(({ share }) => share === 0.99);
-  return p99 ? durationWords(p99.ms.value) : 'an unknown time';
+  return p99 ? describeDuration(p99.ms.value) : 'an unknown time';
 }
 
 /** Formats a share in whole percent. Only 0 gives `0 %` and only 1 gives `100 %`: shares near them give `< 1 %` and `> 99 %`. */
@@ -156,7 +156,7 @@ export function round<V extends number | null>(value: V, digits = 6): V {
 }
 
 /** Describes a measurement with its threshold: `raft1: packets dropped: 12 packets (the fault is confirmed by at least 5 packets)`. */
-export function evidenceWords(evidence: Evidence): string {
+export function formatEvidence(evidence: Evidence): string {
   const { confirms = 'at least', unit, isOnlyTold } = EVIDENCE_METRICS[evidence.metric];
   if (isOnlyTold) return describeEvidence(evidence);
   if (unit === 'code') return `${evidence.node} ended with exit code ${evidence.during}`;

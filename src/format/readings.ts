@@ -1,12 +1,12 @@
 import { sumOf } from '../results/core/interval.js';
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
 import { type Impact, type ImpactEstimate, wasDownBefore } from '../results/derived/impacts.js';
-import { MEASURES, type Measure, type MeasureName, type RunValues } from './measures.js';
+import { type ImpactMetric, MEASURES, type MeasureName, type RunValues } from './measures.js';
 import { type Amount, COUNT, numberText, rounded, withUnit } from './units.js';
 
 /** A value of a measure: that of a run, or the mean or the sum of several. */
 export interface Reading extends Amount {
-  readonly measure: Measure;
+  readonly measure: ImpactMetric;
 }
 
 export interface MeanReading extends Reading {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { depthWords } from './outage.js';
-import { returnCell, returnWords, slowerWords, stillWorseWords, whyNotShownBack } from './recovery.js';
+import { formatDepth } from './outage.js';
+import { formatReturn, formatSlower, formatStillWorse, returnCell, whyNotShownBack } from './recovery.js';
 
 test('an unclear end is told with both shares, and with what to change', () => {
   const why = whyNotShownBack({ ending: 'unclear', share_before: 0, share_after: 0.0166 });
@@ -19,11 +19,11 @@ test('an end that is too short asks for a longer load', () => {
 
 test('a worse end has both shares, if they show it', () => {
   const words = (share_before: number | null, share_after: number | null) =>
-    stillWorseWords({ ending: 'worse', share_before, share_after });
+    formatStillWorse({ ending: 'worse', share_before, share_after });
   assert.match(words(0.5, 1)!, /^still worse when the load ended: 100 % .* at the end, and 50 % before/);
   for (const without of [words(null, 0.5), words(0, null), words(0.5, 0.5)])
     assert.equal(without, 'still worse when the load ended');
-  assert.equal(stillWorseWords({ ending: 'unclear', share_before: 0, share_after: 1 }), undefined);
+  assert.equal(formatStillWorse({ ending: 'unclear', share_before: 0, share_after: 1 }), undefined);
 });
 
 test.for<[number | null, string | null, string | undefined]>([
@@ -33,17 +33,17 @@ test.for<[number | null, string | null, string | undefined]>([
   [2.19, 'worse', 'disrupted for ≥ 2.1 s, not recovered'],
   [0, 'unclear', 'recovery unclear'],
 ])('a return that cost %s s and is %s', ([return_disruption_s, return_ending, words]) => {
-  assert.equal(returnWords({ return_disruption_s, return_ending })?.replace(/\s/g, ' '), words);
+  assert.equal(formatReturn({ return_disruption_s, return_ending })?.replace(/\s/g, ' '), words);
 });
 
 test('latency is told if it has tripled, and grown by 10 ms', () => {
   const isTold = (before: number, after: number) =>
-    slowerWords({ latency_before_ms: before, latency_after_ms: after }) !== undefined;
+    formatSlower({ latency_before_ms: before, latency_after_ms: after }) !== undefined;
   assert.deepEqual([isTold(5, 15), isTold(4, 13), isTold(10, 29)], [true, false, false]);
-  assert.equal(slowerWords({ latency_after_ms: 15 }), undefined);
-  assert.equal(slowerWords({ latency_before_ms: 5 }), undefined);
+  assert.equal(formatSlower({ latency_after_ms: 15 }), undefined);
+  assert.equal(formatSlower({ latency_before_ms: 5 }), undefined);
   assert.match(
-    slowerWords({ latency_before_ms: 5, latency_after_ms: 15 })!,
+    formatSlower({ latency_before_ms: 5, latency_after_ms: 15 })!,
     /15 ms at the end, and 5 ms before/,
   );
 });
@@ -64,7 +64,7 @@ test('the cell of a return has the mean of the trials that came back', () => {
 
 test('requests that all succeeded are slow, unless nothing was answered for most of the time', () => {
   const words = (failed: number, longest_gap_s: number, disruption_s: number) =>
-    depthWords([{ failed, longest_gap_s, disruption_s, requests_hit: 1 }]);
+    formatDepth([{ failed, longest_gap_s, disruption_s, requests_hit: 1 }]);
   assert.deepEqual(
     [words(0, 3, 8), words(0, 1.3, 1.3), words(0, 5, 8), words(1, 3, 8)],
     ['slow', 'slow', 'down', 'down'],

@@ -1,7 +1,7 @@
 import { meanOf } from '../results/core/interval.js';
 import { BACK_FOR_S } from '../vocabulary/recovery.js';
 import { MEASURES, type RunValues } from './measures.js';
-import { commaList } from './phrases.js';
+import { joinWithCommas } from './phrases.js';
 import { numberText, SHORT_SECONDS, withUnit } from './units.js';
 
 /** Latency differs much if it has grown by this factor, and by so many ms. */
@@ -16,7 +16,7 @@ function sharesWords({ share_before: before, share_after: after }: RunValues): s
 }
 
 /** Undefined unless a run is known to have ended worse than it began. */
-export function stillWorseWords(run: RunValues): string | undefined {
+export function formatStillWorse(run: RunValues): string | undefined {
   if (run.ending !== 'worse') return undefined;
   return ['still worse when the load ended', sharesWords(run)].filter(Boolean).join(': ');
 }
@@ -31,7 +31,7 @@ export function whyNotShownBack(run: RunValues): string {
 }
 
 /** Undefined unless requests were in time after the outage, but much slower than before the fault. */
-export function slowerWords({
+export function formatSlower({
   latency_before_ms: before,
   latency_after_ms: after,
 }: RunValues): string | undefined {
@@ -44,11 +44,14 @@ const seconds = (value: number, isBound: boolean, limit?: number): string =>
   withUnit(SHORT_SECONDS, numberText(SHORT_SECONDS, { value, isBound }, limit));
 
 /** Tells what the return of its node cost a run: `disrupted for 2.1 s`. Undefined if it cost nothing, or was not watched. */
-export function returnWords(run: RunValues, limit?: number): string | undefined {
+export function formatReturn(run: RunValues, limit?: number): string | undefined {
   const { return_disruption_s: lengthS, return_ending: ending } = run;
   if (lengthS == null || (lengthS === 0 && ending === 'back')) return undefined;
   const length = lengthS > 0 && `disrupted for ${seconds(lengthS, ending !== 'back', limit)}`;
-  return commaList(length, ending !== 'back' && (ending === 'worse' ? 'not recovered' : 'recovery unclear'));
+  return joinWithCommas(
+    length,
+    ending !== 'back' && (ending === 'worse' ? 'not recovered' : 'recovery unclear'),
+  );
 }
 
 /** The same over trials, for a table: `none`, `2.1 s` or `2.1 s, not back in 1 of 3`. */
@@ -61,7 +64,7 @@ export function returnCell(all: readonly RunValues[]): string {
   if (lengths.length === 0) return 'not recovered';
   const meanS = meanOf(lengths);
   const notBack = runs.length - lengths.length;
-  return commaList(
+  return joinWithCommas(
     meanS > 0 ? seconds(meanS, false) : 'none',
     notBack > 0 && `not recovered in ${notBack} of ${runs.length}`,
   );

@@ -3,20 +3,26 @@ import type { Row } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
 import { hasTotals } from '../results/core/run-filters.js';
 import { faultWindows } from '../results/derived/fault-windows.js';
-import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
+import { impactByRun, isUnrecovered, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
 import { seriesByRun } from '../results/runs/series-summary.js';
-import { commonestErrorWords } from './causes.js';
-import { lostWritesWords } from './impact.js';
+import { formatCommonestError } from './causes.js';
+import { formatLostWrites } from './impact.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
-import { runDisruptionWords, runOutageWords, sicknessWords, windowWords, withThreshold } from './outage.js';
-import { commaList } from './phrases.js';
+import {
+  formatOutageOfRun,
+  formatOutageOrGap,
+  formatSickness,
+  formatWindow,
+  withThreshold,
+} from './outage.js';
+import { joinWithCommas } from './phrases.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
-import { returnWords, slowerWords, stillWorseWords, whyNotShownBack } from './recovery.js';
+import { formatReturn, formatSlower, formatStillWorse, whyNotShownBack } from './recovery.js';
 import { SERIES_NOTE, seriesSentences } from './series.js';
 
 /** Tells for each run how long its clients were without service, and what its requests cannot show. For the terminal. */
-export async function answersOfRuns(data: Queryable): Promise<string> {
+export async function formatRunResults(data: Queryable): Promise<string> {
   const impacts = await impactByRun(data);
   const windows = await faultWindows(data);
   const series = await seriesByRun(data);
@@ -31,10 +37,10 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
       );
     if (!impact) continue;
     const since = run.inject_at_s === null ? '' : `, after the fault at ${run.inject_at_s} s (as stated)`;
-    const [whole, ...others] = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
+    const [whole, ...others] = sentencesOf(run, impact, await formatCommonestError(data, [impact]));
     const ofWindows = (windows.get(run.run_id) ?? []).map(
       (one) =>
-        `${windowWords(one)}: ${commaList(withThreshold(runDisruptionWords(one)) ?? NOT_MEASURED, sicknessWords(one))}`,
+        `${formatWindow(one)}: ${joinWithCommas(withThreshold(formatOutageOfRun(one)) ?? NOT_MEASURED, formatSickness(one))}`,
     );
     const sentences = [
       ...ofWindows,
@@ -66,18 +72,18 @@ function sentencesOf(run: Row<'runs'>, impact: RunImpact, error: string | undefi
     const { text, advice } = MEASURES[name].missing(run);
     return text === NOT_MEASURED ? `${MEASURES[name].label}${advice ? ` (${advice})` : ''}` : [];
   });
-  const returned = returnWords(impact);
-  const missing = commaList(...unmeasured, run.consistency === null && 'consistency');
+  const returned = formatReturn(impact);
+  const missing = joinWithCommas(...unmeasured, run.consistency === null && 'consistency');
   return [
-    withThreshold(runOutageWords(impact)),
-    sicknessWords(impact),
-    isNotBack(impact) && (stillWorseWords(impact) ?? whyNotShownBack(impact)),
-    slowerWords(impact),
+    withThreshold(formatOutageOrGap(impact)),
+    formatSickness(impact),
+    isUnrecovered(impact) && (formatStillWorse(impact) ?? whyNotShownBack(impact)),
+    formatSlower(impact),
     returned && `the return of its node: ${returned}`,
-    commaList(...readings(TIMES.filter((name) => name !== outage)).map((one) => labelledText(one))),
+    joinWithCommas(...readings(TIMES.filter((name) => name !== outage)).map((one) => labelledText(one))),
     ...counts.map(phraseOf),
     error && `most common error, ${error}`,
-    commaList(run.consistency && `consistency: ${run.consistency}`, lostWritesWords([impact])),
+    joinWithCommas(run.consistency && `consistency: ${run.consistency}`, formatLostWrites([impact])),
     missing && `${NOT_MEASURED}: ${missing}`,
   ].flatMap((sentence) => sentence || []);
 }

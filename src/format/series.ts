@@ -5,13 +5,13 @@ import { number } from '../common/quantities.js';
 import type { SeriesSummary } from '../results/runs/series-summary.js';
 import type { SeriesSummaryRow } from '../results/series/summary-table.js';
 import { NOT_MEASURED } from './measures.js';
-import { commaList } from './phrases.js';
+import { joinWithCommas } from './phrases.js';
 import { numberText, type Unit } from './units.js';
 
 export const SERIES_NOTE = `A time series has no single requests, so partial outages, failover time, lost writes and consistency are ${NOT_MEASURED}.`;
 
 export function seriesSentences({ kinds, worst }: SeriesSummary): string[] {
-  const sentences = kinds.flatMap((row) => [throughputWords(row), gapWords(row)]);
+  const sentences = kinds.flatMap((row) => [throughputWords(row), formatGap(row)]);
   const missingS = Math.max(...kinds.map(({ missing_s }) => missing_s));
   if (missingS > 0)
     sentences.push(`rows are missing for ${seriesTime(missingS, worst)}, which does not count as zero`);
@@ -24,7 +24,7 @@ const throughputOf = ({ kind }: SeriesSummaryRow): string =>
 function throughputWords(row: SeriesSummaryRow): string {
   const rate = (perS: number | null): string => (perS === null ? NOT_MEASURED : `${number(perS)}/s`);
   if (row.fault_s === null) return `mean ${throughputOf(row)}: ${rate(row.throughput_per_s)}`;
-  const phases = commaList(
+  const phases = joinWithCommas(
     `${rate(row.before_per_s)} before the fault`,
     `${rate(row.during_per_s)} during it`,
     row.after_per_s !== null && `${rate(row.after_per_s)} after it`,
@@ -33,13 +33,13 @@ function throughputWords(row: SeriesSummaryRow): string {
 }
 
 /** @param limitS a gap above it gets as many decimals as it takes to show that */
-export function gapWords(row: SeriesSummaryRow, limitS?: number): string {
+export function formatGap(row: SeriesSummaryRow, limitS?: number): string {
   if (row.longest_gap_s === null) return 'the series ends before the fault';
   const precision = `(in steps of ${stepText(row)})`;
   const since = row.fault_s === null ? '' : ' from the fault on';
   if (row.gap_start_s === null)
     return `no reported interval${since} has zero ${throughputOf(row)} ${precision}`;
-  return commaList(
+  return joinWithCommas(
     `longest time at zero ${throughputOf(row)}: ${gapText(row, limitS)} ${precision}`,
     `from ${seriesTime(row.gap_start_s, row)}`,
     row.ends_at_zero && 'and the series ends at zero',

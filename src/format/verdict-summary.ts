@@ -5,7 +5,7 @@ import { countVerdicts } from '../results/derived/verdict-counts.js';
 import { isAtLeastAsStrong } from '../vocabulary/models.js';
 import { totalWrites, unreadableText } from './impact.js';
 import { MEASURES, type MeasureName } from './measures.js';
-import { commaList } from './phrases.js';
+import { joinWithCommas } from './phrases.js';
 import { bareText, sumReading } from './readings.js';
 import { countText } from './units.js';
 
@@ -45,7 +45,7 @@ function describeWrites(checkedRuns: readonly CheckedRun[]): string {
   const inRuns = losingRuns > 0 ? ` (in ${counted(losingRuns, 'run')})` : '';
   const unreadable = unreadableText(runs);
   const unchecked = sumReading(runs, 'unverified_writes').value - sumReading(runs, 'unreadable_writes').value;
-  const counts = commaList(
+  const counts = joinWithCommas(
     (losingRuns > 0 || !unreadable) && `${sum('lost_writes')} lost${inRuns}`,
     unreadable,
     `${sum('verified_writes')} verified`,

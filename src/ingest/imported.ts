@@ -11,7 +11,7 @@ import { labelledSettings } from './logs/run-labels.js';
 import { findSettings, type Mapping } from './mapping.js';
 import { packedSettings } from './packed-runs.js';
 import { IMPORTED_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
-import type { RunSettings } from './stated-run.js';
+import type { StatedRun } from './stated-run.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 
@@ -22,7 +22,7 @@ const MAX_PLANNED_DAYS = 31;
 export function describeImportedRun(
   location: Exclude<RunLocation, { kind: 'capture' | 'totals' }>,
   mapping: Mapping,
-  told: { shared: RunSettings; unmapped: RunSettings },
+  told: { shared: StatedRun; unmapped: StatedRun },
 ): RunToIngest {
   const { folder, name } = location;
   const given =
@@ -98,7 +98,7 @@ export function numberTrials(runs: readonly RunToIngest[]): void {
       row.trial = i + 1;
 }
 
-function logNotes({ files }: Log, settings: RunSettings | undefined, isUnknown: boolean): string[] {
+function logNotes({ files }: Log, settings: StatedRun | undefined, isUnknown: boolean): string[] {
   const notes = [...new Set(files.flatMap(({ layout }) => layout.notes))];
   if (isUnknown) notes.push('no mapping describes this run (see --mapping), so its fault is unknown');
   else if (!settings)
@@ -108,7 +108,7 @@ function logNotes({ files }: Log, settings: RunSettings | undefined, isUnknown: 
   return notes;
 }
 
-function importNotes(settings: RunSettings | undefined, files: BenchmarkRun['files']): string[] {
+function importNotes(settings: StatedRun | undefined, files: BenchmarkRun['files']): string[] {
   const notes: string[] = [];
   const fault = settings?.fault ?? NO_FAULT;
   if (!settings)

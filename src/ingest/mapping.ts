@@ -6,12 +6,12 @@ import { faultDescription } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, OWN_WORKLOAD, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
 import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
-import { databaseName, faultSettings, type RunSettings } from './stated-run.js';
+import { databaseName, faultSettings, type StatedRun } from './stated-run.js';
 import { statedTimes } from './stated-time.js';
 import { descriptionIn, isStatisticOrTime } from './totals/headings.js';
 
 /** The settings of runs by folder or file, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
-export type Mapping = ReadonlyMap<string, RunSettings>;
+export type Mapping = ReadonlyMap<string, StatedRun>;
 
 const REQUIRED_COLUMNS = ['folder', 'scenario'];
 const OPTIONAL_COLUMNS = [
@@ -35,7 +35,7 @@ const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name) &&
 
 /** @param hasTotals whether further columns are used. They tell the settings of totals apart */
 export function readMapping(file: string, hasTotals = false): { mapping: Mapping; notes: string[] } {
-  const mapping = new Map<string, RunSettings>();
+  const mapping = new Map<string, StatedRun>();
   const rows = readTable(file, REQUIRED_COLUMNS);
   for (const row of rows) {
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
@@ -59,7 +59,7 @@ function isFact(column: string): boolean {
   return column === 'workload' || !(KNOWN_COLUMNS.includes(column) || isOfOneRun);
 }
 
-function settingsOfTotalsIn(row: TableRow): RunSettings {
+function settingsOfTotalsIn(row: TableRow): StatedRun {
   const facts = Object.entries(row.fields).filter(([name, value]) => value && isFact(name));
   return {
     ...settingsIn({ ...row, fields: { ...row.fields, workload: '' } }),
@@ -67,7 +67,7 @@ function settingsOfTotalsIn(row: TableRow): RunSettings {
   };
 }
 
-function settingsIn(row: TableRow): RunSettings {
+function settingsIn(row: TableRow): StatedRun {
   const { fields } = row;
   const timeIn = (column: string) =>
     fields[column] ? statedTimes(fields[column], row.place(column)) : undefined;
@@ -89,7 +89,7 @@ function settingsIn(row: TableRow): RunSettings {
 }
 
 /** Looks a run up in the user's mapping. Output files of the 2022 benchmark are then looked up among the folders of the 2022 evaluation. */
-export function findSettings(location: RunLocation, mapping: Mapping): RunSettings | undefined {
+export function findSettings(location: RunLocation, mapping: Mapping): StatedRun | undefined {
   return mappingPathsOf(location)
     .map(pathSuffixes)
     .flatMap((suffixes) => [

@@ -6,7 +6,7 @@ import { PACKAGE_FILE } from '../dataset/files.js';
 import { NOT_KNOWN, TABLES } from '../dataset/schema.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Log } from './logs/log.js';
-import type { RunSettings } from './stated-run.js';
+import type { StatedRun } from './stated-run.js';
 
 /** Returns the name of a run in a log, without the apostrophe that `pack` puts before a name such as `=a`. */
 export function trueRunName(logPath: string, cell: string): string {
@@ -14,7 +14,7 @@ export function trueRunName(logPath: string, cell: string): string {
 }
 
 /** Returns the settings of a run in the requests.csv of a package, from the runs.csv beside it. Undefined for any other log. */
-export function packedSettings({ files, runName: cell }: Log): RunSettings | undefined {
+export function packedSettings({ files, runName: cell }: Log): StatedRun | undefined {
   const folder = dirname(files[0]!.path);
   const runName = cell && trueRunName(files[0]!.path, cell);
   const path = join(folder, TABLES.runs.file);

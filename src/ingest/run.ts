@@ -5,7 +5,7 @@ import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/sch
 import type { BenchmarkFile } from './find-runs.js';
 import type { Log } from './logs/log.js';
 import type { Series } from './series/run.js';
-import type { RunSettings } from './stated-run.js';
+import type { StatedRun } from './stated-run.js';
 import type { StatedTimes } from './stated-time.js';
 import type { Total } from './totals/run.js';
 
@@ -21,7 +21,7 @@ export interface RunToIngest {
   history?: string;
   /** Only for a run without single requests: its totals, and all that its file and the user tell about it. */
   totals?: Total[];
-  told?: RunSettings;
+  told?: StatedRun;
   /** Its throughput over time, if it was imported as that. */
   series?: Series;
   /** Whether the run took turns with others. Its totals then come from the requests in its capture. */

@@ -27,7 +27,7 @@ export interface RunOptions {
 }
 
 /** Columns of the table `runs`, and the times of the fault, which become columns once the start of the load is known. */
-export type RunSettings = Partial<Row<'runs'>> & {
+export type StatedRun = Partial<Row<'runs'>> & {
   stated?: StatedTimes;
   /** For totals: further columns, and options of the load tool. They may tell settings apart. */
   facts?: Readonly<Record<string, string>>;
@@ -40,7 +40,7 @@ export type RunSettings = Partial<Row<'runs'>> & {
 };
 
 /** Returns what holds for all runs without a capture, and what holds for those of them that no mapping describes. */
-export function settingsOfOptions(options: RunOptions): { shared: RunSettings; unmapped: RunSettings } {
+export function settingsOfOptions(options: RunOptions): { shared: StatedRun; unmapped: StatedRun } {
   const { database, scenario, fault, role, injectAt, liftAt, duration, workers } = options;
   if (duration !== undefined && !(duration > 0 && Number.isFinite(duration)))
     throw new UserError(`--duration: expected seconds above 0, received ${duration}`);
@@ -85,7 +85,7 @@ export function faultSettings(
   name: string | undefined,
   role: Row<'runs'>['target_role'] | undefined,
   stated: StatedTimes,
-): RunSettings & { fault: string } {
+): StatedRun & { fault: string } {
   const text =
     normalizeText(name ?? '') || (stated.inject || (role && role !== 'none') ? NOT_KNOWN : NO_FAULT);
   const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? kindLabelledToday(text) ?? text;

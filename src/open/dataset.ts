@@ -6,7 +6,7 @@ import type { Duck } from '../dataset/duck.js';
 import { declareFaultLabels } from '../dataset/fault-labels.js';
 import { type Dataset, type Definitions, openTables } from '../dataset/open.js';
 import { declareRequests } from '../dataset/requests.js';
-import { isUsual, type Lateness, USUAL_LATENESS } from '../results/core/lateness.js';
+import { DEFAULT_LATENESS, isDefaultLateness, type Lateness } from '../results/core/lateness.js';
 import { restrictToDatabase } from '../results/core/one-database.js';
 import { declareDigests } from '../results/store/digests.js';
 import { hideInternalTables } from '../results/store/table-list.js';
@@ -54,14 +54,14 @@ export async function defineDataset(
   folder: string,
   format: number,
   database?: string,
-  lateness = USUAL_LATENESS,
+  lateness = DEFAULT_LATENESS,
 ): Promise<Definitions> {
   await (format === 1 ? defineTables1 : defineTables)(duck, folder);
   const catalog = createCatalog(duck);
   declareRequests(catalog);
   declareFaultLabels(catalog);
   declareDigests(catalog, lateness);
-  declareStoredResults(catalog, folder, format, !isUsual(lateness));
+  declareStoredResults(catalog, folder, format, !isDefaultLateness(lateness));
   await defineOldNames(catalog);
   const rewrite = await hideInternalTables(catalog);
   if (database !== undefined) await restrictToDatabase(duck, database);

@@ -7,7 +7,7 @@ import type { Row } from '../dataset/schema.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
-import { mainSetting } from './core/run-filters.js';
+import { mainSetup } from './core/run-filters.js';
 import { mainConfigurations } from './derived/configurations.js';
 import { nodeUse } from './derived/evidence.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
@@ -95,7 +95,7 @@ test('a run whose fault was not confirmed is no trial', async () => {
 });
 
 test('the main setting has the most configurations, and one release', async () => {
-  const setting = await mainSetting(data);
+  const setting = await mainSetup(data);
   assert.deepEqual(
     [setting.debian_release, setting.runtime, setting.campaign],
     ['trixie', 'compose', 'synthetic'],

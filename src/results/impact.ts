@@ -4,7 +4,7 @@ import { GAPS } from './core/gaps.js';
 import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { amount, count, result } from './core/result.js';
 import { NODE_RETURN } from './outage/node-return.js';
-import { DISRUPTION } from './outage/outage.js';
+import { OUTAGE } from './outage/outage.js';
 import { SERIES_IMPACT_SQL } from './series/summary-table.js';
 
 const ENDING = { oneOf: Object.keys(ENDINGS) };
@@ -99,7 +99,7 @@ export const impact = result({
     amount('return_downtime_s?', 's', 'The downtime of the same time'),
     varchar('return_ending?', 'Like ending, for the same time', ENDING),
   ],
-  digests: [GAPS, DISRUPTION, NODE_RETURN],
+  digests: [GAPS, OUTAGE, NODE_RETURN],
   perRun: `
     WITH late AS (
       SELECT run_id, sum(late_share * length_s) FILTER (NOT is_return) AS downtime_s,

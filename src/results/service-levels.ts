@@ -3,7 +3,7 @@ import type { Digest } from './core/digest.js';
 import { FAULT_ENDS, WINDOW } from './core/fault-ends.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, result } from './core/result.js';
-import { COUNTS_AS_TRIAL, SETTING_COLUMNS } from './core/run-filters.js';
+import { COUNTS_AS_TRIAL, SETUP_COLUMNS } from './core/run-filters.js';
 import { measureWindows, type PlannedWindow } from './core/windows.js';
 
 const percentile = <const N extends string>(name: N, percent: number, since: string) =>
@@ -17,7 +17,7 @@ export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_
 
 /** A run without a fault is also measured in the window of a run with a fault, if all their settings are equal except those listed here. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
-const HAS_SAME_SETTING = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
+const HAS_SAME_SETTING = [...SETUP_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
   .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
   .join(' AND ');
 

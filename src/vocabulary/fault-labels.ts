@@ -2,7 +2,7 @@ import { uncapitalize } from '../common/capitalize.js';
 import { CONTROL_FAULT, FAULT_KINDS, type FaultKind, faultDescription, NO_FAULT } from './faults.js';
 
 /** Returns the label of a fault, or of several that are joined by `+`. A kind of fault without a description keeps its name. */
-export function faultWords(fault: string): string {
+export function formatFault(fault: string): string {
   if (fault === NO_FAULT) return 'No fault';
   if (fault === CONTROL_FAULT) return 'Control (no fault)';
   // an imported run has the fault `unknown` if no mapping describes it (see `ingest --mapping`)
@@ -14,8 +14,8 @@ export function faultWords(fault: string): string {
 }
 
 /** Returns the words that a fault had before it got another label. For all other faults, these are their present words. */
-export function formerFaultWords(fault: string): string {
-  return faultDescription(fault)?.formerLabel ?? faultWords(fault);
+export function formatFormerFault(fault: string): string {
+  return faultDescription(fault)?.formerLabel ?? formatFault(fault);
 }
 
 /** A fault, with the details that change its name: whether it was lifted, and whether the node's address disappeared with its process. */
@@ -26,15 +26,15 @@ export interface FaultVariant {
 }
 
 /** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Host failure`. */
-export function faultVariantWords(variant: FaultVariant): string {
-  return `${faultOrRestartWords(variant)}${hostSuffix(variant)}`;
+export function formatFaultVariant(variant: FaultVariant): string {
+  return `${formatFaultOrRestart(variant)}${hostSuffix(variant)}`;
 }
 
-export function faultOrRestartWords(variant: FaultVariant): string {
+export function formatFaultOrRestart(variant: FaultVariant): string {
   const { fault, lifted } = variant;
-  const label = (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
+  const label = (lifted && faultDescription(fault)?.liftedLabel) || formatFault(fault);
   const hostLabel = faultDescription(fault)?.hostLabel;
-  return hostLabel && losesHost(variant) ? label.replace(faultWords(fault), hostLabel) : label;
+  return hostLabel && losesHost(variant) ? label.replace(formatFault(fault), hostLabel) : label;
 }
 
 /** With `node_address: 'goes'`, the address of a node disappears when its process ends. That imitates the loss of the whole host. */
@@ -51,7 +51,7 @@ export const typedName = (label: string): string => label.toLowerCase().replace(
 
 /** Returns a fault's label and its former label, as they are typed. */
 export const typedLabels = (fault: string): string[] =>
-  [faultWords(fault), formerFaultWords(fault)].map(typedName);
+  [formatFault(fault), formatFormerFault(fault)].map(typedName);
 
 /** Returns the kind that has or had this label, in any spelling: `pause` for `freeze`. */
 export function kindLabelled(text: string): FaultKind | undefined {
@@ -61,7 +61,7 @@ export function kindLabelled(text: string): FaultKind | undefined {
 /** For a fault that somebody else has injected. A former label was not true of our fault, but may be of theirs, as with a slow disk. */
 export function kindLabelledToday(text: string): FaultKind | undefined {
   const kind = kindLabelled(text);
-  return kind && typedName(faultWords(kind)) === typedName(text.replaceAll('_', ' ')) ? kind : undefined;
+  return kind && typedName(formatFault(kind)) === typedName(text.replaceAll('_', ' ')) ? kind : undefined;
 }
 
 /** What other people call a fault in the names of their files. */

@@ -11,7 +11,7 @@ import { type Agent, localAgents } from './agents.js';
 
 const MAX_CLEAN_UP_MS = 4 * MAX_STEP_MS;
 
-const faultWords = ({ fault }: Journal) =>
+const formatFault = ({ fault }: Journal) =>
   `the fault “${fault!.label}” on ${environmentRedactor([])(fault!.node)}`;
 const keyWords = ({ prefixes }: Journal) => `the keys that begin with ${prefixes.join(' or ')}`;
 
@@ -23,7 +23,7 @@ export async function awaitCleanUp(watcher: Agent, cluster: string): Promise<str
   if (!journal) return undefined;
   const [, why = 'its process has ended'] = [...watcher.log().matchAll(/^error: (.*)/gm)].at(-1) ?? [];
   return journal.fault
-    ? `NOT LIFTED: ${faultWords(journal)} is still open in ${cluster}: ${why}\nThe next command tries again. If you lift it by hand, remove ${path}`
+    ? `NOT LIFTED: ${formatFault(journal)} is still open in ${cluster}: ${why}\nThe next command tries again. If you lift it by hand, remove ${path}`
     : `${keyWords(journal)} are still in ${cluster}: ${why}\nThe next command tries again`;
 }
 
@@ -49,7 +49,7 @@ export async function removeLeftovers(
   if (!driver) {
     if (journal.fault)
       throw new UserError(
-        `${faultWords(journal)} has been open in ${cluster} since ${journal.fault.at}. Only ${journal.file} knows how to lift it: run the command with that file, or lift the fault by hand and remove ${path}`,
+        `${formatFault(journal)} has been open in ${cluster} since ${journal.fault.at}. Only ${journal.file} knows how to lift it: run the command with that file, or lift the fault by hand and remove ${path}`,
       );
     say(`${keyWords(journal)} stay in ${cluster}: only ${journal.file} knows how to remove them`);
     rmSync(path);
@@ -60,7 +60,7 @@ export async function removeLeftovers(
   if (readJournal(path)?.fault) throw new UserError(undone!);
   if (undone) say(undone);
   return [
-    ...(journal.fault ? [faultWords(journal)] : []),
+    ...(journal.fault ? [formatFault(journal)] : []),
     ...(journal.prefixes.length > 0 && !undone ? [keyWords(journal)] : []),
   ];
 }

@@ -15,9 +15,9 @@ import { examples } from '../examples.js';
 import {
   BUILD,
   choice,
-  commaList,
   type DefineCommand,
   NETWORK,
+  parseCommaList,
   parser,
   percentage,
   positiveInteger,
@@ -40,14 +40,14 @@ export const collect: DefineCommand = (program) => {
     .option(
       '--databases <list>',
       'built-in databases to measure, such as dqlite,etcd,postgres (see “Databases” below); default: dqlite, or none with --stack',
-      commaList,
+      parseCommaList,
     )
     .option(
       '--stack <files>',
       'measure your own Compose file: give the TypeScript file beside it, or several separated by commas; see docs/stacks.md',
       (text: string, earlier: string[] = []) => [
         ...earlier,
-        ...(existsSync(text) ? [text] : commaList(text)),
+        ...(existsSync(text) ? [text] : parseCommaList(text)),
       ],
     )
     .option(
@@ -78,7 +78,7 @@ export const collect: DefineCommand = (program) => {
     .option(
       '--releases <list>',
       `releases of dqlite to measure, instead of --databases: ${RELEASES.join(', ')} (those of Debian), or the name of a --build; default: trixie and every --build`,
-      commaList,
+      parseCommaList,
     )
     .option(...BUILD)
     .option(...NETWORK)
@@ -128,7 +128,7 @@ export const collect: DefineCommand = (program) => {
     .option(
       '--after <dirs>',
       'add trials to an earlier campaign: give its folder or dataset. If trials were added before, list their folders too, separated by commas. The new trials go to --out, and are numbered after the earlier trials. --name must be the name of the earlier campaign',
-      commaList,
+      parseCommaList,
     )
     .option(
       '--part <n/of>',
@@ -248,9 +248,9 @@ function untilOption({ until, maxTrials }: { until?: number; maxTrials?: number 
 
 function parseWorkloads(text: string): WorkloadName[] {
   const clientWorkloads: readonly string[] = WORKLOAD_NAMES.filter(isClientWorkload);
-  const unknown = commaList(text).find((name) => !clientWorkloads.includes(name));
+  const unknown = parseCommaList(text).find((name) => !clientWorkloads.includes(name));
   if (unknown) throw unknownName('workload of the client', unknown, clientWorkloads);
-  return commaList(text) as WorkloadName[];
+  return parseCommaList(text) as WorkloadName[];
 }
 
 function parseRate(text: string): number | string | undefined {
@@ -259,7 +259,7 @@ function parseRate(text: string): number | string | undefined {
 }
 
 function parseSettings(text: string): Record<string, string> | undefined {
-  const pairs = commaList(text).map((one) => one.split(/\s*=\s*/));
+  const pairs = parseCommaList(text).map((one) => one.split(/\s*=\s*/));
   return pairs.every((pair) => pair.length === 2) ? Object.fromEntries(pairs) : undefined;
 }
 

@@ -11,10 +11,10 @@ import { studyByDefault } from '../data-or-example.js';
 import { examples } from '../examples.js';
 import {
   choice,
-  commaList,
   commandsHeading,
   type DefineCommand,
   LICENSE_OPTION,
+  parseCommaList,
   wholeNumber,
 } from '../options.js';
 import type { PackOptions } from '../pack.js';
@@ -99,7 +99,7 @@ export const dataset: DefineCommand = (program) => {
     .option(
       '--names <names>',
       'a name for each dataset in figures and tables, separated by commas; default: its campaign, or its folder',
-      commaList,
+      parseCommaList,
     )
     .option(
       '--campaign <name>',
@@ -133,9 +133,13 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('subset', 'subset data/reference --scenario baseline,crash-leader --out data/small')
     .description('copy selected runs into a smaller dataset')
     .requiredOption('--out <dir>', 'folder for the new dataset')
-    .option('--run <ids>', 'copy only these runs, separated by commas', commaList)
-    .option('--scenario <names>', 'copy only runs of these scenarios, separated by commas', commaList)
-    .option('--status <names>', 'copy only runs with these statuses: complete, partial or failed', commaList)
+    .option('--run <ids>', 'copy only these runs, separated by commas', parseCommaList)
+    .option('--scenario <names>', 'copy only runs of these scenarios, separated by commas', parseCommaList)
+    .option(
+      '--status <names>',
+      'copy only runs with these statuses: complete, partial or failed',
+      parseCommaList,
+    )
     .option(
       '--operations-of-trials <n>',
       'to save space, keep individual requests only for the first n trials. The other trials keep their computed results',
@@ -144,7 +148,7 @@ export const dataset: DefineCommand = (program) => {
     .option(
       '--operations-of-runs <ids>',
       'to save space, keep individual requests only for these runs, separated by commas. The other runs keep their computed results',
-      commaList,
+      parseCommaList,
     )
     .option(...FORCE_OPTION)
     .action(async (dir: string, { out, ...options }: SubsetOptions & { out: string }) => {

@@ -7,7 +7,6 @@ import type { FailoverOptions } from '../../workflows/failover/failover.js';
 import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
 import {
-  commaList,
   type DefineCommand,
   LATE_AFTER,
   type LimitOptions,
@@ -16,6 +15,7 @@ import {
   MAX_DOWNTIME,
   MAX_LOST,
   NETWORK,
+  parseCommaList,
   positiveInteger,
 } from '../options.js';
 import { Exit, print } from '../terminal.js';
@@ -41,7 +41,7 @@ export const failover: DefineCommand = (program) => {
     .option(
       '--hit <cluster>',
       'the name of your own cluster, as its stack has it; without this, nothing is called',
-      commaList,
+      parseCommaList,
     )
     .option(
       '--rate <n>',
@@ -51,7 +51,7 @@ export const failover: DefineCommand = (program) => {
     .option(
       '--faults <list>',
       `all, or some of: ${LOSS_OPTIONS.join(', ')}; default: the first five. A cluster of your own has the faults of its stack`,
-      (text) => (text === 'all' ? text : commaList(text)),
+      (text) => (text === 'all' ? text : parseCommaList(text)),
     )
     .option(
       '--jobs <n>',

@@ -7,7 +7,7 @@ import { addDataOption, FILE_HEADING } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import type { FiguresOptions } from '../figures.js';
 import { addLogOptions } from '../log-options.js';
-import { commaList, type DefineCommand } from '../options.js';
+import { type DefineCommand, parseCommaList } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
   const command = program
@@ -22,7 +22,7 @@ export const figures: DefineCommand = (program) => {
       '--out <dir>',
       'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. Without --data, and for data/reference: figures/. With --database, a folder of that name in it',
     )
-    .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
+    .option('--only <names>', 'draw only these figures (comma-separated names from --list)', parseCommaList)
     .option('--list', 'list the figures and the question that each answers')
     .optionsGroup('More options:')
     .addOption(

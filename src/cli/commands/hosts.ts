@@ -3,7 +3,7 @@ import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { isClientWorkload, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import { examples } from '../examples.js';
-import { commaList, type DefineCommand } from '../options.js';
+import { type DefineCommand, parseCommaList } from '../options.js';
 import { print } from '../terminal.js';
 
 export const hosts: DefineCommand = (program) => {
@@ -34,8 +34,12 @@ export const hosts: DefineCommand = (program) => {
     .command('prepare')
     .description('build the Docker images, and copy them to the hosts')
     .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
-    .option('--databases <list>', 'as for collect, such as dqlite,etcd', commaList)
-    .option('--releases <list>', 'releases of dqlite, such as bookworm,trixie; default: trixie', commaList)
+    .option('--databases <list>', 'as for collect, such as dqlite,etcd', parseCommaList)
+    .option(
+      '--releases <list>',
+      'releases of dqlite, such as bookworm,trixie; default: trixie',
+      parseCommaList,
+    )
     .configureHelp(examples('npm run hosts -- prepare hosts.yml --releases bookworm,trixie'))
     .action(async (file: string, options: { databases?: string[]; releases?: string[] }) => {
       const { RUNTIME_KINDS } = await import('../../../collect/runtimes/index.js');

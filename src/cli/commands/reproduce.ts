@@ -6,7 +6,7 @@ import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import type { ReproduceOptions } from '../../workflows/reproduce/reproduce.js';
 import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
-import { choice, commaList, type DefineCommand, NETWORK, parser, positiveInteger } from '../options.js';
+import { choice, type DefineCommand, NETWORK, parseCommaList, parser, positiveInteger } from '../options.js';
 import { print } from '../terminal.js';
 
 export const reproduce: DefineCommand = (program) => {
@@ -27,7 +27,7 @@ export const reproduce: DefineCommand = (program) => {
     .option(
       '--faults <faults>',
       `faults and their levels, such as disk-throttle or network-delay:1,network-delay:100. There are: ${Object.keys(STUDY_FAULTS).join(', ')}; default: those of the study file`,
-      (text) => commaList(text).map(parseFaultLevel),
+      (text) => parseCommaList(text).map(parseFaultLevel),
     )
     .addOption(
       choice('--kind <kind>', 'measure only reads, as in 2022, or only writes; default: both', [

@@ -1,13 +1,17 @@
 import type { Queryable } from '../../results/core/query.js';
 import {
+  type EstimatedMetric,
   type EstimateRow,
   type Estimates,
   estimatesCsv,
-  type Measure,
 } from '../../results/derived/estimates.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { estimateRow, round } from '../../results/derived/make-estimates.js';
-import { countUnbounded, type Mean, performanceMeans } from '../../results/performance/summaries.js';
+import {
+  type ConfigurationSummary,
+  countUnbounded,
+  measuredSummaries,
+} from '../../results/performance/summaries.js';
 import type { Metric } from '../../results/performance/table.js';
 import { absoluteEstimates, ratioEstimates } from './read.js';
 
@@ -31,16 +35,16 @@ export async function withOpenLoops<Answer>(
   data: Queryable,
   answer: Answer,
 ): Promise<Answer & WithOpenLoops> {
-  if (!(await performanceMeans(data)).some(isOpen)) return { ...answer, openLoops: [] };
+  if (!(await measuredSummaries(data)).some(isOpen)) return { ...answer, openLoops: [] };
   const all = [...(await ratioEstimates(data)), ...(await absoluteEstimates(data))];
   return { ...answer, openLoops: all.filter(isOpen) };
 }
 
-const isOpen = ({ arrivals }: Pick<Mean, 'arrivals'>) => arrivals === 'open';
+const isOpen = ({ arrivals }: Pick<ConfigurationSummary, 'arrivals'>) => arrivals === 'open';
 
 /** The numbers of a figure: shares, means and those of the baselines. Users' programs expect the columns of the table `estimates`. */
 export function meansCsv(
-  means: readonly Mean[],
+  means: readonly ConfigurationSummary[],
   names: readonly Name[],
   outages: readonly Impact[] = [],
   openLoops: readonly Estimates[] = [],
@@ -54,19 +58,19 @@ export function meansCsv(
   const inTime = (names.includes('served') ? openLoops : [])
     .filter(isDrawn)
     .flatMap((one) => one.rows.filter(({ measure }) => measure === 'served' || measure === 'in_time'));
-  const measures = [...(names as Measure[]), 'answered', 'in_time'] as const;
+  const measures = [...(names as EstimatedMetric[]), 'answered', 'in_time'] as const;
   const ofOutages = ['disruption_s', 'downtime_s', 'longest_gap_s', 'lost_writes'] as const;
   return estimatesCsv([{ rows }, { rows: inTime }, ...outages], ...measures, ...ofOutages);
 }
 
-function rowsOf(one: Mean, name: Name): EstimateRow[] {
+function rowsOf(one: ConfigurationSummary, name: Name): EstimateRow[] {
   const statistic = STATISTICS[name];
   const [mean, share] = [one.means[statistic], one.ratios[statistic]];
   if (!mean && countUnbounded(one, statistic) === 0) return [];
-  const ofMean = estimateRow(one, one.kind, name as Measure, mean && { ...mean, method: 'mean' });
+  const ofMean = estimateRow(one, one.kind, name as EstimatedMetric, mean && { ...mean, method: 'mean' });
   if (!share || !one.baseline) return [ofMean];
   const ofShare = {
-    ...estimateRow(one, one.kind, name as Measure, { ...share, method: 'mean' }),
+    ...estimateRow(one, one.kind, name as EstimatedMetric, { ...share, method: 'mean' }),
     baseline: one.baseline.trials[0]?.run_id ?? null,
     without: round(one.baseline.means[statistic]?.value),
   };

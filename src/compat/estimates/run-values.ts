@@ -1,7 +1,7 @@
 import { meanEstimate, type Ratio } from '../../results/core/interval.js';
 import type { Queryable } from '../../results/core/query.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import type { Measure } from '../../results/derived/estimates.js';
+import type { EstimatedMetric } from '../../results/derived/estimates.js';
 import { type Kind, serviceLevelFinder } from '../../results/derived/find-service-levels.js';
 import type { Trial } from '../../results/derived/trials.js';
 
@@ -23,7 +23,7 @@ const MIN_LATENCY_MS = 1e-6;
 /** Returns a function that finds a measure of one run. If `comparedWith` has a fault, the run is measured in the seconds of that fault. */
 export async function runValueFinder(data: Queryable) {
   const serviceLevelOf = await serviceLevelFinder(data);
-  return (trial: Trial, kind: Kind, measure: Measure, comparedWith?: Configuration): RunValue => {
+  return (trial: Trial, kind: Kind, measure: EstimatedMetric, comparedWith?: Configuration): RunValue => {
     const level = serviceLevelOf(trial, kind, comparedWith);
     if (!level) return undefined;
     const { served: successes, within_1s, seconds, mean_ms, p99_due_ms, offered } = level;

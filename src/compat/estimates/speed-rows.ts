@@ -8,7 +8,7 @@ import {
   configurationsOrNone,
   confirmedConfigurations,
 } from '../../results/derived/configurations.js';
-import { type EstimateRow, type Measure, SPEED_MEASURES } from '../../results/derived/estimates.js';
+import { type EstimatedMetric, type EstimateRow, SPEED_MEASURES } from '../../results/derived/estimates.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import { causesLeaderLoss } from '../../results/derived/leader-losses.js';
@@ -34,7 +34,7 @@ export async function speedRows(data: Queryable): Promise<EstimateRow[]> {
   // the table names a configuration after its first run
   const names = new Map(all.map((one) => [configurationKey(one), one.trials[0]!.run_id]));
   const speedMeasuresOf = (one: Configuration) =>
-    causesLeaderLoss(one) ? [] : (Object.keys(SPEED_MEASURES) as Measure[]);
+    causesLeaderLoss(one) ? [] : (Object.keys(SPEED_MEASURES) as EstimatedMetric[]);
 
   const rowOf: typeof estimateRow = (one, ...rest) => ({
     ...estimateRow(one, ...rest),
@@ -45,7 +45,7 @@ export async function speedRows(data: Queryable): Promise<EstimateRow[]> {
   const estimateRows = (
     one: Configuration,
     kind: Kind,
-    measure: Measure,
+    measure: EstimatedMetric,
     estimate: Ratio | null | undefined,
     base?: Configuration,
   ): EstimateRow[] => {
@@ -106,7 +106,7 @@ export async function speedRows(data: Queryable): Promise<EstimateRow[]> {
 function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnType<typeof runValueFinder>>) {
   // fitting takes long, so all faults with the same window share a model
   const models = new Map<string, BlockModel>();
-  return (one: Configuration, base: Configuration, kind: Kind, measure: Measure) => {
+  return (one: Configuration, base: Configuration, kind: Kind, measure: EstimatedMetric) => {
     // the points of a closed loop's load curve differ in their number of workers, which `comparableWith` would exclude
     const isCurve = one.arrivals !== 'open' && one.fault === NO_FAULT;
     const similar = isCurve ? all.filter((other) => isComparable(one, other)) : comparableWith(one, all);

@@ -6,7 +6,7 @@ import { fileStem } from './draw.js';
 import { type FigureOutcome, isOutdated, type PagesJob, readEntries } from './pages.js';
 
 /** Returns each former name with the drawn figure that it stands for. */
-export function formerNamesOf(outcomes: readonly FigureOutcome[]) {
+export function aliasesOf(outcomes: readonly FigureOutcome[]) {
   const drawn = outcomes.flatMap(({ figure, files }) =>
     files.length > 0 ? { name: figure.name, figure, files } : [],
   );
@@ -22,7 +22,7 @@ export function outdatedFigures(job: PagesJob, outcomes: readonly FigureOutcome[
   const entries = readEntries(job.out);
   const leftOut = outcomes.flatMap(({ figure, files }) => (files.length === 0 ? fileStem(figure, job) : []));
   const others = entries.flatMap((entry) => (isOutdated(entry, job) ? entry.name : []));
-  const linked = formerNamesOf(outcomes).map(([name]) => name);
+  const linked = aliasesOf(outcomes).map(([name]) => name);
   // former names are only linked again when all figures are drawn
   const isOld = (name: string) =>
     job.hasAllFigures

@@ -4,7 +4,7 @@ import { z } from '../../common/bundled/zod.js';
 import { parseJson } from '../../common/parse-json.js';
 import { readText } from '../../common/read-text.js';
 import { STAND_INS } from '../parts/aliases.js';
-import { formerNamesOf } from './alias-files.js';
+import { aliasesOf } from './alias-files.js';
 import { type Drawing, drawFigures, fileStem } from './draw.js';
 import { type FigureJob, outcomeOf, requireWholePaper } from './figures.js';
 import {
@@ -95,7 +95,7 @@ function checkLeftOut(out: string, list: FileList, name: string, { missing }: Dr
 
 /** `--only` does not renew the links under former names. */
 function checkLinks(out: string, list: FileList, outcomes: readonly FigureOutcome[]): string[] {
-  return formerNamesOf(outcomes)
+  return aliasesOf(outcomes)
     .filter(([name]) => list.get(name)?.isLink)
     .flatMap(([name, target]) =>
       existingFilesOf(out, list, name).flatMap((file) => {

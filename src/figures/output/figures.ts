@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
 import { containsInput, refuseOverwrite } from '../../common/inputs.js';
 import type { Figure, Queryable } from '../parts/figure.js';
-import { formerNamesOf } from './alias-files.js';
+import { aliasesOf } from './alias-files.js';
 import { cachedDrawing } from './cache.js';
 import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js';
 import { readFileList } from './file-list.js';
@@ -71,7 +71,7 @@ function pagesOfJob(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<
 
 /** With `--run`, the names of both the link and its target end in the run. */
 function linksOf(job: FigureJob, outcomes: readonly FigureOutcome[]) {
-  return formerNamesOf(outcomes)
+  return aliasesOf(outcomes)
     .filter(([former]) => job.withFormerNames && !job.exceptNames?.includes(former))
     .map(([former, { figure, files }]) => ({
       name: fileStem({ ...figure, name: former }, job),

@@ -4,7 +4,7 @@ import type { Figure } from './figure.js';
 const COST_FIGURES = ['leader-or-follower', 'leader-throughput', 'follower-throughput'] as const;
 
 /** Former names of figures, which papers and programs still use. Each name draws the first figure in its list that has data. */
-export const FORMER_NAMES = {
+export const ALIASES = {
   capacity: ['baseline'],
   'client-impact': COST_FIGURES,
   'client-outcomes': ['errors'],
@@ -19,7 +19,7 @@ export const FORMER_NAMES = {
   'timeline-pause': ['every-request'],
 } as const satisfies Record<string, readonly string[]>;
 
-export type FormerName = keyof typeof FORMER_NAMES;
+export type FigureAlias = keyof typeof ALIASES;
 
 /** Figures that earlier releases also drew without any mark. Papers may include their files, so these link to another figure. */
 export const STAND_INS: Record<string, readonly string[]> = {
@@ -47,14 +47,14 @@ export function successorsAmong<T extends { name: string }>(
 ): [string, T][] {
   const standIns = Object.entries(STAND_INS).filter(([name]) => lacking.includes(name));
   const named = (name: string) => drawn.filter((one) => one.name === name);
-  return [...Object.entries(FORMER_NAMES), ...standIns].flatMap(([name, currentNames]): [string, T][] => {
+  return [...Object.entries(ALIASES), ...standIns].flatMap(([name, currentNames]): [string, T][] => {
     const [successor] = currentNames.flatMap(named);
     return successor && named(name).length === 0 ? [[name, successor]] : [];
   });
 }
 
-export function withFormerNames(all: readonly Figure[]): Figure[] {
-  const former = Object.entries(FORMER_NAMES).flatMap(([name, currentNames]): Figure[] => {
+export function withAliases(all: readonly Figure[]): Figure[] {
+  const former = Object.entries(ALIASES).flatMap(([name, currentNames]): Figure[] => {
     // a figure that did not compile is missing from `all`, and is skipped
     const successors = currentNames.flatMap((current) => all.find((one) => one.name === current) ?? []);
     const [first] = successors;

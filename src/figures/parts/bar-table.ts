@@ -1,6 +1,6 @@
 // A table of bars: labelled rows, and columns that each have an axis. On a logarithmic axis, dots replace the bars.
 
-import { commaList, round } from '../../format/phrases.js';
+import { joinWithCommas, round } from '../../format/phrases.js';
 import { sumOf } from '../../results/core/interval.js';
 import { TooNarrow } from '../render/render.js';
 import type { Layer } from './figure.js';
@@ -131,7 +131,7 @@ const textCell = (text: string, width: number): PlacedCell => ({
 /** The text stands on the line of its bar, or else above. */
 function placeText(cell: BarCell, axis: Axis, width: number): PlacedCell {
   const { text, warning = '', bar } = cell;
-  const fullText = commaList(text, warning);
+  const fullText = joinWithCommas(text, warning);
   if (!bar || (axis.isLog && bar.value <= 0)) return textCell(fullText, width);
   for (const lines of [[fullText], [text, ...linesOf(warning, width)]]) {
     const dx = textStart(lines[0] ?? '', bar, axis, width);

@@ -1,7 +1,7 @@
 // Labelled curves on one pair of axes.
 
 import { counted } from '../../common/counted.js';
-import { commaList, round } from '../../format/phrases.js';
+import { joinWithCommas, round } from '../../format/phrases.js';
 import { TooNarrow } from '../render/render.js';
 import { SERIES_COLOURS } from '../render/theme.js';
 import type { Layer } from './figure.js';
@@ -110,9 +110,10 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
     ...(direct ? [] : named).flatMap((curve) =>
       linesOf(curve.label, width - 10).map((text, i) => ({ text, dx: 10, key: i === 0 ? curve : undefined })),
     ),
-    ...linesOf(commaList(y.title, outside > 0 && `${counted(outside, 'point')} beyond the axes`), width).map(
-      (text) => ({ text }),
-    ),
+    ...linesOf(
+      joinWithCommas(y.title, outside > 0 && `${counted(outside, 'point')} beyond the axes`),
+      width,
+    ).map((text) => ({ text })),
   ];
   const dyOf = (line: number) => (line - above.length) * LINE_PX - 1;
   const texts = [

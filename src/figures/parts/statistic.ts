@@ -6,22 +6,26 @@ import { formatNoTrials } from '../../format/failed-runs.js';
 import { NOT_MEASURED } from '../../format/measures.js';
 import { LATENCY_LABELS } from '../../format/phrases.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/run-filters.js';
-import { countUnbounded, isMeasured, type Mean } from '../../results/performance/summaries.js';
+import {
+  type ConfigurationSummary,
+  countUnbounded,
+  isMeasured,
+} from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, type Names, UnmetChoice } from './choices.js';
 
 export const THROUGHPUT = 'throughput_per_s';
 
-export type Measure = 'throughput' | 'latency';
-export type Statistic = typeof THROUGHPUT | LatencyStatistic;
+export type Quantity = 'throughput' | 'latency';
+export type DrawnStatistic = typeof THROUGHPUT | LatencyStatistic;
 
 /** The statistics of a measure, the preferred one first. The 99th percentile says most, but 2022 and most other studies tell the mean. */
 export function statisticsFor(
-  measure: Measure,
-  means: readonly Mean[],
+  measure: Quantity,
+  means: readonly ConfigurationSummary[],
   { statistic }: Choices = {},
-): readonly Statistic[] {
+): readonly DrawnStatistic[] {
   if (measure === 'throughput') return [THROUGHPUT];
   if (statistic) return [`${statistic}_ms`];
   const prefersMean = means.some(
@@ -31,13 +35,14 @@ export function statisticsFor(
 }
 
 /** Whether a percentile falls on failed requests in some trial. The mean of the other trials would then flatter the setting. */
-export const isUnbounded = (one: Mean, statistic: Statistic): boolean => countUnbounded(one, statistic) > 0;
+export const isUnbounded = (one: ConfigurationSummary, statistic: DrawnStatistic): boolean =>
+  countUnbounded(one, statistic) > 0;
 
 /** How many requests failed if a percentile is unbounded. */
-export const failedWords = (statistic: Statistic): string =>
+export const formatFailedFraction = (statistic: DrawnStatistic): string =>
   statistic === 'p50_ms' ? 'over half' : 'over 1%';
 
-export const statisticWords = (statistic: Statistic): string =>
+export const formatStatistic = (statistic: DrawnStatistic): string =>
   ({
     throughput_per_s: 'throughput',
     mean_ms: 'mean latency',
@@ -46,21 +51,21 @@ export const statisticWords = (statistic: Statistic): string =>
   })[statistic];
 
 /** The title of an axis, and then the names that earlier releases gave it, which `labels` still takes. */
-export function axisNames(statistic: Statistic, kind: string, isRelative = false): Names {
-  const name = capitalize(statisticWords(statistic)).replace('P99', 'p99');
+export function axisNames(statistic: DrawnStatistic, kind: string, isRelative = false): Names {
+  const name = capitalize(formatStatistic(statistic)).replace('P99', 'p99');
   if (statistic === THROUGHPUT)
     return isRelative ? ['Relative throughput', `${kind}s/s (%)`] : [`${name} (${kind}s/s)`, `${kind}s/s`];
   const former = LATENCY_LABELS[statistic];
   return isRelative
-    ? [`Relative ${statisticWords(statistic)}`, `${former} (%)`]
+    ? [`Relative ${formatStatistic(statistic)}`, `${former} (%)`]
     : [`${name} (ms)`, `${former} (ms)`];
 }
 
-export const amountText = (statistic: Statistic, value: number): string =>
+export const amountText = (statistic: DrawnStatistic, value: number): string =>
   `${number(value)}${statistic === THROUGHPUT ? '/s' : ' ms'}`;
 
 /** @throws UnmetChoice if none of `all` has the chosen kind of request, or the chosen statistic */
-export function requireMeasured(all: readonly Mean[], { kind, statistic }: Choices): void {
+export function requireMeasured(all: readonly ConfigurationSummary[], { kind, statistic }: Choices): void {
   const ofKind = all.filter((one) => !kind || one.kind === kind);
   if (kind && ofKind.length === 0) {
     const kinds = [...new Set(all.map((one) => one.kind))];
@@ -79,12 +84,12 @@ export function requireMeasured(all: readonly Mean[], { kind, statistic }: Choic
 }
 
 /** Returns `read throughput` or `mean write latency`. */
-export function metricWords(statistic: Statistic, kind: string): string {
-  return statisticWords(statistic).replace(/\w+$/, kind === 'request' ? '$&' : `${kind} $&`);
+export function formatMetric(statistic: DrawnStatistic, kind: string): string {
+  return formatStatistic(statistic).replace(/\w+$/, kind === 'request' ? '$&' : `${kind} $&`);
 }
 
 /** Why a mean has no value. */
-export function absenceText(mean: Mean, statistic: Statistic): string {
+export function absenceText(mean: ConfigurationSummary, statistic: DrawnStatistic): string {
   if (!isMeasured(mean)) return formatNoTrials(mean);
-  return isUnbounded(mean, statistic) ? `${failedWords(statistic)} failed` : NOT_MEASURED;
+  return isUnbounded(mean, statistic) ? `${formatFailedFraction(statistic)} failed` : NOT_MEASURED;
 }

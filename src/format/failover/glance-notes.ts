@@ -1,9 +1,9 @@
-import { flagWords } from '../cells.js';
+import { formatFlag } from '../cells.js';
 import { commonFlags, type Glance, type GlanceCell } from './glance.js';
 
 /** Returns the sentences of a caption on what was hit and how, and on what is not drawn. */
 export function glanceNotes({ cells, variants }: Glance): string[] {
-  const flags = commonFlags(cells).map(flagWords);
+  const flags = commonFlags(cells).map(formatFlag);
   return [
     targetNote(cells),
     ...new Set(cells.flatMap(({ fault, meaning }) => (meaning ? `${fault}: ${meaning}.` : []))),

@@ -12,7 +12,7 @@ import { shortDatabaseLabels } from '../labels.js';
 import { type OutageSummary, summarizeOutage } from '../outage-summary.js';
 import { LOSSES, type Loss, MEANINGS } from './losses.js';
 import { faultRowsOf } from './rows.js';
-import { setupWords, systemWords } from './system.js';
+import { formatSetup, formatSystem } from './system.js';
 
 /** One fault on one system. */
 export interface GlanceCell extends OutageSummary {
@@ -60,7 +60,7 @@ export async function glanceOf(data: Queryable): Promise<Glance> {
   // releases of one database only differ in their versions
   const label = ({ runs: [run] }: SystemRuns) =>
     all.filter(({ runs }) => labelOf(runs[0]!) === labelOf(run!)).length > 1
-      ? systemWords(run!)
+      ? formatSystem(run!)
       : labelOf(run!);
   const nameOf = ({ runs }: SystemRuns) => runs[0]!.database;
   const variants = all.filter(
@@ -111,7 +111,7 @@ function cellsOf(
     const allDownS = target === 'all' ? faultDurationS(one) : null;
     // the owner of a cluster names its faults, and may mean something else by them
     const meaning = one.runtime === 'attached' ? undefined : MEANINGS[scenario as Loss];
-    const what = { system, setup: setupWords(own[0]!), fault: capitalize(fault), meaning, target, allDownS };
+    const what = { system, setup: formatSetup(own[0]!), fault: capitalize(fault), meaning, target, allDownS };
     const flags = (Object.keys(FLAGS) as Flag[]).filter((flag) => own.some((run) => hasFlag(run, flag)));
     const outage = summarizeOutage(one, [
       formatSystemFailures({ rows: one.trials, excluded: excludedFrom(one) }),

@@ -1,5 +1,5 @@
 import { uncapitalize } from '../../common/capitalize.js';
-import { faultVariantWords, typedName } from '../../vocabulary/fault-labels.js';
+import { formatFaultVariant, typedName } from '../../vocabulary/fault-labels.js';
 import { ALL_NODES, LOST_LEADER } from '../../vocabulary/node-losses.js';
 
 /** A fault of `failover`, by the name of its scenario. */
@@ -9,7 +9,7 @@ const VARIANTS = [...Object.entries(LOST_LEADER), ...ALL_NODES.map((fault) => [f
 
 /** The labels of the five ways to lose the leader, and of the faults on all nodes. */
 export const LOSSES = Object.fromEntries(
-  VARIANTS.map(([name, variant]) => [name, uncapitalize(faultVariantWords(variant))]),
+  VARIANTS.map(([name, variant]) => [name, uncapitalize(formatFaultVariant(variant))]),
 ) as Record<Loss, string>;
 
 /** What each loss of the leader does to it. */

@@ -1,13 +1,13 @@
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
-import { isNotBack } from '../../results/derived/impacts.js';
+import { isUnrecovered } from '../../results/derived/impacts.js';
 import type { SystemRun, SystemRuns } from '../../results/derived/system-runs.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
 import { EVIDENCE } from '../caveats.js';
 import { MEASURES } from '../measures.js';
-import { NOT_BACK, NOT_HEALTHY } from '../outage.js';
+import { NOT_HEALTHY, NOT_RECOVERED } from '../outage.js';
 import { labelledText, runReading, sumReading } from '../readings.js';
-import { slowerWords, stillWorseWords, whyNotShownBack } from '../recovery.js';
+import { formatSlower, formatStillWorse, whyNotShownBack } from '../recovery.js';
 import { faultRowsOf } from './rows.js';
 
 /** Returns what the table of a system does not show: the runs that it leaves out, doubts about the others, and broken promises. */
@@ -30,7 +30,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
   const withVerdict = (verdict: SystemRun['consistency'], some: readonly SystemRun[]) =>
     some.filter(({ consistency }) => consistency === verdict);
   return [
-    ...new Set(shown.filter(isNotBack).map(notBackNote)),
+    ...new Set(shown.filter(isUnrecovered).map(notBackNote)),
     ...shown
       .filter((run) => run.healthy_before === false)
       .map(({ run_id }) => `In ${run_id}, ${NOT_HEALTHY}.`),
@@ -67,16 +67,16 @@ function notBackNote({ return_at_s }: SystemRun): string {
     return_at_s === null
       ? `the run ${MEASURES.disruption_s.bound?.why}`
       : 'the fault was lifted before service recovered';
-  return `“${NOT_BACK}”: ${why}, so the recovery time is unknown.`;
+  return `“${NOT_RECOVERED}”: ${why}, so the recovery time is unknown.`;
 }
 
 /** A run that was down until its end needs no shares. */
 function endingNotes(run: SystemRun): string[] {
   const isPartial = (run.share_after ?? 1) < 0.5;
   const notes = [
-    isPartial && stillWorseWords(run),
+    isPartial && formatStillWorse(run),
     run.ending === 'unclear' && whyNotShownBack(run),
-    slowerWords(run),
+    formatSlower(run),
   ];
   return notes.flatMap((note) => note || []);
 }

@@ -14,13 +14,13 @@ type SystemRun = Pick<
 >;
 
 /** Names the system of a run with its version: `etcd 3.5.16-4`. */
-export function systemWords(run: SystemRun): string {
+export function formatSystem(run: SystemRun): string {
   const hasVersion = !isStack(run) && run.database_version;
   return `${databaseLabel(run)}${hasVersion ? ` ${run.database_version}` : ''}`;
 }
 
 /** Names the client of a run: `go-dqlite 3.0.1` or `its Go client`. */
-export function clientWords(run: SystemRun): string {
+export function formatClient(run: SystemRun): string {
   const { database, client_version, go_dqlite_version } = run;
   if (client_version) return client_version;
   if (database === 'dqlite' && go_dqlite_version) return `go-dqlite ${go_dqlite_version}`;
@@ -29,7 +29,7 @@ export function clientWords(run: SystemRun): string {
 }
 
 /** Names in a few words what a row of a picture was measured with. Of a stack's packages, that is only the first. */
-export function setupWords(run: SystemRun): string {
-  const [firstPackage = ''] = clientWords(run).split(', ');
+export function formatSetup(run: SystemRun): string {
+  const [firstPackage = ''] = formatClient(run).split(', ');
   return (!isStack(run) && setupLabel(run)) || firstPackage;
 }

@@ -14,7 +14,7 @@ import { CANNOT_TELL } from '../caveats.js';
 import { timeCell } from '../cells.js';
 import { lostOfAllText, totalWrites, unreadableText } from '../impact.js';
 import { type Circumstances, headingOf, MEASURES, type MeasureName, NOT_MEASURED } from '../measures.js';
-import { meanDisruptionWords } from '../outage.js';
+import { formatMeanOutage } from '../outage.js';
 import { meanAndRangeText, meanReading } from '../readings.js';
 import { returnCell } from '../recovery.js';
 import { countText } from '../units.js';
@@ -24,7 +24,7 @@ import { LEADER_LOSSES } from './losses.js';
 import { notesOn } from './notes.js';
 import { backByItselfText, restartNotes } from './returns.js';
 import { faultRowsOf } from './rows.js';
-import { clientWords, systemWords } from './system.js';
+import { formatClient, formatSystem } from './system.js';
 
 /** Returns the tables of each system: what each loss of the leader cost its clients, and each fault on all nodes. */
 export async function failoverTables(data: Queryable): Promise<string> {
@@ -77,7 +77,7 @@ function systemTables(
         return {
           [hit]: labels.get(loss) + statedWords(impact),
           [headingOf('disruption_s')]:
-            (impact && meanDisruptionWords(impact, { withRange: true })) ?? NOT_MEASURED,
+            (impact && formatMeanOutage(impact, { withRange: true })) ?? NOT_MEASURED,
           // only a stack's own load can be a closed loop
           ...timeCells(impact, run.arrivals === 'closed' ? 'longest_gap_s' : 'downtime_s'),
           ...ownCells(loss, impact),
@@ -98,7 +98,7 @@ function systemTables(
     run.offered_per_s === null ? '' : `${counted(Math.round(run.offered_per_s), 'request')} per second. `;
   const load = isOwnLoad && rate ? `It was asked for ${rate}` : rate;
   const lines = [
-    `${systemWords(run)}, through ${clientWords(run)}`,
+    `${formatSystem(run)}, through ${formatClient(run)}`,
     hasKeys
       ? promiseWords(run, runs)
       : 'This load records no keys, so the system’s promises are not checked.',

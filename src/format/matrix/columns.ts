@@ -22,7 +22,7 @@ import { FLAGGED, matrixOutage, type ShortOutage } from '../cells.js';
 import { formatSystemFailures } from '../failed-runs.js';
 import { lostInTrialsText } from '../impact.js';
 import { faultAndRoleLabel, faultLabels, settingLabels, shortDatabaseLabels } from '../labels.js';
-import { faultVariantWords } from '../phrases.js';
+import { formatFaultVariant } from '../phrases.js';
 
 /** One fault on one system. */
 export interface Cell extends Impact {
@@ -174,7 +174,7 @@ function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[]
   const settingLabel = settingLabels(all.map(asFault), ['workers', 'campaign']);
   const faultKey = (one: Impact) =>
     [
-      faultVariantWords(one),
+      formatFaultVariant(one),
       roleOf(one),
       one.severity,
       one.workload,

@@ -1,11 +1,11 @@
 import { capitalize } from '../../common/capitalize.js';
-import { isNotBack, lostWrites, worstFirst } from '../../results/derived/impacts.js';
+import { isUnrecovered, lostWrites, worstFirst } from '../../results/derived/impacts.js';
 import { faultDescription } from '../../vocabulary/faults.js';
 import { isHandover, lossPosition } from '../../vocabulary/node-losses.js';
-import { FLAGGED, flagWords, STILL_DOWN } from '../cells.js';
-import { meanOutcomeWords, meanTrialsWords, trialsWordsOf } from '../impact.js';
+import { FLAGGED, formatFlag, STILL_DOWN } from '../cells.js';
+import { formatMeanOutcome, formatMeanTrials, trialsWordsOf } from '../impact.js';
 import { MEASURES } from '../measures.js';
-import { commaList, faultOnRole, onRole } from '../phrases.js';
+import { faultOnRole, joinWithCommas, onRole } from '../phrases.js';
 import { outageMeasureOf, sumReading } from '../readings.js';
 import { BOUND_SIGN } from '../units.js';
 import type { Cell } from './columns.js';
@@ -17,7 +17,7 @@ const MIN_SYSTEMS_FOR_SUMMARY = 3;
 
 const isOpenLoop = (matrix: Pick<Matrix, 'rows'>) => cellsOf(matrix)[0]!.estimates.downtime_s !== undefined;
 
-const withoutEnd = (cells: readonly Cell[]) => cells.filter(({ runs }) => runs.some(isNotBack));
+const withoutEnd = (cells: readonly Cell[]) => cells.filter(({ runs }) => runs.some(isUnrecovered));
 
 /** Of the oldest datasets, a cell has the longest time without an answer. */
 const hasOnlyGap = ({ runs }: Cell) => outageMeasureOf(runs) === 'longest_gap_s';
@@ -62,7 +62,7 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
     lost && `${BOUND_SIGN}: a run ${lost.measure.bound?.why}`,
     cells.some(({ words }) => words.lost.endsWith('unreadable')) &&
       'unreadable: acknowledged writes that could not be read again',
-    cells.some(({ isFlagged }) => isFlagged) && `${FLAGGED}: in some trials, ${flagWords('load_behind')}`,
+    cells.some(({ isFlagged }) => isFlagged) && `${FLAGGED}: in some trials, ${formatFlag('load_behind')}`,
     cells.some(({ leaderless }) => leaderless) &&
       `${NO_LEADER_MARK}: has no leader, so the fault hit one of its nodes`,
   ].filter((line) => typeof line === 'string');
@@ -103,10 +103,10 @@ function faultSentence(matrix: Matrix, cell: Cell): string {
     .sort(worstFirst);
   const [worst, best] = [sameFault[0]!, sameFault.at(-1)!];
   const words = (one: Cell) =>
-    `${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}: ${meanOutcomeWords(one)}`;
-  const fault = commaList(faultOnRole(worst), worst.setting);
+    `${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}: ${formatMeanOutcome(one)}`;
+  const fault = joinWithCommas(faultOnRole(worst), worst.setting);
   const told = [...new Set([worst, best])];
   const hasOneSystem = cellsOf(matrix).every(({ system }) => system === worst.system);
-  const outcomes = hasOneSystem ? `: ${meanOutcomeWords(worst)}` : `. ${told.map(words).join('; ')}`;
-  return `${fault}${outcomes}${meanTrialsWords(told)}.`;
+  const outcomes = hasOneSystem ? `: ${formatMeanOutcome(worst)}` : `. ${told.map(words).join('; ')}`;
+  return `${fault}${outcomes}${formatMeanTrials(told)}.`;
 }

@@ -3,7 +3,7 @@ import { groupBy } from '../../common/group.js';
 import type { Conditions } from '../../results/runs/conditions.js';
 import type { HostColumns, RecordedMachine } from '../../vocabulary/machines.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { commaList } from '../phrases.js';
+import { joinWithCommas } from '../phrases.js';
 import { listValues, NOT_RECORDED, type Run } from './values.js';
 
 export function describeMachines(
@@ -62,7 +62,7 @@ function hardwareOf({
   host_cpu_model: model,
   host_memory_bytes: memory,
 }: HostColumns): string {
-  return commaList(cpus && counted(cpus, 'CPU'), model, memory && `${gibibytes(memory)} memory`);
+  return joinWithCommas(cpus && counted(cpus, 'CPU'), model, memory && `${gibibytes(memory)} memory`);
 }
 
 const nodesOn = (machines: readonly RecordedMachine[]): string =>

@@ -3,7 +3,7 @@ import { clientLabel, distinctLabels, isStack } from '../../vocabulary/databases
 import { RELEASES, releaseRank } from '../../vocabulary/releases.js';
 import { RUNTIMES } from '../../vocabulary/runtimes.js';
 import { isClientWorkload } from '../../vocabulary/workloads.js';
-import { commaList } from '../phrases.js';
+import { joinWithCommas } from '../phrases.js';
 import { distinct, listValues, NOT_RECORDED, type Run } from './values.js';
 
 const DEFAULT_NODE_COUNT = 3;
@@ -26,18 +26,18 @@ function systemOf(run: Run, label: string): string {
   const { database_version: version, debian_release: release } = run;
   if (isStack(run)) return `${label} (${version ?? `version ${NOT_RECORDED}`})`;
   const build = release && (releaseRank(release) < RELEASES.length ? `Debian ${release}` : release);
-  return commaList(`${label} ${version ?? `(version ${NOT_RECORDED})`}`, build);
+  return joinWithCommas(`${label} ${version ?? `(version ${NOT_RECORDED})`}`, build);
 }
 
 function nodesOf(run: Run): string {
   const defaultCount = run.source === 'measured' && !isStack(run) ? DEFAULT_NODE_COUNT : NOT_RECORDED;
   const { count = defaultCount, ...settings } = JSON.parse(run.node_settings ?? '{}');
-  return commaList(count, ...Object.entries(settings).map(([name, value]) => `${name}: ${value}`));
+  return joinWithCommas(count, ...Object.entries(settings).map(([name, value]) => `${name}: ${value}`));
 }
 
 function clientOf(run: Run): string | null {
   if (isOwnLoad(run) || isStack(run)) return run.client_version;
   if (!isClientWorkload(run.workload)) return 'dqlite-benchmark';
   const { policy } = JSON.parse(run.client_settings ?? '{}');
-  return commaList(clientLabel(run), run.database === 'dqlite' && policy && `${policy} policy`);
+  return joinWithCommas(clientLabel(run), run.database === 'dqlite' && policy && `${policy} policy`);
 }

@@ -4,7 +4,7 @@ import { sumOf } from '../../results/core/interval.js';
 import { isOwnLoad } from '../../results/core/run-filters.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isClientWorkload, MIXES, RUN_WORKLOADS, SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
-import { commaList } from '../phrases.js';
+import { joinWithCommas } from '../phrases.js';
 import { distinct, listNumbers, NOT_RECORDED, type Run } from './values.js';
 
 interface ClientSettings {
@@ -58,7 +58,7 @@ function workloadOf(runs: readonly Run[]): string {
   const workers = listNumbers(runs.flatMap((run) => run.workers ?? []));
   const workerNoun = workers === '1' ? 'worker' : 'workers';
   const concurrency = workers ? `${workers} ${workerNoun}` : `workers ${NOT_RECORDED}`;
-  const load = commaList(...distinct(runs.map(loopOf)), concurrency, ratesOf(runs));
+  const load = joinWithCommas(...distinct(runs.map(loopOf)), concurrency, ratesOf(runs));
   return [load, ...distinct(runs.map(requestsOf))].join('; ');
 }
 

@@ -1,12 +1,12 @@
 import { isOwnLoad, isStated } from '../../results/core/run-filters.js';
-import { type Impact, impacts, isNotBack, outageS } from '../../results/derived/impacts.js';
+import { type Impact, impacts, isUnrecovered, outageS } from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { timeCell } from '../cells.js';
-import { lostWritesWords, someLostWords } from '../impact.js';
+import { formatLostWrites, formatSomeLost } from '../impact.js';
 import { faultLabels } from '../labels.js';
 import { ESTIMATED_TIMES, headingOf, headingWithUnit, MEASURES, missingCell } from '../measures.js';
-import { meanDisruptionWords } from '../outage.js';
+import { formatMeanOutage } from '../outage.js';
 import { bareText } from '../readings.js';
 import type { FindingsTable } from './table.js';
 
@@ -25,14 +25,14 @@ export const impactTable: FindingsTable = {
       fault: `${labelOf(one)}${one.trials.some(isStated) ? ', as stated' : ''}`,
       'on the': one.target_role,
       trials: one.trials.length,
-      [headingOf('disruption_s')]: meanDisruptionWords(one, { withRange: true }) ?? null,
+      [headingOf('disruption_s')]: formatMeanOutage(one, { withRange: true }) ?? null,
       ...Object.fromEntries(
         OTHER_TIMES.map((name) => [
           headingWithUnit(name),
           timeCell(one, name, bareText) ?? missingCell(name, one),
         ]),
       ),
-      [headingWithUnit('lost_writes')]: lostWritesWords(one.runs) ?? missingCell('lost_writes', one),
+      [headingWithUnit('lost_writes')]: formatLostWrites(one.runs) ?? missingCell('lost_writes', one),
     }));
   },
 };
@@ -42,7 +42,7 @@ function isWorthTelling(one: Impact): boolean {
     losesLeaderOrPeer(one) ||
     (isOwnLoad(one) && one.fault !== NO_FAULT) ||
     one.estimates.failover_s !== undefined ||
-    one.runs.some((run) => outageS(run) >= MIN_OUTAGE_S || isNotBack(run)) ||
-    someLostWords(one.runs) !== undefined
+    one.runs.some((run) => outageS(run) >= MIN_OUTAGE_S || isUnrecovered(run)) ||
+    formatSomeLost(one.runs) !== undefined
   );
 }

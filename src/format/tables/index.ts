@@ -8,18 +8,18 @@ import { countVerdicts, hasHistory, type RunCategory } from '../../results/deriv
 import { runWrites } from '../../results/derived/writes.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseLabels, settingLabels } from '../labels.js';
-import { commaList, faultVariantWords, faultWords, percent, severityWords } from '../phrases.js';
+import { formatFault, formatFaultVariant, joinWithCommas, percent, severityWords } from '../phrases.js';
 import { claimsTable } from './claims.js';
 import { impactTable } from './impact.js';
-import { meansTable, sharesTable } from './performance.js';
+import { meansTable, ratiosTable } from './performance.js';
 import { seriesTable } from './series.js';
-import { settingTable } from './setup.js';
+import { setupTable } from './setup.js';
 import type { FindingsTable } from './table.js';
 
 /** The tables of dataset pages and reports, by name. */
 export const FINDINGS_TABLES = {
-  setting: settingTable,
-  faults: sharesTable,
+  setting: setupTable,
+  faults: ratiosTable,
   performance: meansTable,
   recovery: impactTable, // pages have this name in their markers
   series: seriesTable,
@@ -35,8 +35,8 @@ export const FINDINGS_TABLES = {
       const hasSeveralMixes = new Set(all.map(mixOf)).size > 1;
       return all.flatMap((one) =>
         one.points.map(({ severity, trials, read, write, request }) => ({
-          fault: commaList(
-            faultWords(one.fault),
+          fault: joinWithCommas(
+            formatFault(one.fault),
             severityWords({ ...one, severity }),
             hasSeveralMixes && mixOf(one),
             settingOf(one),
@@ -65,7 +65,7 @@ export const FINDINGS_TABLES = {
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );
       const databaseOf = databaseLabels(runs);
-      return [...groupBy(runs, (run) => commaList(faultVariantWords(run), databaseOf(run)))]
+      return [...groupBy(runs, (run) => joinWithCommas(formatFaultVariant(run), databaseOf(run)))]
         .toSorted(([a], [b]) => naturalOrder(a, b))
         .map(([fault, same]) => {
           const counts = countVerdicts(same);
@@ -104,7 +104,7 @@ export const FINDINGS_TABLES = {
     about:
       'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. The column “refused” counts the writes that dqlite rejected because another write was in progress. The benchmark then goes on with another key.',
     rows: async (data) => {
-      const faults = new Map((await allRuns(data)).map((run) => [run.run_id, faultVariantWords(run)]));
+      const faults = new Map((await allRuns(data)).map((run) => [run.run_id, formatFaultVariant(run)]));
       const runs = (await runWrites(data)).filter(({ tried }) => tried > 0);
       return [...groupBy(runs, ({ run_id }) => faults.get(run_id)!)]
         .toSorted(([a], [b]) => naturalOrder(a, b))

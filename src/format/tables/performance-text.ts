@@ -5,7 +5,11 @@ import type { Row } from '../../dataset/schema.js';
 import { copiedRuns } from '../../results/core/copies.js';
 import type { Queryable } from '../../results/core/query.js';
 import { countExcluded, type ExclusionCause } from '../../results/performance/excluded-runs.js';
-import { configurationSummaries, isMeasured, type Mean } from '../../results/performance/summaries.js';
+import {
+  type ConfigurationSummary,
+  configurationSummaries,
+  isMeasured,
+} from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, type Metric } from '../../results/performance/table.js';
 import { allRuns } from '../../results/runs/run.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
@@ -13,10 +17,10 @@ import { formatNoTrials } from '../failed-runs.js';
 import { configurationLabel } from '../labels.js';
 import { plusMinus } from '../mean.js';
 import { outageTable, unmeasuredNotes } from '../outage-table.js';
-import { commaList } from '../phrases.js';
+import { joinWithCommas } from '../phrases.js';
 import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
-import { byRoleAndFault, failedWords, hasShares } from './performance.js';
+import { byRoleAndFault, formatFailed, hasRatios } from './performance.js';
 import { seriesTables } from './series.js';
 import type { FindingsRow } from './table.js';
 
@@ -39,12 +43,12 @@ const FRACTIONS_NOTE = 'A limit such as 1/2 is a fraction of what the node uses 
 const METHOD = 'mean of n trials ± 95% confidence interval';
 
 export function throughputTable(
-  all: readonly Mean[],
-  furtherCells: (mean: Mean) => FindingsRow = () => ({}),
+  all: readonly ConfigurationSummary[],
+  furtherCells: (mean: ConfigurationSummary) => FindingsRow = () => ({}),
 ): CaptionedTable {
   const measured = havingAny(all, ['throughput_per_s']);
   const hasFailures = measured.some(({ means }) => means.failed_per_s?.value);
-  const cells = (mean: Mean) => ({
+  const cells = (mean: ConfigurationSummary) => ({
     n: mean.means.throughput_per_s?.trials ?? 0,
     'per second': isMeasured(mean) ? meanCell(mean, 'throughput_per_s') : formatNoTrials(mean),
     relative: ratioCell(mean, 'throughput_per_s'),
@@ -58,20 +62,20 @@ export function throughputTable(
   };
 }
 
-function latencyTable(all: readonly Mean[]): CaptionedTable {
+function latencyTable(all: readonly ConfigurationSummary[]): CaptionedTable {
   const measured = havingAny(all, LATENCY_STATISTICS);
-  const cells = (mean: Mean) =>
+  const cells = (mean: ConfigurationSummary) =>
     Object.fromEntries(LATENCY_STATISTICS.map((name) => [name.replace('_ms', ''), meanCell(mean, name)]));
   return { name: 'latency', caption: `Latency in ms: ${METHOD}.`, ...rowsWithNotes(measured, cells) };
 }
 
 /** The configurations with a value for one of these metrics. If there are any, those without a trial keep their row too. */
-function havingAny(all: readonly Mean[], metrics: readonly Metric[]): Mean[] {
-  const hasValue = (mean: Mean) => metrics.some((metric) => meanCell(mean, metric));
+function havingAny(all: readonly ConfigurationSummary[], metrics: readonly Metric[]): ConfigurationSummary[] {
+  const hasValue = (mean: ConfigurationSummary) => metrics.some((metric) => meanCell(mean, metric));
   return all.some(hasValue) ? all.filter((mean) => hasValue(mean) || !isMeasured(mean)) : [];
 }
 
-export function failureTable(all: readonly Mean[]): CaptionedTable {
+export function failureTable(all: readonly ConfigurationSummary[]): CaptionedTable {
   const rows = all.flatMap((mean) => {
     const failedBy = (cause: ExclusionCause) => mean.excluded.find((run) => run.cause === cause);
     const first = failedBy('system') ?? failedBy('toolkit');
@@ -89,7 +93,10 @@ export function failureTable(all: readonly Mean[]): CaptionedTable {
   return { name: 'failures', caption, rows, notes: [] };
 }
 
-function rowsWithNotes(all: readonly Mean[], cellsOf: (mean: Mean) => FindingsRow) {
+function rowsWithNotes(
+  all: readonly ConfigurationSummary[],
+  cellsOf: (mean: ConfigurationSummary) => FindingsRow,
+) {
   const { marksOf, lines } = footnotes(all);
   const rows = all.map((mean) => ({
     configuration: `${configurationLabel(mean)} ${marksOf(mean)}`.trimEnd(),
@@ -101,27 +108,27 @@ function rowsWithNotes(all: readonly Mean[], cellsOf: (mean: Mean) => FindingsRo
   return { rows, notes: hasFractions ? [...lines, FRACTIONS_NOTE] : lines };
 }
 
-function meanCell(mean: Mean, metric: Metric): string | null {
+function meanCell(mean: ConfigurationSummary, metric: Metric): string | null {
   const estimate = mean.means[metric];
-  return failedWords(mean, metric) ?? (estimate && plusMinus(estimate));
+  return formatFailed(mean, metric) ?? (estimate && plusMinus(estimate));
 }
 
-function ratioCell(mean: Mean, metric: Metric): string | null {
-  const ratio = hasShares(mean) ? mean.ratios[metric] : null;
+function ratioCell(mean: ConfigurationSummary, metric: Metric): string | null {
+  const ratio = hasRatios(mean) ? mean.ratios[metric] : null;
   return ratio && formatRatio(ratio, ratioUnitOf(metric));
 }
 
 /** Numbers the notes of some rows, because they are too long for a line of a table. */
-function footnotes(all: readonly Pick<Mean, 'notes'>[]) {
+function footnotes(all: readonly Pick<ConfigurationSummary, 'notes'>[]) {
   const distinct = [...new Set(all.flatMap(({ notes }) => notes))];
   const markOf = (note: string) => `[${distinct.indexOf(note) + 1}]`;
   return {
-    marksOf: ({ notes }: Pick<Mean, 'notes'>) => notes.map(markOf).join(' '),
+    marksOf: ({ notes }: Pick<ConfigurationSummary, 'notes'>) => notes.map(markOf).join(' '),
     lines: distinct.map((note) => `${markOf(note)} ${note}`),
   };
 }
 
-async function leftOutLines(data: Queryable, all: readonly Mean[]): Promise<string[]> {
+async function leftOutLines(data: Queryable, all: readonly ConfigurationSummary[]): Promise<string[]> {
   const copies = await copiedRuns(data);
   const inMeans = new Set(all.flatMap(({ rows }) => rows.map(({ run_id }) => run_id)));
   const leftOut = (await allRuns(data)).filter(({ run_id }) => !inMeans.has(run_id));
@@ -134,7 +141,7 @@ async function leftOutLines(data: Queryable, all: readonly Mean[]): Promise<stri
 }
 
 function whyLeftOut(run: Row<'runs'>): string {
-  if (run.status !== 'complete') return commaList(run.status, run.status_reason);
+  if (run.status !== 'complete') return joinWithCommas(run.status, run.status_reason);
   if (run.repeated) return 'another run stands for it';
   if (run.scenario === CALIBRATION_SCENARIO) return 'only measured the capacity';
   if (run.fault_confirmed === false) return 'the fault was not confirmed';

@@ -3,13 +3,13 @@ import { test } from 'vitest';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { SLOW_DISK } from '../../tools/testing/slow-disk.js';
-import { sharesTable } from './performance.js';
+import { ratiosTable } from './performance.js';
 import { performanceText } from './performance-text.js';
 
 const data = await openDatasetOfLoads(afterFile, SLOW_DISK);
 
 test('a share is the mean of a fault over the mean of its baseline', async () => {
-  const writes = (await sharesTable.rows(data)).find((row) => row['of'] === 'writes');
+  const writes = (await ratiosTable.rows(data)).find((row) => row['of'] === 'writes');
   assert.match(String(writes?.['throughput']), /^50% \(/);
   assert.match(String(writes?.['mean latency']), /^3.0× \(/);
 });

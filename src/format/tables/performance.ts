@@ -3,10 +3,10 @@ import { naturalOrder } from '../../common/natural-order.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import {
+  type ConfigurationSummary,
   configurationSummaries,
   countUnbounded,
   isMeasured,
-  type Mean,
 } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, type Statistic } from '../../results/performance/table.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
@@ -14,7 +14,7 @@ import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import { formatNoTrials } from '../failed-runs.js';
 import { configurationLabel, faultLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
-import { commaList, faultWords, LATENCY_LABELS, number } from '../phrases.js';
+import { formatFault, joinWithCommas, LATENCY_LABELS, number } from '../phrases.js';
 import { formatRatio, ratioUnitOf } from '../ratio.js';
 import type { FindingsRow, FindingsTable } from './table.js';
 
@@ -30,11 +30,11 @@ export const meansTable: FindingsTable = {
       .map((one) => ({ ...meanCells(one), note: noteCell(one) })),
 };
 
-export const sharesTable: FindingsTable = {
+export const ratiosTable: FindingsTable = {
   title: 'What each fault costs while it lasts',
   about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault was also measured with its injector set to do nothing, that is its baseline. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
   rows: async (data) => {
-    const all = (await configurationSummaries(data)).filter(hasShares).sort(byRoleAndFault);
+    const all = (await configurationSummaries(data)).filter(hasRatios).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);
     const latencies = LATENCY_STATISTICS.filter(
       (name) => name !== 'p50_ms' || all.some(({ means }) => means.p50_ms && !means.mean_ms),
@@ -52,14 +52,14 @@ export const sharesTable: FindingsTable = {
 };
 
 /** Whether the cost of a fault is told as a share of its baseline. */
-export function hasShares(one: Mean): boolean {
+export function hasRatios(one: ConfigurationSummary): boolean {
   return one.baseline !== null && !hasOutage(one);
 }
 
-function meanCells(one: Mean): FindingsRow {
+function meanCells(one: ConfigurationSummary): FindingsRow {
   const cell = (name: Statistic) => {
     const mean = one.means[name];
-    return failedWords(one, name) ?? (mean ? number(mean.value) : NOT_MEASURED);
+    return formatFailed(one, name) ?? (mean ? number(mean.value) : NOT_MEASURED);
   };
   return {
     setting: configurationLabel(one),
@@ -76,35 +76,37 @@ export function byRoleAndFault(a: Configuration, b: Configuration): number {
   return (
     Number(b.fault === NO_FAULT) - Number(a.fault === NO_FAULT) ||
     b.target_role.localeCompare(a.target_role, 'en') ||
-    naturalOrder(faultWords(a.fault), faultWords(b.fault)) ||
+    naturalOrder(formatFault(a.fault), formatFault(b.fault)) ||
     severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
     (a.workers ?? 0) - (b.workers ?? 0)
   );
 }
 
-function shareCell(one: Mean, name: Statistic): string {
+function shareCell(one: ConfigurationSummary, name: Statistic): string {
   const share = one.ratios[name];
-  const ofBaseline = one.baseline && failedWords(one.baseline, name);
+  const ofBaseline = one.baseline && formatFailed(one.baseline, name);
   if (ofBaseline) return `baseline ${ofBaseline}`;
-  return failedWords(one, name) ?? (share ? formatRatio(share, ratioUnitOf(name)) : NOT_MEASURED);
+  return formatFailed(one, name) ?? (share ? formatRatio(share, ratioUnitOf(name)) : NOT_MEASURED);
 }
 
 /** Stands in place of a percentile that falls on requests which did not succeed. */
-export function failedWords(one: Pick<Mean, 'rows'>, name: Statistic): string | undefined {
+export function formatFailed(one: Pick<ConfigurationSummary, 'rows'>, name: Statistic): string | undefined {
   const failed = countUnbounded(one, name);
   if (failed === 0) return undefined;
   return failed === one.rows.length ? 'failed' : `failed in ${failed} of ${one.rows.length} trials`;
 }
 
-function noteCell(mean: Mean): string | null {
+function noteCell(mean: ConfigurationSummary): string | null {
   return isMeasured(mean) ? mean.notes.join(NOTE_SEPARATOR) || null : formatNoTrials(mean);
 }
 
 /** Settings that the usual label does not tell apart, such as those of two sessions, also get their variants. */
-function distinctFaultLabels(all: readonly Mean[]): (one: Mean) => string {
+function distinctFaultLabels(all: readonly ConfigurationSummary[]): (one: ConfigurationSummary) => string {
   const labelOf = faultLabels(all);
-  const keyOf = (one: Mean) => [labelOf(one), one.target_role, one.kind].join('\n');
+  const keyOf = (one: ConfigurationSummary) => [labelOf(one), one.target_role, one.kind].join('\n');
   const byKey = groupBy(all, keyOf);
   return (one) =>
-    byKey.get(keyOf(one))?.length === 1 ? labelOf(one) : commaList(labelOf(one), one.variant ?? one.setting);
+    byKey.get(keyOf(one))?.length === 1
+      ? labelOf(one)
+      : joinWithCommas(labelOf(one), one.variant ?? one.setting);
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Row } from '../../dataset/schema.js';
 import { isOwnLoad, isStated } from '../../results/core/run-filters.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { conditionsByRun } from '../../results/runs/conditions.js';
 import { allRuns } from '../../results/runs/run.js';
 import { isStack } from '../../vocabulary/databases.js';
@@ -21,7 +21,7 @@ const lengthS = (run: Row<'runs'>): number =>
   isOwnLoad(run) ? Number(run.duration_s.toPrecision(3)) : run.duration_s;
 
 /** The setup description of `dataset info`, the README and the report. If the runs differ, a row lists all values. */
-export const settingTable: FindingsTable = {
+export const setupTable: FindingsTable = {
   title: 'What was measured, and on what',
   about:
     'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. If requests were left out to save space, their results had been computed before.',
@@ -33,7 +33,7 @@ export const settingTable: FindingsTable = {
         .sort((a, b) => naturalOrder(String(a), String(b)))
         .join('; ') || NOT_RECORDED;
     const count = (predicate: (run: Row<'runs'>) => unknown) => runs.filter(predicate).length;
-    const meansByCampaign = groupBy(await performanceMeans(data), (mean) => mean.campaign);
+    const meansByCampaign = groupBy(await measuredSummaries(data), (mean) => mean.campaign);
     const trialsByCampaign = new Map(
       [...meansByCampaign].map(([campaign, means]) => [
         campaign,

@@ -3,7 +3,7 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RunLocation } from '../find-runs.js';
 import { findSettings, type Mapping } from '../mapping.js';
-import { databaseName, faultSettings, type RunSettings } from '../stated-run.js';
+import { databaseName, faultSettings, type StatedRun } from '../stated-run.js';
 import { meansNoFault, splitRole, withoutTrial } from '../totals/fault-words.js';
 import { namePart, type RunLabel } from './log.js';
 
@@ -11,8 +11,8 @@ import { namePart, type RunLabel } from './log.js';
 export function labelledSettings(
   location: RunLocation,
   mapping: Mapping,
-  told: RunSettings = {},
-): RunSettings | undefined {
+  told: StatedRun = {},
+): StatedRun | undefined {
   if (location.kind !== 'log' || !location.log.labels) return undefined;
   const { files, labels, runName = '' } = location.log;
   const hasOwnMappingRow =
@@ -48,7 +48,7 @@ export function labelledSettings(
 const isTrialName = (value: string): boolean =>
   !/\p{L}{3}/u.test(value.replace(/trial|run|rep|^[\da-f-]{7,}$/gi, ''));
 
-function faultOf(text: string | undefined, { target_role, stated = {} }: RunSettings): RunSettings {
+function faultOf(text: string | undefined, { target_role, stated = {} }: StatedRun): StatedRun {
   if (text === undefined) return {};
   if (meansNoFault(text))
     return { ...faultSettings(NO_FAULT, 'none', {}), severity: null, severity_unit: null };

@@ -4,7 +4,7 @@ import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { plainName } from '../logs/column-names.js';
 import type { Unit } from '../logs/layout.js';
 import { measureIn } from '../totals/headings.js';
-import { type Kind, kindNamed } from '../totals/run.js';
+import { kindNamed, type TotalKind } from '../totals/run.js';
 import type { OptionalMeasure } from './run.js';
 
 /** How a column gives requests: per second, in each interval, or since the start. These are its roles in `--columns`. */
@@ -13,7 +13,7 @@ export type Form = (typeof FORMS)[number];
 
 export interface Meaning {
   measure: 'throughput_per_s' | OptionalMeasure;
-  kind: Kind;
+  kind: TotalKind;
   /** The words that name its series, as in `etcd_tps`. */
   label: string;
   /** Undefined for a latency, and if the heading does not say. */

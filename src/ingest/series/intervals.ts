@@ -1,6 +1,6 @@
 // Turns the time stamps of a series into intervals, and its counts into rates.
 
-import type { Kind } from '../totals/run.js';
+import type { TotalKind } from '../totals/run.js';
 import { usualStep } from './groups.js';
 import type { Form, Meaning } from './headings.js';
 import { at, differencesOf, fractionOf, medianOf } from './numbers.js';
@@ -17,7 +17,7 @@ export interface Readings {
 }
 
 export interface Samples {
-  kind: Kind;
+  kind: TotalKind;
   /** Seconds from the start of the run, in order. */
   times: ArrayLike<number>;
   readings: readonly Readings[];

@@ -4,13 +4,13 @@ import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { findColumn } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
-import type { RunSettings } from '../stated-run.js';
+import type { StatedRun } from '../stated-run.js';
 import { type Columns, columnsOf } from '../totals/columns.js';
 import type { Grid, GridRow } from '../totals/grid.js';
 import { descriptionIn } from '../totals/headings.js';
 import { numberReader } from '../totals/numbers.js';
 import { factName, settingsIn, textOf } from '../totals/row-settings.js';
-import { type Kind, kindNamed } from '../totals/run.js';
+import { kindNamed, type TotalKind } from '../totals/run.js';
 import type { Column } from './cells.js';
 import { describesSeries, type MeasureColumn, type SeriesTable } from './columns.js';
 import type { Rows } from './groups.js';
@@ -18,7 +18,7 @@ import { at, gridRow, isNumeric } from './numbers.js';
 
 /** The rows and columns of one operation type in a run. */
 export interface Part {
-  kind: Kind;
+  kind: TotalKind;
   rows: Rows;
   columns: MeasureColumn[];
 }
@@ -26,7 +26,7 @@ export interface Part {
 export interface DescribedRun {
   /** Empty if the table has only one. */
   name: string;
-  settings: RunSettings;
+  settings: StatedRun;
   parts: Part[];
 }
 
@@ -111,8 +111,8 @@ function descriptionsOf(grid: Grid, told: Told): Columns {
 }
 
 /** Undefined unless the operations are one of reads and one of writes. Others may overlap, so each is a run of its own. */
-function kindsOf({ rows }: Grid, columns: Columns, { values }: Told): Map<string, Kind> | undefined {
-  const kindOf = (op: string): Kind =>
+function kindsOf({ rows }: Grid, columns: Columns, { values }: Told): Map<string, TotalKind> | undefined {
+  const kindOf = (op: string): TotalKind =>
     (['read', 'write'] as const).find((kind) => values[kind]?.includes(op.toLowerCase())) ??
     kindNamed(op) ??
     ANY_REQUEST;

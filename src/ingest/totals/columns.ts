@@ -14,14 +14,14 @@ import {
   isPlainLatency,
   isResult,
   isStatisticOrTime,
-  type Measure,
+  type MetricHeading,
   measureIn,
 } from './headings.js';
 import type { ExtraColumn } from './parameters.js';
 import { kindNamed } from './run.js';
 import { isStatusColumn } from './status.js';
 
-export interface MeasureColumn extends Measure {
+export interface MeasureColumn extends MetricHeading {
   heading: string;
   /** Whether the user named it. */
   isTold?: boolean;
@@ -162,7 +162,7 @@ export function columnsOf(grid: Grid, told: Told): Columns {
 /** A count that the user named is not replaced by a rate from another column. */
 function covers(
   { name, kind, isTold, heading }: MeasureColumn,
-  other: Measure,
+  other: MetricHeading,
   hasSeconds: boolean,
 ): boolean {
   const rate = { count: 'throughput', errors: 'failed' }[name as string];

@@ -10,15 +10,15 @@ import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { findSettings, type Mapping } from '../mapping.js';
 import { IMPORTED_COLUMNS, type RunToIngest } from '../run.js';
-import type { RunSettings } from '../stated-run.js';
+import type { StatedRun } from '../stated-run.js';
 import { draftMapping } from './draft-mapping.js';
 import { meansNoFault, withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 import { tellApart } from './tell-apart.js';
 
 interface Options {
-  shared: RunSettings;
-  unmapped: RunSettings;
+  shared: StatedRun;
+  unmapped: StatedRun;
 }
 
 /**

@@ -3,7 +3,7 @@
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { isSameName, plainName, unitIn } from '../logs/column-names.js';
 import type { Unit } from '../logs/layout.js';
-import { type Kind, kindNamed } from './run.js';
+import { kindNamed, type TotalKind } from './run.js';
 
 /** The columns that describe a run, with their other usual names. Of two columns for one role, the one named first here is taken. */
 const DESCRIPTIONS = {
@@ -34,9 +34,9 @@ export const LATENCIES = ['mean', 'p50', 'p99'] as const;
 /** `failed` is a rate. `count` and `errors` are numbers of requests. */
 const MEASURES = ['throughput', 'failed', 'count', 'errors', 'seconds', ...LATENCIES] as const;
 
-export interface Measure {
+export interface MetricHeading {
   name: (typeof MEASURES)[number];
-  kind: Kind;
+  kind: TotalKind;
   unit?: Unit;
   /** 1000 for a heading such as kops. */
   factor?: number;
@@ -82,7 +82,7 @@ function wordsOf(heading: string): string {
   return name.replace(/(\d)(?=[mun]s|lat)/, '$1_');
 }
 
-export function measureIn(heading: string): Measure | undefined {
+export function measureIn(heading: string): MetricHeading | undefined {
   const all = wordsOf(heading).split('_');
   const kinds = all.flatMap((word) => kindNamed(word) ?? []);
   const kind = kinds.find((one) => one !== ANY_REQUEST) ?? ANY_REQUEST;

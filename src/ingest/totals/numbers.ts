@@ -10,7 +10,7 @@ import { UNIT_NS } from '../logs/layout.js';
 import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { LATENCIES } from './headings.js';
-import { type Kind, NOT_MEASURED, type Total } from './run.js';
+import { NOT_MEASURED, type Total, type TotalKind } from './run.js';
 import { meansFailed } from './status.js';
 
 /** Reads a number of at least 0. `text` is the part of the cell that has it. */
@@ -45,7 +45,7 @@ const isLatency = ({ name }: MeasureColumn): boolean => LATENCIES.some((one) => 
 export function totalsIn(
   row: GridRow,
   measures: readonly MeasureColumn[],
-  rowKind: Kind,
+  rowKind: TotalKind,
   read: NumberReader,
 ): Total[] {
   const cellOf = (column?: MeasureColumn): number | null => {

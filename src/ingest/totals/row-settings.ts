@@ -2,12 +2,12 @@
 
 import { findName, positiveIn } from '../../common/read-table.js';
 import { TARGET_ROLES } from '../../dataset/schema.js';
-import { faultWords } from '../../vocabulary/fault-labels.js';
+import { formatFault } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { SEVERITY_UNITS, type SeverityUnit } from '../../vocabulary/severity-units.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import type { Told } from '../logs/options.js';
-import { databaseName, faultSettings, type RunSettings } from '../stated-run.js';
+import { databaseName, faultSettings, type StatedRun } from '../stated-run.js';
 import type { Columns } from './columns.js';
 import { meansNoFault, roleNamed, splitRole, withoutTrial } from './fault-words.js';
 import type { GridRow } from './grid.js';
@@ -19,7 +19,7 @@ export function textOf({ fields }: GridRow, { described }: Columns, role: Descri
   return heading === undefined ? '' : (fields[heading] ?? '');
 }
 
-export function settingsIn(row: GridRow, columns: Columns, read: NumberReader, told: Told): RunSettings {
+export function settingsIn(row: GridRow, columns: Columns, read: NumberReader, told: Told): StatedRun {
   const { described, others } = columns;
   const text = (role: Description) => textOf(row, columns, role);
   const whole = (role: Description) => positiveIn(row, described[role] ?? role, true);
@@ -72,7 +72,7 @@ function faultNameIn(row: GridRow, columns: Columns, told: Told): string | undef
   return isZero && !told.values.baseline ? NO_FAULT : (told.fault ?? severity);
 }
 
-function faultIn(given: string, row: GridRow, columns: Columns, read: NumberReader): RunSettings {
+function faultIn(given: string, row: GridRow, columns: Columns, read: NumberReader): StatedRun {
   const text = (role: Description) => textOf(row, columns, role);
   if (meansNoFault(given)) return { fault: NO_FAULT, target_role: 'none' };
   const toldRole = roleNamed(text('target_role')) ?? findName(TARGET_ROLES, text('target_role'));
@@ -83,7 +83,7 @@ function faultIn(given: string, row: GridRow, columns: Columns, read: NumberRead
   const details = [!toldRole && text('target_role'), severity.severity === undefined && text('severity')];
   return {
     // only its label tells a crash from a crash and restart
-    fault: label && label !== faultWords(fault) && faultDescription(fault)?.endsProcess ? label : fault,
+    fault: label && label !== formatFault(fault) && faultDescription(fault)?.endsProcess ? label : fault,
     target_role,
     ...severity,
     faultDetails: details.filter(Boolean).join(', '),
@@ -108,7 +108,7 @@ function unitNamed(word: string): { unit?: string; factor: number } {
 }
 
 /** Reads `50` or `50 ms`. A word such as `high` is no severity. */
-function severityIn(row: GridRow, columns: Columns, fault: string, read: NumberReader): RunSettings {
+function severityIn(row: GridRow, columns: Columns, fault: string, read: NumberReader): StatedRun {
   const { severity: heading = '' } = columns.described;
   const [, amount, suffix] = /^([\d.,]+(?:e[-+]?\d+)?) ?(\D*)$/i.exec(textOf(row, columns, 'severity')) ?? [];
   if (amount === undefined) return {};

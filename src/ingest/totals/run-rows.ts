@@ -4,7 +4,7 @@ import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Columns } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { isResult } from './headings.js';
-import { type Kind, kindNamed, type Total } from './run.js';
+import { kindNamed, type Total, type TotalKind } from './run.js';
 import { meansFailed } from './status.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
@@ -40,9 +40,9 @@ export const isMarkedFailed = ({ fields }: GridRow, { status = '' }: Columns): b
 export function failedKindsIn(
   row: GridRow,
   columns: Columns,
-  rowKind: Kind,
+  rowKind: TotalKind,
   totals: readonly Total[],
-): Kind[] {
+): TotalKind[] {
   if (totals.length === 0) return [rowKind];
   return columns.measures
     .filter(({ name, heading }) => isResult(name) && meansFailed(row.fields[heading]))

@@ -1,11 +1,11 @@
 import type { Row } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Series } from '../series/run.js';
-import type { RunSettings } from '../stated-run.js';
+import type { StatedRun } from '../stated-run.js';
 
 /** What a run achieved with one kind of request. */
 export type Total = Omit<Row<'run_totals'>, 'run_id'>;
-export type Kind = Total['kind'];
+export type TotalKind = Total['kind'];
 
 /** A run of which no single requests are known: a row of a table, a time series, or the summary of a load tool. */
 export interface TotalsRun {
@@ -17,7 +17,7 @@ export interface TotalsRun {
   totals: Total[];
   series?: Series;
   /** What its file tells. `fault` is missing if the file does not tell that. */
-  settings: RunSettings;
+  settings: StatedRun;
   /** Why it has no totals, or none for one operation type. */
   failure?: string;
   /** Whether it had a target rate, which its file does not state. */
@@ -45,13 +45,13 @@ export const NOT_MEASURED: Total = {
   note: null,
 };
 
-const KIND_WORDS: readonly (readonly [Kind, RegExp])[] = [
+const KIND_WORDS: readonly (readonly [TotalKind, RegExp])[] = [
   ['read', /^(batch_)?(read|get|select|scan|range)s?$/i],
   ['write', /^(batch_)?(write|update|insert|put|set|delete)s?$/i],
   [ANY_REQUEST, /^(request|totals?|overall|all)$/i],
 ];
 
-export function kindNamed(word: string): Kind | undefined {
+export function kindNamed(word: string): TotalKind | undefined {
   return KIND_WORDS.find(([, words]) => words.test(word))?.[0];
 }
 

@@ -7,7 +7,7 @@ import { operationFailure } from '../../vocabulary/failures.js';
 import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
-import type { RunSettings } from '../stated-run.js';
+import type { StatedRun } from '../stated-run.js';
 import { type Columns, columnsOf, type MeasureColumn } from './columns.js';
 import { doubtNumbers } from './doubt-numbers.js';
 import { withParameters } from './extra-columns.js';
@@ -20,9 +20,9 @@ import { factName, isToldBaseline, settingsIn, textOf } from './row-settings.js'
 import {
   addsUp,
   isSumRedundant,
-  type Kind,
   kindNamed,
   type Total,
+  type TotalKind,
   type TotalsRun,
   withoutSum,
 } from './run.js';
@@ -31,8 +31,8 @@ import { failedKindsIn, isMarkedFailed, isRun, withoutSumRows } from './run-rows
 interface ReadRow {
   row: GridRow;
   totals: Total[];
-  failedKinds: Kind[];
-  settings: RunSettings;
+  failedKinds: TotalKind[];
+  settings: StatedRun;
 }
 
 export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; notes: string[] } {
@@ -102,7 +102,7 @@ function usedMeasures(grid: Grid, columns: Columns): MeasureColumn[] {
     ({ name, kind, isTold }) => name === 'throughput' && kind === ANY_REQUEST && isTold,
   );
   const contradicts = isRateTold && !runs.every(addsUp);
-  const hasRate = (kind: Kind) =>
+  const hasRate = (kind: TotalKind) =>
     measures.some(
       (rate) =>
         rate.name === 'throughput' &&
@@ -119,7 +119,7 @@ function readRows(grid: Grid, columns: Columns, told: Told): ReadRow[] {
   const { values } = told;
   const read = numberReader(grid);
   const opOf = (row: GridRow) => textOf(row, columns, 'kind').toLowerCase();
-  const kindOf = (op: string): Kind =>
+  const kindOf = (op: string): TotalKind =>
     (['read', 'write'] as const).find((kind) => values[kind]?.includes(op)) ?? kindNamed(op) ?? ANY_REQUEST;
   const opsByKind = groupBy([...new Set(grid.rows.map(opOf))], kindOf);
   return grid.rows.map((row) => {

@@ -11,7 +11,7 @@ import type { Dataset } from '../../dataset/open.js';
 import { figuresFolder, REFERENCE } from '../../dataset/places.js';
 import { figures, shippedDataOf } from '../../figures/index.js';
 import { captionsOf, type Figure } from '../../figures/parts/figure.js';
-import { someLostWords } from '../../format/impact.js';
+import { formatSomeLost } from '../../format/impact.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { escapeMarkdown, markdownTable } from '../../format/tables/markdown.js';
 import type { FindingsTable } from '../../format/tables/table.js';
@@ -112,7 +112,7 @@ async function verdictsLine(data: Dataset): Promise<string> {
     return runs > 0 ? `${runs} ${verdict}` : [];
   });
   if (counts.length === 0) return '';
-  const lost = someLostWords([...(await impactByRun(data)).values()]);
+  const lost = formatSomeLost([...(await impactByRun(data)).values()]);
   // a run is valid in spite of a loss that its system allows, so the verdicts alone would hide it
   return `Runs by their verdict on consistency: ${counts.join(', ')}.${lost ? ` ${lost}; a run is still valid if its system allows that.` : ''}`;
 }

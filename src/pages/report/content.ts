@@ -14,11 +14,11 @@ import {
   NOT_MEASURED,
   TIMES,
 } from '../../format/measures.js';
-import { runOutageWords } from '../../format/outage.js';
-import { commaList, evidenceWords, faultLabel, LATENCY_LABELS, number } from '../../format/phrases.js';
+import { formatOutageOrGap } from '../../format/outage.js';
+import { faultLabel, formatEvidence, joinWithCommas, LATENCY_LABELS, number } from '../../format/phrases.js';
 import { bareText, costReading } from '../../format/readings.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
-import { failedWords, hasShares } from '../../format/tables/performance.js';
+import { formatFailed, hasRatios } from '../../format/tables/performance.js';
 import type { FindingsRow } from '../../format/tables/table.js';
 import { orEmpty } from '../../results/core/query.js';
 import { isOwnLoad, isStated, repeats2022 } from '../../results/core/run-filters.js';
@@ -27,7 +27,7 @@ import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { queryTrials } from '../../results/derived/trials.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
-import { configurationSummaries, performanceMeans } from '../../results/performance/summaries.js';
+import { configurationSummaries, measuredSummaries } from '../../results/performance/summaries.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
@@ -80,7 +80,7 @@ async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFi
       onBroken?.();
       return [];
     });
-  const isRepetition = (await performanceMeans(data)).some(repeats2022);
+  const isRepetition = (await measuredSummaries(data)).some(repeats2022);
   const skipped = isRepetition ? ['overview'] : ['overview', 'published'];
   const prepared: PageFigure[] = [];
   for (const figure of await figuresOf(data))
@@ -104,7 +104,7 @@ export async function tableSection(data: Dataset, id: keyof typeof FINDINGS_TABL
 
 /** The table of ratios, or that of absolute values if there are none. */
 export async function mainTableId(data: Dataset): Promise<'faults' | 'performance'> {
-  return (await configurationSummaries(data)).some(hasShares) ? 'faults' : 'performance';
+  return (await configurationSummaries(data)).some(hasRatios) ? 'faults' : 'performance';
 }
 
 const RUNS_NOTE =
@@ -119,11 +119,11 @@ async function runTableRows(data: Dataset): Promise<object[]> {
   const evidence = await evidenceByRun(data);
   const impacts = await impactByRun(data);
   const performance = groupBy(
-    (await performanceMeans(data)).flatMap(({ rows }) => rows),
+    (await measuredSummaries(data)).flatMap(({ rows }) => rows),
     ({ run_id }) => run_id,
   );
   const trials = new Map((await queryTrials(data, 'true')).map((trial) => [trial.run_id, trial]));
-  const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
+  const joinOrNull = (...parts: Parameters<typeof joinWithCommas>) => joinWithCommas(...parts) || null;
   const runs = await allRuns(data);
   const releaseOf = releaseLabels(runs);
   const hasMeasures = !(await hasOnlyTotals(data));
@@ -149,7 +149,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         workers: run.workers,
         workload: run.workload,
         release: releaseOf(run),
-        'what clients saw': impact && runOutageWords(impact),
+        'what clients saw': impact && formatOutageOrGap(impact),
         ...cells(TIMES),
         recovered: impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
         ...cells(COUNTS),
@@ -163,7 +163,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
             : run.fault_confirmed
               ? 'yes'
               : 'not confirmed',
-        evidence: joinOrNull(...(evidence.get(run.run_id) ?? []).map(evidenceWords)),
+        evidence: joinOrNull(...(evidence.get(run.run_id) ?? []).map(formatEvidence)),
         'lag of the load, ms': run.load_lag_ms,
         flags: run.run_flags?.replaceAll(';', ', '),
         'acknowledged writes': run.acknowledged_writes,
@@ -185,7 +185,7 @@ function performanceCells(rows: readonly PerformanceRow[]): object {
       [`${kind}s: ${LATENCY_LABELS.mean_ms}, ms`, shown(row?.mean_ms)],
       [
         `${kind}s: ${LATENCY_LABELS.p99_ms}, ms`,
-        row && (failedWords({ rows: [row] }, 'p99_ms') ?? shown(row.p99_ms)),
+        row && (formatFailed({ rows: [row] }, 'p99_ms') ?? shown(row.p99_ms)),
       ],
       [`${kind}s: note`, row?.note],
     ];

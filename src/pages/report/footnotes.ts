@@ -1,7 +1,7 @@
 // Many rows and figures share the same caveats. The page prints each once, and refers to it by its number.
 
 import { capitalize } from '../../common/capitalize.js';
-import { caveatWords } from '../../figures/parts/text/caveats.js';
+import { formatCaveat } from '../../figures/parts/text/caveats.js';
 import type { Queryable } from '../../results/core/query.js';
 import { configurationSummaries } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
@@ -19,7 +19,7 @@ export async function footnotesOf(data: Queryable): Promise<string[]> {
 const markOf = (index: number): string => `[${index + 1}]`;
 
 export function footnoteLines(footnotes: readonly string[]): string[] {
-  return footnotes.map((note, i) => `${markOf(i)} ${capitalize(caveatWords(note))}.`);
+  return footnotes.map((note, i) => `${markOf(i)} ${capitalize(formatCaveat(note))}.`);
 }
 
 /** Shows the numbers in a table's columns of notes. Its CSV file keeps the words. */
@@ -45,5 +45,5 @@ export function captionWithMarks(caption: string, footnotes: readonly string[]):
 
 function repeats(sentence: string, note: string): boolean {
   const plain = (text: string) => text.replace(/\s/g, ' ').toLowerCase();
-  return [note, caveatWords(note)].some((words) => plain(sentence).includes(plain(words)));
+  return [note, formatCaveat(note)].some((words) => plain(sentence).includes(plain(words)));
 }

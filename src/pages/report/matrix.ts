@@ -1,10 +1,10 @@
 import { capitalize } from '../../common/capitalize.js';
 import { type Html, html } from '../../common/html.js';
-import { meanOutcomeWords, trialsWordsOf } from '../../format/impact.js';
+import { formatMeanOutcome, trialsWordsOf } from '../../format/impact.js';
 import type { Cell } from '../../format/matrix/columns.js';
 import { cellsOf, isCell, type Matrix, type MatrixRow } from '../../format/matrix/matrix.js';
 import { matrixHeading, matrixNotes, systemText } from '../../format/matrix/text.js';
-import { commaList, round } from '../../format/phrases.js';
+import { joinWithCommas, round } from '../../format/phrases.js';
 import { meanOutage, rangeText } from '../../format/readings.js';
 import { withUnit } from '../../format/units.js';
 import { addressOf } from './address.js';
@@ -49,7 +49,7 @@ function cellHtml(cell: Cell, endS: number): Html {
   const first = inTrialOrder(cell.trials)[0]!.run_id;
   const outage = meanOutage(cell);
   const trials = outage && range && `trials from ${withUnit(outage.measure.unit, rangeText(outage))}`;
-  const spoken = `${commaList(cell.system, cell.heading)}: ${commaList(meanOutcomeWords(cell), trials)}`;
+  const spoken = `${joinWithCommas(cell.system, cell.heading)}: ${joinWithCommas(formatMeanOutcome(cell), trials)}`;
   const steps = cell.curve.map(({ s, share }) => `H${round(s, 4)}V${round(1 - share, 3)}`).join('');
   const words = html`<span><b>${mean}</b> <small>${range}</small> ${remarks.map((remark) => html`<em>${remark}</em> `)}${lost && html`<strong>${lost}</strong>`}</span>`;
   const picture = html`<svg viewBox="0 0 ${endS} 1" preserveAspectRatio="none" aria-hidden="true"><path d="M0 1${steps}V1Z"/></svg>`;

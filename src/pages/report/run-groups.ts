@@ -3,16 +3,16 @@ import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Row } from '../../dataset/schema.js';
 import { shortRunOutage } from '../../format/cells.js';
-import { lostInTrialsText, someLostWords, trialsWords } from '../../format/impact.js';
+import { formatSomeLost, formatTrials, lostInTrialsText } from '../../format/impact.js';
 import { configurationLabel, faultAndRoleLabel, faultLabels } from '../../format/labels.js';
 import type { Cell } from '../../format/matrix/columns.js';
-import { meanDisruptionWords } from '../../format/outage.js';
-import { commaList } from '../../format/phrases.js';
+import { formatMeanOutage } from '../../format/outage.js';
+import { joinWithCommas } from '../../format/phrases.js';
 import { meanOutage } from '../../format/readings.js';
 import { orEmpty, type Queryable } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/run-filters.js';
 import { type Impact, impactByRun, impacts } from '../../results/derived/impacts.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { allRuns } from '../../results/runs/run.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 
@@ -67,7 +67,7 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
   ];
   const counted = new Set(groups.flatMap(({ runs }) => runs.map(({ id }) => id)));
   // totals, and runs below their limit, are in the means of `performance` alone
-  for (const mean of await performanceMeans(data)) {
+  for (const mean of await measuredSummaries(data)) {
     const rest = mean.trials.filter(({ run_id }) => !counted.has(run_id));
     if (rest.length > 0)
       groups.push({ label: configurationLabel(mean), shelf: otherShelf, summary: '', runs: entries(rest) });
@@ -84,8 +84,8 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
 }
 
 function summaryOf(one: Impact): string {
-  const words = meanDisruptionWords(one, { withRange: true });
+  const words = formatMeanOutage(one, { withRange: true });
   if (!words || one.trials.length < 2) return '';
   const mean = meanOutage(one);
-  return commaList(capitalize(words), mean && trialsWords(mean.trials), someLostWords(one.runs));
+  return joinWithCommas(capitalize(words), mean && formatTrials(mean.trials), formatSomeLost(one.runs));
 }

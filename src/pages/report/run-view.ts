@@ -2,8 +2,8 @@ import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import type { Row } from '../../dataset/schema.js';
 import { leadersIn } from '../../figures/parts/single-run/run.js';
-import { runOutcomeWords } from '../../format/impact.js';
-import { commaList, faultVariantWords, round } from '../../format/phrases.js';
+import { formatRunOutcome } from '../../format/impact.js';
+import { formatFaultVariant, joinWithCommas, round } from '../../format/phrases.js';
 import { seriesSentences } from '../../format/series.js';
 import { countText } from '../../format/units.js';
 import type { Queryable } from '../../results/core/query.js';
@@ -87,7 +87,7 @@ function viewOf(run: Row<'runs'>, impact: RunImpact | undefined, course: RunOver
   const { events, lost, heat, late } = course;
   return {
     id: run.run_id,
-    outcome: impact ? runOutcomeWords(impact) : '',
+    outcome: impact ? formatRunOutcome(impact) : '',
     notes: [...statusNotes(run), ...requestNotes(course, impact)],
     duration_s,
     faults: faultSpans(run, events),
@@ -126,7 +126,7 @@ function faultSpans(run: Row<'runs'>, events: readonly RunEvent[]): Span[] {
   if (!window) return [];
   const injections = events.filter(({ event }) => event === 'fault_injected');
   if (injections.length < 2) {
-    const text = commaList(faultVariantWords(run), run.target_node, isStated(run) && 'as stated');
+    const text = joinWithCommas(formatFaultVariant(run), run.target_node, isStated(run) && 'as stated');
     return [{ from_s: toMs(window.from_s), to_s: toMs(window.to_s), text }];
   }
   return injections.map(({ time_s, fault_no, node }) => {

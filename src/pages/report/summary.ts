@@ -2,7 +2,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
 import type { Row } from '../../dataset/schema.js';
-import { lostWritesWords } from '../../format/impact.js';
+import { formatLostWrites } from '../../format/impact.js';
 import { unmeasuredNotes } from '../../format/outage-table.js';
 import { isDisturbed } from '../../format/tables/setup.js';
 import { sumOf } from '../../results/core/interval.js';
@@ -21,7 +21,7 @@ export async function summaryOfDataset(data: Dataset): Promise<string> {
 }
 
 function summaryOfWrites(impacts: readonly RunImpact[]): string {
-  const words = lostWritesWords(impacts);
+  const words = formatLostWrites(impacts);
   return words ? `${capitalize(words)}.` : '';
 }
 

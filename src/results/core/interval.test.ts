@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
-import { type Estimate, meanEstimate, shareEstimate } from './interval.js';
+import { type Estimate, fractionEstimate, meanEstimate } from './interval.js';
 
 /** 97.5 % quantiles of Student's t by degrees of freedom, from a printed table. */
 const STUDENT: Record<number, number> = { 1: 12.706, 2: 4.303, 4: 2.776, 9: 2.262 };
@@ -67,5 +67,5 @@ test('with strongly skewed trials, intervals of means contain the truth in 87 to
 test('the interval of a share ends at 1', () => {
   const shares = [1, 1, 0.7];
   assert.ok(meanEstimate(shares).high! > 1);
-  assert.deepEqual(shareEstimate(shares), { ...meanEstimate(shares), high: 1 });
+  assert.deepEqual(fractionEstimate(shares), { ...meanEstimate(shares), high: 1 });
 });

@@ -34,7 +34,7 @@ export function meanEstimate(values: readonly number[]): Estimate {
 }
 
 /** Returns the mean of shares. Its interval is clipped at 1, because no share is larger. */
-export function shareEstimate(shares: readonly number[]): Estimate {
+export function fractionEstimate(shares: readonly number[]): Estimate {
   const { high, ...mean } = meanEstimate(shares);
   return { ...mean, high: high && Math.min(1, high) };
 }

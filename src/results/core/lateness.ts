@@ -8,9 +8,9 @@ export interface Lateness {
   readonly beyondUsualS?: number;
 }
 
-export const USUAL_LATENESS: Lateness = { afterS: LATE_AFTER_S };
+export const DEFAULT_LATENESS: Lateness = { afterS: LATE_AFTER_S };
 
-export const isUsual = ({ afterS, beyondUsualS }: Lateness): boolean =>
+export const isDefaultLateness = ({ afterS, beyondUsualS }: Lateness): boolean =>
   afterS === LATE_AFTER_S && beyondUsualS === undefined;
 
 /** A second is only bad if the late requests of so long a time fall into it, or into it and the next. */

@@ -5,7 +5,7 @@ import { openDataset } from '../../open/dataset.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { trials } from '../derived/trials.js';
-import { keepOneDatabase, mainSetting } from './run-filters.js';
+import { keepOneDatabase, mainSetup } from './run-filters.js';
 
 /** A dataset with these runs. */
 async function madeOf(runs: readonly MadeUpCapture['run'][], context: TestContext) {
@@ -30,23 +30,23 @@ test('figures prefer the runtime compose, even if it has fewer runs', async (t) 
 test('figures use the runtime process if there is no other', async (t) => {
   const data = await madeOf([{ runtime: 'process' }, { runtime: 'process' }], t);
   assert.equal((await trials(data)).length, 2);
-  assert.equal((await mainSetting(data)).runtime, 'process');
+  assert.equal((await mainSetup(data)).runtime, 'process');
 });
 
 test('figures use the runtime process if no run of the runtime compose is usable', async (t) => {
   const data = await madeOf([{ runtime: 'compose', repeated: true }, { runtime: 'process' }], t);
-  assert.equal((await mainSetting(data)).runtime, 'process');
+  assert.equal((await mainSetup(data)).runtime, 'process');
 });
 
 test('without the runtime compose, the order of the runs does not decide the runtime', async (t) => {
   const runs = [{ runtime: 'process' }, { runtime: 'hosts' }] as const;
   for (const ordered of [runs, runs.toReversed()])
-    assert.equal((await mainSetting(await madeOf(ordered, t))).runtime, 'hosts');
+    assert.equal((await mainSetup(await madeOf(ordered, t))).runtime, 'hosts');
 });
 
 test('figures prefer dqlite, even if another database has more runs', async (t) => {
   const data = await madeOf([{ database: 'etcd' }, { database: 'dqlite' }, { database: 'etcd' }], t);
-  assert.equal((await mainSetting(data)).database, 'dqlite');
+  assert.equal((await mainSetup(data)).database, 'dqlite');
 });
 
 test('without dqlite, figures show one of the other databases', () => {

@@ -44,7 +44,7 @@ const OF_MAIN_RUNTIME = `runtime = (SELECT runtime FROM runs WHERE ${COUNTS_AS_T
 export const USABLE = `${COUNTS_AS_TRIAL} AND ${OF_MAIN_RUNTIME}`;
 
 /** Two runs can be compared if these columns are equal. */
-export const SETTING_COLUMNS = [
+export const SETUP_COLUMNS = [
   'campaign',
   'source',
   'runtime',
@@ -59,13 +59,13 @@ export const SETTING_COLUMNS = [
 ] as const;
 
 /** The values that runs must share to be comparable: campaign, software, workload and options. The fault is not one of them. */
-export type Setting = Pick<Row<'runs'>, (typeof SETTING_COLUMNS)[number]>;
+export type Setup = Pick<Row<'runs'>, (typeof SETUP_COLUMNS)[number]>;
 
-export function isComparable(a: Setting, b: Setting): boolean {
-  return SETTING_COLUMNS.every((name) => a[name] === b[name]);
+export function isComparable(a: Setup, b: Setup): boolean {
+  return SETUP_COLUMNS.every((name) => a[name] === b[name]);
 }
 
-type WithDatabase = Partial<Pick<Setting, 'database' | 'database_label'>>;
+type WithDatabase = Partial<Pick<Setup, 'database' | 'database_label'>>;
 
 const hasDatabase = ({ database }: WithDatabase, name: string | undefined) => (database ?? 'dqlite') === name;
 
@@ -82,7 +82,7 @@ export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] 
 const VALUE_BYTES_2022 = 1024;
 
 /** Whether these runs repeat the workload of 2022. Figures can then show the published values beside the measured values. */
-export function repeats2022(one: Pick<Setting, 'workload'> & Partial<Setting>): boolean {
+export function repeats2022(one: Pick<Setup, 'workload'> & Partial<Setup>): boolean {
   if (one.workload === SLICED_WORKLOAD) {
     const { mix, zipf, value_bytes = VALUE_BYTES_2022 } = JSON.parse(one.client_settings ?? '{}');
     if (mix || zipf || value_bytes !== VALUE_BYTES_2022 || one.node_settings) return false;
@@ -98,14 +98,14 @@ export async function campaignAdvice(data: Queryable, advice: string, ifImported
 }
 
 /**
- * Picks one group of comparable runs, for figures that cannot mix several, and returns their values of `SETTING_COLUMNS`. Prefers dqlite,
+ * Picks one group of comparable runs, for figures that cannot mix several, and returns their values of `SETUP_COLUMNS`. Prefers dqlite,
  * then a workload of 2022, then the group with the most configurations, then the one with the most runs.
  */
-export const mainSetting = cached(async (data): Promise<Setting> => {
+export const mainSetup = cached(async (data): Promise<Setup> => {
   const workloads2022 = WORKLOADS_OF_2022.map((name) => `'${name}'`).join(', ');
-  const settings = await data.query<Setting>(
-    `SELECT ${SETTING_COLUMNS.join(', ')}
-     FROM runs WHERE ${USABLE} GROUP BY ${SETTING_COLUMNS.join(', ')}
+  const settings = await data.query<Setup>(
+    `SELECT ${SETUP_COLUMNS.join(', ')}
+     FROM runs WHERE ${USABLE} GROUP BY ${SETUP_COLUMNS.join(', ')}
      ORDER BY workload IN (${workloads2022}) DESC, count(DISTINCT (scenario, severity, workers)) DESC, count(*) DESC,
        campaign DESC, debian_release DESC`,
   );

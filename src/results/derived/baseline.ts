@@ -1,8 +1,8 @@
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { SETTING_COLUMNS } from '../core/run-filters.js';
+import { SETUP_COLUMNS } from '../core/run-filters.js';
 import type { Configuration } from './configurations.js';
 
-const SHARED_COLUMNS = SETTING_COLUMNS.filter((name) => name !== 'client_settings');
+const SHARED_COLUMNS = SETUP_COLUMNS.filter((name) => name !== 'client_settings');
 const FAULT_COLUMNS = ['scenario', 'fault', 'target_role', 'inject_at_s', 'lift_at_s'] as const;
 
 /** Returns `one` and all configurations that can be compared with `one`. Faults and client settings may differ. */

@@ -6,9 +6,9 @@ import {
   CONFIRMED,
   isComparable,
   isOwnLoad,
-  mainSetting,
+  mainSetup,
   NOT_REPLACED,
-  SETTING_COLUMNS,
+  SETUP_COLUMNS,
 } from '../core/run-filters.js';
 import { faultDurationS, type Trial, trials } from './trials.js';
 
@@ -21,14 +21,7 @@ export interface Configuration extends Omit<Trial, 'run_id' | 'trial' | TrialMea
 }
 
 /** All trials of a configuration have equal values in these columns. */
-const KEY_COLUMNS = [
-  ...SETTING_COLUMNS,
-  'driver_role',
-  'fault',
-  'target_role',
-  'severity',
-  'workers',
-] as const;
+const KEY_COLUMNS = [...SETUP_COLUMNS, 'driver_role', 'fault', 'target_role', 'severity', 'workers'] as const;
 /** Trials with a fault must also have equal values in these columns. Trials without a fault may have different scenarios. */
 const FAULT_COLUMNS = ['scenario', 'inject_at_s', 'lift_at_s', 'faults'] as const;
 
@@ -38,11 +31,11 @@ type KeyFields = Pick<
 >;
 
 /**
- * Returns the configurations of the dataset's main group of comparable runs (see `mainSetting`), sorted as by `configurations`. If several
+ * Returns the configurations of the dataset's main group of comparable runs (see `mainSetup`), sorted as by `configurations`. If several
  * scenarios have the same fault and load, only the scenario with the largest share of confirmed runs is kept.
  */
 export async function mainConfigurations(data: Queryable): Promise<Configuration[]> {
-  const setting = await mainSetting(data);
+  const setting = await mainSetup(data);
   const all = (await confirmedConfigurations(data)).filter((one) => isComparable(one, setting));
   const unconfirmedShare = (one: Configuration) => one.missed / (one.missed + one.trials.length);
   // if the fault of imported runs is unknown, only the name of the scenario tells them apart

@@ -37,7 +37,7 @@ export type ImpactMeasure = (typeof IMPACT_MEASURES)[number];
 /** These times are only lower bounds in a run that ended before service was back. Their means are of the trials that came back. */
 export const LAST_UNTIL_BACK: readonly string[] = ['disruption_s', 'downtime_s', 'longest_gap_s'];
 
-export type Measure = SpeedMeasure | keyof typeof REQUEST_SHARES;
+export type EstimatedMetric = SpeedMeasure | keyof typeof REQUEST_SHARES;
 
 /** Outages and outcomes of requests, over the trials of each configuration. Its rows of speed come from `src/compat/estimates/`. */
 export const ESTIMATES = {
@@ -98,9 +98,9 @@ export interface Estimates extends Configuration {
   /** The estimates are ratios to this configuration. Null if they are absolute values, such as a latency in ms. */
   baseline: Configuration | null;
   /** The type `Ratio` is also used for absolute values. Only `p99_ms` can be null: if over 1 % of a trial's requests did not succeed. */
-  estimates: Partial<Record<Measure, Ratio | null>>;
+  estimates: Partial<Record<EstimatedMetric, Ratio | null>>;
   /** The absolute values of the baseline, during the same part of the run. */
-  baselineValues: Partial<Record<Measure, number | null>>;
+  baselineValues: Partial<Record<EstimatedMetric, number | null>>;
   rows: EstimateRow[];
 }
 
@@ -140,9 +140,11 @@ export function ratioToItself({ trials }: Configuration): Ratio {
 /** Returns the table rows behind these estimates as CSV. Figures offer this CSV, so that readers can trace every number. */
 export function estimatesCsv(
   all: readonly Pick<Estimates, 'rows'>[],
-  ...measures: (Measure | ImpactMeasure)[]
+  ...measures: (EstimatedMetric | ImpactMeasure)[]
 ): Record<string, string> {
-  const rows = all.flatMap((one) => one.rows.filter(({ measure }) => measures.includes(measure as Measure)));
+  const rows = all.flatMap((one) =>
+    one.rows.filter(({ measure }) => measures.includes(measure as EstimatedMetric)),
+  );
   const names = ESTIMATES.columns.map(({ name }) => name);
   return rows.length > 0 ? { csv: spreadsheetCsv(names, rows) } : {};
 }

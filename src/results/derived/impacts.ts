@@ -73,7 +73,8 @@ export const wasDownBefore = (run: Partial<RunImpact>): boolean =>
   run.healthy_before === false && run.disruption_s == null;
 
 /** Whether a run ended before service was back. */
-export const isNotBack = (run: Partial<RunImpact>): boolean => run.recovered === false && !wasDownBefore(run);
+export const isUnrecovered = (run: Partial<RunImpact>): boolean =>
+  run.recovered === false && !wasDownBefore(run);
 
 /** How long a run was disrupted. The oldest datasets only have the longest time without an answer. */
 export const outageS = (run: RunImpact): number => run.disruption_s ?? run.longest_gap_s ?? 0;
@@ -102,7 +103,7 @@ export const lostWrites = ({ runs }: Pick<Impact, 'runs'>): number =>
 export function worstRunFirst(a: RunImpact, b: RunImpact): number {
   return (
     (b.lost_writes ?? 0) - (a.lost_writes ?? 0) ||
-    Number(isNotBack(b)) - Number(isNotBack(a)) ||
+    Number(isUnrecovered(b)) - Number(isUnrecovered(a)) ||
     outageS(b) - outageS(a) ||
     (b.longest_gap_s ?? 0) - (a.longest_gap_s ?? 0)
   );
@@ -110,6 +111,6 @@ export function worstRunFirst(a: RunImpact, b: RunImpact): number {
 
 /** Sorts configurations in the same way. */
 export function worstFirst(a: Impact, b: Impact): number {
-  const shareNotBack = ({ runs }: Impact) => runs.filter(isNotBack).length / runs.length;
+  const shareNotBack = ({ runs }: Impact) => runs.filter(isUnrecovered).length / runs.length;
   return lostWrites(b) - lostWrites(a) || shareNotBack(b) - shareNotBack(a) || outageRank(b) - outageRank(a);
 }

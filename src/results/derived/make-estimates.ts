@@ -1,15 +1,15 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { meanEstimate, type Ratio, shareEstimate } from '../core/interval.js';
+import { fractionEstimate, meanEstimate, type Ratio } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import { type Configuration, confirmedConfigurations, inOneSession } from './configurations.js';
 import {
   ESTIMATES_VERSION,
+  type EstimatedMetric,
   type EstimateRow,
   IMPACT_MEASURES,
   type ImpactMeasure,
   LAST_UNTIL_BACK,
-  type Measure,
 } from './estimates.js';
 import { KINDS, type Kind, outcomeShareFinder, REQUEST_SHARES } from './find-service-levels.js';
 import { impactByRun } from './impacts.js';
@@ -25,7 +25,7 @@ export async function makeEstimates(data: Queryable): Promise<EstimateRow[]> {
       outcomes.flatMap((outcome) => {
         const shares = trials.flatMap((trial) => sharesOf(trial, kind)?.[outcome] ?? []);
         if (shares.length === 0) return [];
-        return estimateRow(configuration, kind, outcome, { ...shareEstimate(shares), method: 'mean' });
+        return estimateRow(configuration, kind, outcome, { ...fractionEstimate(shares), method: 'mean' });
       }),
     ),
   );
@@ -71,7 +71,7 @@ export function round(value: number | null | undefined): number | null {
 export function estimateRow(
   one: Configuration,
   kind: Kind | 'all',
-  measure: Measure | ImpactMeasure,
+  measure: EstimatedMetric | ImpactMeasure,
   estimate: Ratio | null,
 ): EstimateRow {
   return {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { crossingOf } from '../core/crossing.js';
-import { type Estimate, shareEstimate, sumOf } from '../core/interval.js';
+import { type Estimate, fractionEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData } from '../core/query.js';
 import { campaignAdvice } from '../core/run-filters.js';
 import {
@@ -98,7 +98,10 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
         trials: one.trials.length,
         ...mapKinds((kind): LostShares => {
           const after = one.trials.flatMap(({ run_id }) => lostAfterLift.get(`${run_id} ${kind}`) ?? []);
-          return { during: lostShareOf(one, kind)!, after: after.length === 0 ? null : shareEstimate(after) };
+          return {
+            during: lostShareOf(one, kind)!,
+            after: after.length === 0 ? null : fractionEstimate(after),
+          };
         }),
       }));
       return {

@@ -5,11 +5,11 @@ import { copiedRuns } from '../core/copies.js';
 import { WINDOW } from '../core/fault-ends.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
-import { ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/run-filters.js';
+import { ONLY_TOTALS, SETUP_COLUMNS, USABLE } from '../core/run-filters.js';
 
 const COLUMNS = [
   'run_id',
-  ...SETTING_COLUMNS,
+  ...SETUP_COLUMNS,
   'scenario',
   'fault',
   'target_role',

@@ -1,5 +1,5 @@
 import { type Digest, digestColumns } from '../core/digest.js';
-import { DISRUPTION } from './outage.js';
+import { OUTAGE } from './outage.js';
 import { HEALTHY } from './rules.js';
 import { windowOf } from './window.js';
 
@@ -11,7 +11,7 @@ interface Fault {
 /** The disruption after each of the stated faults of an imported run that has several. Each is told as if it were a run of its own. */
 export const EACH_FAULT: Digest<{ workers: number | null; faults: string }> = {
   name: 'digest_each_fault',
-  columns: [...digestColumns({ fault_no: 'INTEGER', inject_at_s: 'DOUBLE' }), ...DISRUPTION.columns],
+  columns: [...digestColumns({ fault_no: 'INTEGER', inject_at_s: 'DOUBLE' }), ...OUTAGE.columns],
   inputs: `SELECT run_id, workers::INTEGER AS workers, faults FROM runs WHERE source = 'imported' AND faults IS NOT NULL`,
   rowsOf(run, inputs) {
     const faults: Fault[] = inputs[0] ? JSON.parse(inputs[0].faults) : [];
@@ -23,7 +23,7 @@ export const EACH_FAULT: Digest<{ workers: number | null; faults: string }> = {
       const faultNs = Math.round(inject_at_s * 1e9);
       const liftNs = lift_at_s === null ? null : Math.round(lift_at_s * 1e9);
       const window = windowOf({ ...run, faultNs, liftNs }, fromS * 1e9, toS * 1e9);
-      return { fault_no: i + 1, inject_at_s, ...DISRUPTION.rowsOf(window, inputs)[0] };
+      return { fault_no: i + 1, inject_at_s, ...OUTAGE.rowsOf(window, inputs)[0] };
     });
   },
 };

@@ -2,7 +2,7 @@ import { type Digest, digestColumns } from '../core/digest.js';
 import { gapsOf } from '../core/gaps.js';
 import { beforeFault } from './before.js';
 import { loadOf } from './load.js';
-import { disruptionOf } from './outage.js';
+import { outageOf } from './outage.js';
 import { withoutRoutineStalls } from './routine.js';
 
 /** What the return of its node cost a run, against the same baseline as its fault. `fault_gap_s` is the longest gap before the return. */
@@ -16,10 +16,7 @@ export const NODE_RETURN: Digest<{ workers: number | null; return_at_s: number }
     const load = withoutRoutineStalls(loadOf(run, input.workers));
     const before = { ...beforeFault(load), fromSecond: Math.floor(input.return_at_s) };
     const longestGapS = () => gapsOf({ ...run, faultNs: returnNs }).longestNs / 1e9;
-    const { disruption_s, ending } = disruptionOf(
-      { ...load, faultS: input.return_at_s, longestGapS },
-      before,
-    );
+    const { disruption_s, ending } = outageOf({ ...load, faultS: input.return_at_s, longestGapS }, before);
     const fault_gap_s = gapsOf({ ...run, endNs: returnNs }).longestNs / 1e9;
     return [{ return_disruption_s: disruption_s, return_ending: ending, fault_gap_s }];
   },

@@ -14,7 +14,7 @@ import { sustainedErrors } from './sustained.js';
 import { windowOf } from './window.js';
 
 /** The columns of `impact` that tell for how long a run was disrupted, how deeply, and how that ended. */
-export const DISRUPTION: Digest<{ workers: number | null; return_at_s?: number | null }> = {
+export const OUTAGE: Digest<{ workers: number | null; return_at_s?: number | null }> = {
   name: 'digest_disruption',
   columns: digestColumns({
     disruption_s: 'DOUBLE',
@@ -37,17 +37,17 @@ export const DISRUPTION: Digest<{ workers: number | null; return_at_s?: number |
     const returnS = input?.return_at_s;
     const ofFault = returnS ? { ...windowOf(run, 0, returnS * 1e9), liftNs: null } : run;
     const load = withoutRoutineStalls(loadOf(ofFault, input?.workers ?? null));
-    return load.cells.length === 0 ? [] : [disruptionOf(load)];
+    return load.cells.length === 0 ? [] : [outageOf(load)];
   },
 };
 
 /** When each part of the disruption was. It is not stored. */
-export const OUTAGE_INTERVALS: typeof DISRUPTION = {
-  ...DISRUPTION,
+export const OUTAGE_INTERVALS: typeof OUTAGE = {
+  ...OUTAGE,
   name: 'digest_outage_intervals',
   columns: digestColumns({ from_s: 'DOUBLE', to_s: 'DOUBLE', fault_s: 'DOUBLE' }),
   rowsOf(run, inputs) {
-    const [{ intervals = [] } = {}] = DISRUPTION.rowsOf(run, inputs) as Disruption[];
+    const [{ intervals = [] } = {}] = OUTAGE.rowsOf(run, inputs) as Disruption[];
     return intervals.map((interval) => ({ ...interval, fault_s: (run.faultNs ?? 0) / 1e9 }));
   },
 };
@@ -59,7 +59,7 @@ type Disruption = {
   intervals?: { from_s: number; to_s: number }[];
 } & Record<string, unknown>;
 
-export function disruptionOf(load: Load, before: Before = beforeFault(load)): Disruption {
+export function outageOf(load: Load, before: Before = beforeFault(load)): Disruption {
   if (before.wasDown) return { recovered: false, healthy_before: false };
   const since = load.cells.filter(({ second, kind }) => second >= before.fromSecond && before.tells(kind));
   const { spans, ending, after } = judge(load, since, before);

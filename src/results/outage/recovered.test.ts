@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { RunRequests } from '../core/digest.js';
 import { NODE_RETURN } from './node-return.js';
-import { DISRUPTION } from './outage.js';
+import { OUTAGE } from './outage.js';
 
 /** Requests that are due in this time fail: all, or `count` of them at even distances. With `takesS`, they succeed after so long. With `isSilent`, they have no rows. */
 interface Trouble {
@@ -72,9 +72,9 @@ function runOf(
 
 type Row = Record<string, number | string | null>;
 const resultOf = (troubles: Trouble[], options?: Options) =>
-  DISRUPTION.rowsOf(runOf(troubles, options), [{ workers: null }])[0] as Row;
+  OUTAGE.rowsOf(runOf(troubles, options), [{ workers: null }])[0] as Row;
 
-const OUTAGE = { from: 10, to: 12 };
+const DOWN = { from: 10, to: 12 };
 const before = (count: number, only?: Trouble['only']) => ({ from: 0, to: 10, count, only });
 const after = (count: number, only?: Trouble['only'], to = 32) => ({ from: 12, to, count, only });
 
@@ -143,7 +143,7 @@ test.for<[string, Trouble[], string, Options?]>([
   ['errors after others that were over', [{ from: 0, to: 4, count: 61 }, after(61)], 'worse'],
   ['errors that began in the baseline', [{ from: 6, to: 10, count: 17 }, after(81)], 'back'],
 ])('after the outage: %s', ([, troubles, ending, options]) => {
-  assert.equal(resultOf([OUTAGE, ...troubles], options)['ending'], ending);
+  assert.equal(resultOf([DOWN, ...troubles], options)['ending'], ending);
 });
 
 test.for<[string, Trouble[], string, Options?]>([
@@ -152,12 +152,12 @@ test.for<[string, Trouble[], string, Options?]>([
   ['a queue that has no late request in the last 5 s', [{ from: 10, to: 27, takesS: 1.5 }], 'back'],
   ['an outage that goes on', [{ from: 10, to: 32 }], 'worse'],
   ['an outage of the writes that goes on', [{ from: 10, to: 32, only: 'write' }], 'worse'],
-  ['a relapse of 5 s at the end', [OUTAGE, { from: 27, to: 32 }], 'worse'],
-  ['a relapse of 2 s at the end', [OUTAGE, { from: 30, to: 32 }], 'too short'],
+  ['a relapse of 5 s at the end', [DOWN, { from: 27, to: 32 }], 'worse'],
+  ['a relapse of 2 s at the end', [DOWN, { from: 30, to: 32 }], 'too short'],
   ['two failed probes at the end', [{ from: 31, to: 32 }], 'too short', { perS: 2 }],
   ['one failed probe at the end', [{ from: 31.5, to: 32 }], 'back', { perS: 2 }],
-  ['a hiccup of 2.9 s', [OUTAGE, { from: 27, to: 29.9 }], 'back'],
-  ['a relapse of 3.2 s', [OUTAGE, { from: 27, to: 30.2 }], 'too short'],
+  ['a hiccup of 2.9 s', [DOWN, { from: 27, to: 29.9 }], 'back'],
+  ['a relapse of 3.2 s', [DOWN, { from: 27, to: 30.2 }], 'too short'],
   [
     'a hiccup after 11 quiet seconds',
     [
@@ -218,37 +218,37 @@ test.for<[string, Trouble[], string, Options?]>([
     'back',
     { faultS: 1, perS: 50 },
   ],
-  ['two slow last seconds', [OUTAGE, { from: 30, to: 32, takesS: 1.3 }], 'too short'],
+  ['two slow last seconds', [DOWN, { from: 30, to: 32, takesS: 1.3 }], 'too short'],
   ['a hiccup that the lift begins', [{ from: 28, to: 29 }], 'too short', { liftS: 27.5 }],
   ['a hiccup without an outage', [{ from: 29, to: 30 }], 'back'],
   ['an outage that begins 9 s after the fault', [{ from: 19, to: 20 }], 'too short', { endS: 22 }],
   [
     'a hiccup, and then a stray error',
-    [OUTAGE, { from: 27, to: 28 }, { from: 31, to: 31.1 }],
+    [DOWN, { from: 27, to: 28 }, { from: 31, to: 31.1 }],
     'back',
     { perS: 10 },
   ],
-  ['a shallow hiccup', [OUTAGE, { from: 29, to: 30, count: 31 }], 'back'],
-  ['a slow last second', [OUTAGE, { from: 31, to: 32, takesS: 1.3 }], 'back'],
+  ['a shallow hiccup', [DOWN, { from: 29, to: 30, count: 31 }], 'back'],
+  ['a slow last second', [DOWN, { from: 31, to: 32, takesS: 1.3 }], 'back'],
   [
     'stray errors, and then a slow last second',
-    [OUTAGE, { from: 29, to: 30, count: 3, only: 'write' }, { from: 31, to: 32, takesS: 1.3 }],
+    [DOWN, { from: 29, to: 30, count: 3, only: 'write' }, { from: 31, to: 32, takesS: 1.3 }],
     'back',
     { perS: 50 },
   ],
   [
     'a third that fails, and then a slow last second',
-    [OUTAGE, { from: 29, to: 31, count: 33 }, { from: 31, to: 32, takesS: 1.3 }],
+    [DOWN, { from: 29, to: 31, count: 33 }, { from: 31, to: 32, takesS: 1.3 }],
     'too short',
     { perS: 50 },
   ],
-  ['a last second that takes 10 s', [OUTAGE, { from: 31, to: 32, takesS: 10 }], 'too short'],
+  ['a last second that takes 10 s', [DOWN, { from: 31, to: 32, takesS: 10 }], 'too short'],
   [
     'a slow last second with a failure',
-    [OUTAGE, { from: 31, to: 32, takesS: 1.3 }, { from: 31, to: 32, count: 1 }],
+    [DOWN, { from: 31, to: 32, takesS: 1.3 }, { from: 31, to: 32, count: 1 }],
     'too short',
   ],
-  ['a hiccup among lasting errors', [OUTAGE, after(41), { from: 29, to: 30 }], 'worse'],
+  ['a hiccup among lasting errors', [DOWN, after(41), { from: 29, to: 30 }], 'worse'],
   ['4 % of errors without a fault', [{ from: 0, to: 32, count: 129 }], 'back', { faultS: null }],
   ['8 % of errors without a fault', [{ from: 0, to: 32, count: 257 }], 'worse', { faultS: null }],
   ['a tool whose file ends with the fault', [], 'too short', { workload: 'own', faultS: 31.5 }],
@@ -296,7 +296,7 @@ test.for<[string, Trouble[], string, Options?]>([
   ['two writes fail in the last moment', [down(31.8, 32, 'write')], 'back', { perS: 20 }],
   [
     'two stray errors, twice',
-    [OUTAGE, down(26.2, 26.45, 'read'), { from: 30.2, to: 32, count: 2, only: 'read' }],
+    [DOWN, down(26.2, 26.45, 'read'), { from: 30.2, to: 32, count: 2, only: 'read' }],
     'unclear',
     { perS: 10 },
   ],
@@ -308,16 +308,16 @@ test.for<[string, Trouble[], string, Options?]>([
     'back',
     { workload: 'own' },
   ],
-  ['a hiccup whose answers take until 5 s after its start', [OUTAGE, slow(31, 32, 4.01)], 'back'],
+  ['a hiccup whose answers take until 5 s after its start', [DOWN, slow(31, 32, 4.01)], 'back'],
   ['5 % of the last 5 s belong to the outage', [down(24, 27.2)], 'back', { perS: 20 }],
   ['exactly 5 % of the last writes and reads do', [down(24, 27.25)], 'back', { perS: 40 }],
   [
     'a tenth fails, and then the last second is slow',
-    [OUTAGE, { from: 30, to: 31, count: 5, only: 'write' }, slow(31, 32)],
+    [DOWN, { from: 30, to: 31, count: 5, only: 'write' }, slow(31, 32)],
     'back',
     { perS: 50 },
   ],
-  ['a slow last 1.5 s', [OUTAGE, slow(30.5, 32)], 'back'],
+  ['a slow last 1.5 s', [DOWN, slow(30.5, 32)], 'back'],
   ['the reads fail in the first of the last 5 s', [down(10, 20), down(27, 28, 'read')], 'too short'],
   ['8 % of the last reads belong to the outage', [down(24, 27.4, 'read')], 'too short'],
   [
@@ -347,7 +347,7 @@ test('if an outage leaves no time to compare, the share is that of the last 5 s,
 test('the time after leaves out a hiccup and the second on each side of it', () => {
   const strays = { from: 20, to: 21, count: 2 };
   // of the seconds 12 to 31, 17 are left. Without a fault, 29 of all 32 are
-  assertNear(resultOf([OUTAGE, strays, down(27, 28)])['share_after'], 2 / 1700, 1e-6);
+  assertNear(resultOf([DOWN, strays, down(27, 28)])['share_after'], 2 / 1700, 1e-6);
   assertNear(resultOf([strays, down(27, 28)], { faultS: null })['share_after'], 2 / 2900, 1e-6);
 });
 
@@ -356,7 +356,7 @@ function assertNear(actual: unknown, expected: number, error: number): void {
 }
 
 test('errors that last count for the disruption, although no second is bad', () => {
-  const result = resultOf([OUTAGE, after(601)], { perS: 1000 });
+  const result = resultOf([DOWN, after(601)], { perS: 1000 });
   assertNear(result['disruption_s'], 22, 0.1);
   assert.deepEqual(
     [result['share_before'], result['share_after'], result['recovered']],
@@ -365,7 +365,7 @@ test('errors that last count for the disruption, although no second is bad', () 
 });
 
 test('errors that begin late only count from then on, beside the outage', () => {
-  const result = resultOf([OUTAGE, { from: 22, to: 32, count: 301 }], { perS: 1000 });
+  const result = resultOf([DOWN, { from: 22, to: 32, count: 301 }], { perS: 1000 });
   assertNear(result['disruption_s'], 12, 0.1);
   assertNear(result['requests_hit'], (2 + 0.3) / 12, 0.01);
 });
@@ -422,7 +422,7 @@ test('a second without a success has no latency', () => {
 });
 
 test('seconds in which most requests failed are no part of the baseline', () => {
-  assert.equal(resultOf([down(2, 9), OUTAGE])['share_before'], 0);
+  assert.equal(resultOf([down(2, 9), DOWN])['share_before'], 0);
 });
 
 test('a run has no disruption if over half of its requests failed even before the fault', () => {
@@ -433,7 +433,7 @@ test('a run has no disruption if over half of its requests failed even before th
 
 test('among usual errors, a bad second that chance explains adds nothing to the outage', () => {
   const errors = [after(4, 'write', 22), { from: 30.8, to: 32, takesS: 2.5, count: 2 }];
-  assertNear(resultOf([OUTAGE, ...errors], { perS: 20 })['disruption_s'], 2, 0.1);
+  assertNear(resultOf([DOWN, ...errors], { perS: 20 })['disruption_s'], 2, 0.1);
 });
 
 test('a run without a baseline has no share before its fault', () => {
@@ -445,14 +445,14 @@ test('latency is that of the successes, also in seconds with errors', () => {
 });
 
 test('a hiccup counts for the disruption, and not for the share after the outage', () => {
-  const result = resultOf([OUTAGE, { from: 29, to: 30 }]);
+  const result = resultOf([DOWN, { from: 29, to: 30 }]);
   assertNear(result['disruption_s'], 3, 0.05);
   assert.equal(result['share_after'], 0);
 });
 
 test('latency is of the requests in time, and one slow second does not move it', () => {
   const latencies = (to: number) => {
-    const result = resultOf([OUTAGE, { from: 12, to, takesS: 0.8 }, after(3)]);
+    const result = resultOf([DOWN, { from: 12, to, takesS: 0.8 }, after(3)]);
     return [result['latency_before_ms'], result['latency_after_ms']];
   };
   assert.deepEqual(
@@ -467,14 +467,14 @@ test('latency is of the requests in time, and one slow second does not move it',
 test('the fault and the return of its node each have their own disruption, ending and gap', () => {
   const partsOf = (troubles: Trouble[]) => {
     const [run, input] = [runOf(troubles, { endS: 50 }), { workers: null, return_at_s: 30 }];
-    const row = { ...DISRUPTION.rowsOf(run, [input])[0], ...NODE_RETURN.rowsOf(run, [input])[0] } as Row;
+    const row = { ...OUTAGE.rowsOf(run, [input])[0], ...NODE_RETURN.rowsOf(run, [input])[0] } as Row;
     const [fault, gap, back] = ['disruption_s', 'fault_gap_s', 'return_disruption_s'].map((name) =>
       Math.round(Number(row[name])),
     );
     return [fault, gap, row['ending'], back, row['return_ending']];
   };
-  assert.deepEqual(partsOf([OUTAGE]), [2, 2, 'back', 0, 'back']);
-  assert.deepEqual(partsOf([OUTAGE, { from: 30, to: 38 }]), [2, 2, 'back', 8, 'back']);
+  assert.deepEqual(partsOf([DOWN]), [2, 2, 'back', 0, 'back']);
+  assert.deepEqual(partsOf([DOWN, { from: 30, to: 38 }]), [2, 2, 'back', 8, 'back']);
   assert.deepEqual(partsOf([{ from: 10, to: 33 }]), [20, 20, 'worse', 3, 'back']);
   assert.deepEqual(
     partsOf([

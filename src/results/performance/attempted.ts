@@ -3,14 +3,16 @@
 import { groupBy } from '../../common/group.js';
 import type { Queryable } from '../core/query.js';
 import { configurationKey, sessionOf } from '../derived/configurations.js';
-import { type Setting, settings } from './configurations.js';
+import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import { machineByRun } from './machines.js';
-import { settingNames, sourceNames } from './names.js';
+import { configurationNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
 
 /** The reads, or the writes, of a configuration. `trials` has the run of each of `rows`. Both are empty if every run is excluded. */
-export interface Attempted extends Setting, Pick<PerformanceRow, 'setting' | 'kind' | 'rate' | 'variant'> {
+export interface Attempted
+  extends MeasuredConfiguration,
+    Pick<PerformanceRow, 'setting' | 'kind' | 'rate' | 'variant'> {
   /** The campaign or machine, in a dataset that has a configuration from several. */
   origin: string | null;
   rows: PerformanceRow[];
@@ -20,7 +22,7 @@ export interface Attempted extends Setting, Pick<PerformanceRow, 'setting' | 'ki
 export async function attemptedConfigurations(data: Queryable): Promise<Attempted[]> {
   const excludedOf = await excludedByConfiguration(data);
   const configurations = [...excludedOf.keys()];
-  const [originOf, namesOf] = [sourceNames(configurations), settingNames(configurations)];
+  const [originOf, namesOf] = [sourceNames(configurations), configurationNames(configurations)];
   const rowsByRun = groupBy(await data.query<PerformanceRow>('FROM performance'), ({ run_id }) => run_id);
   return [...excludedOf].flatMap(([configuration, allExcluded]) => {
     const allRows = configuration.trials.flatMap(({ run_id }) => rowsByRun.get(run_id) ?? []);
@@ -38,18 +40,18 @@ export async function attemptedConfigurations(data: Queryable): Promise<Attempte
 }
 
 /** Has every configuration: those with trials, and then those whose runs are all excluded. */
-async function excludedByConfiguration(data: Queryable): Promise<Map<Setting, ExcludedRun[]>> {
-  const measured = await settings(data);
+async function excludedByConfiguration(data: Queryable): Promise<Map<MeasuredConfiguration, ExcludedRun[]>> {
+  const measured = await measuredConfigurations(data);
   const machines = await machineByRun(data);
   const pooledSessions = new Map(
     measured.flatMap(({ machine, session, trials }) =>
       trials.map((run) => [`${machine}\n${sessionOf(run)}`, session] as const),
     ),
   );
-  const keyOf = (setting: Setting) =>
+  const keyOf = (setting: MeasuredConfiguration) =>
     [setting.machine, setting.session, configurationKey(setting)].join('\n');
   const byKey = new Map(measured.map((setting) => [keyOf(setting), setting]));
-  const result = new Map(measured.map((setting): [Setting, ExcludedRun[]] => [setting, []]));
+  const result = new Map(measured.map((setting): [MeasuredConfiguration, ExcludedRun[]] => [setting, []]));
   for (const excluded of await excludedRuns(data)) {
     const { run } = excluded;
     const machine = machines.get(run.run_id) ?? '';

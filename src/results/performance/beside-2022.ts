@@ -15,7 +15,7 @@ import {
   published,
 } from '../derived/published.js';
 import { isBelowLimit } from './configurations.js';
-import { type Mean, performanceMeans, ratioOf } from './summaries.js';
+import { type ConfigurationSummary, measuredSummaries, ratioOf } from './summaries.js';
 
 /** A published value, and our own. `ours` is null if the dataset has no such value. */
 export interface Comparison extends PublishedValue {
@@ -32,8 +32,10 @@ export interface Comparison extends PublishedValue {
 export const STATISTIC_NAMES = { reads_per_s: 'throughput_per_s', read_mean_ms: 'mean_ms' } as const;
 
 /** The reads of dqlite under a load like that of 2022: its load curve, and the faults of 2022 at any level. */
-export async function repetitionOf2022(data: Queryable): Promise<Record<'all' | 'curve' | 'faults', Mean[]>> {
-  const all = (await performanceMeans(data)).filter((one) => one.kind === 'read' && isLike2022(one));
+export async function repetitionOf2022(
+  data: Queryable,
+): Promise<Record<'all' | 'curve' | 'faults', ConfigurationSummary[]>> {
+  const all = (await measuredSummaries(data)).filter((one) => one.kind === 'read' && isLike2022(one));
   if (all.length === 0)
     throw new MissingData(
       'no run like those of 2022: add the scenario 2022/baseline or reproduce/load to the campaign',
@@ -55,7 +57,7 @@ export async function repetitionOf2022(data: Queryable): Promise<Record<'all' | 
 export async function comparePublished(data: Queryable): Promise<Comparison[]> {
   const { all, curve, faults } = await repetitionOf2022(data);
   const pointAt = (workers: number) => curve.find((one) => one.workers === workers);
-  const meanFor = (value: PublishedValue): Mean | undefined => {
+  const meanFor = (value: PublishedValue): ConfigurationSummary | undefined => {
     if (value.figure === LOAD_CURVE_FIGURE) return pointAt(value.workers);
     if (value.fault === NO_FAULT) return faults[0]?.baseline ?? pointAt(value.workers);
     return [...faults, ...all].find((one) => matchesPublished(one, value));
@@ -80,13 +82,13 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
   });
 }
 
-function isLike2022(one: Mean): boolean {
+function isLike2022(one: ConfigurationSummary): boolean {
   return repeats2022(one) || (one.database === 'dqlite' && !isClientWorkload(one.workload));
 }
 
 /** The workloads of 2022 come before all others. */
-function largestFirst(groups: ReadonlyMap<unknown, Mean[]>): Mean[][] {
-  const isSameLoad = (group: readonly Mean[]) => Number(group.some(repeats2022));
+function largestFirst(groups: ReadonlyMap<unknown, ConfigurationSummary[]>): ConfigurationSummary[][] {
+  const isSameLoad = (group: readonly ConfigurationSummary[]) => Number(group.some(repeats2022));
   return [...groups.values()].sort((a, b) => isSameLoad(b) - isSameLoad(a) || b.length - a.length);
 }
 

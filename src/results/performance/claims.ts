@@ -4,7 +4,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { holm } from '../core/holm.js';
 import type { Estimate } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { repeats2022, SETTING_COLUMNS } from '../core/run-filters.js';
+import { repeats2022, SETUP_COLUMNS } from '../core/run-filters.js';
 import { usualWorkerCount } from '../derived/configurations.js';
 import { evidenceByRun } from '../derived/evidence.js';
 import { FAULT_WORKERS_2022, published, recomputedCurve } from '../derived/published.js';
@@ -12,7 +12,7 @@ import { STATISTIC_NAMES } from './beside-2022.js';
 import { claimParts, type MeasuredPart } from './claim-parts.js';
 import { isBelowLimit } from './configurations.js';
 import { pValue } from './ratio.js';
-import { type Mean, performanceMeans, ratioOf } from './summaries.js';
+import { type ConfigurationSummary, measuredSummaries, ratioOf } from './summaries.js';
 
 function publishedRatio({ selectors, measure }: ClaimPart): number {
   const all = published();
@@ -44,17 +44,18 @@ function isWithin({ direction, bound }: Pick<ClaimPart, 'direction' | 'bound'>, 
 }
 
 /** All ways to test the parts of the claims, each on one machine. Those within one session come first, and of these the larger. */
-async function measuredParts(data: Queryable): Promise<MeasuredPart<Mean>[]> {
-  const reachedLimit = ({ trials }: Mean) => 2 * trials.filter(isBelowLimit).length < trials.length;
-  const reads = (await performanceMeans(data))
+async function measuredParts(data: Queryable): Promise<MeasuredPart<ConfigurationSummary>[]> {
+  const reachedLimit = ({ trials }: ConfigurationSummary) =>
+    2 * trials.filter(isBelowLimit).length < trials.length;
+  const reads = (await measuredSummaries(data))
     .filter((mean) => mean.kind === 'read' && repeats2022(mean) && reachedLimit(mean))
     .sort((a, b) => b.trials.length - a.trials.length);
-  const comparable = groupBy(reads, (mean) => SETTING_COLUMNS.map((name) => mean[name]).join('\n'));
+  const comparable = groupBy(reads, (mean) => SETUP_COLUMNS.map((name) => mean[name]).join('\n'));
   const [main = []] = [...comparable.values()].sort((a, b) => b.length - a.length);
   const evidence = await evidenceByRun(data);
-  const size = ({ configurations }: MeasuredPart<Mean>) =>
+  const size = ({ configurations }: MeasuredPart<ConfigurationSummary>) =>
     Math.min(...configurations.map(({ trials }) => trials.length));
-  const partsWithin = (keyOf: (mean: Mean) => string) =>
+  const partsWithin = (keyOf: (mean: ConfigurationSummary) => string) =>
     [...groupBy(main, keyOf).values()]
       .flatMap((group) => claimParts(group, evidence, usualWorkerCount(main)))
       .sort((a, b) => size(b) - size(a));
@@ -66,11 +67,11 @@ async function measuredParts(data: Queryable): Promise<MeasuredPart<Mean>[]> {
 }
 
 /** The configurations whose severity is harder than in 2022. */
-function substitutesIn({ part, configurations }: MeasuredPart<Mean>): Mean[] {
+function substitutesIn({ part, configurations }: MeasuredPart<ConfigurationSummary>): ConfigurationSummary[] {
   return configurations.filter(({ severity }, i) => severity !== (part.selectors[i]?.severity ?? severity));
 }
 
-function testPart(measured: MeasuredPart<Mean> | undefined) {
+function testPart(measured: MeasuredPart<ConfigurationSummary> | undefined) {
   const untested = { ours: null, pValue: null, substitutes: [], origin: null };
   const [first, last] = [measured?.configurations[0], measured?.configurations.at(-1)];
   if (!measured || !first || !last) return untested;

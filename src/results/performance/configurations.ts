@@ -14,7 +14,7 @@ import {
 import { queryTrials, type Trial } from '../derived/trials.js';
 import { machineByRun } from './machines.js';
 
-export interface Setting extends Configuration {
+export interface MeasuredConfiguration extends Configuration {
   /** Equal for the settings that were measured together. */
   session: string;
   machine: string;
@@ -28,7 +28,7 @@ const completeRuns = cached((data) => queryTrials(data, COMPLETE));
  * A limit counts with all of its runs, because to keep only those that reached it would pick the fast ones. Another fault counts with its
  * confirmed runs, if they are the majority.
  */
-export const settings = cached(async (data): Promise<Setting[]> => {
+export const measuredConfigurations = cached(async (data): Promise<MeasuredConfiguration[]> => {
   const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${CONFIRMED}`);
   const confirmed = new Set(rows.map(({ run_id }) => run_id));
   const counts = (run: Trial) => confirmed.has(run.run_id) || isBelowLimit(run);
@@ -71,7 +71,10 @@ function groupSessions(runs: readonly Trial[]): Trial[][] {
 }
 
 /** A baseline is of the same campaign and machine. One of the same session is preferred, and otherwise the one with the most trials. */
-export function baselineAmong<T extends Setting>(setting: Setting, all: readonly T[]): T | undefined {
+export function baselineAmong<T extends MeasuredConfiguration>(
+  setting: MeasuredConfiguration,
+  all: readonly T[],
+): T | undefined {
   if (setting.fault === NO_FAULT) return undefined;
   const ofMachine = all.filter(({ machine }) => machine === setting.machine);
   const together = ofMachine.filter(({ session }) => session === setting.session);

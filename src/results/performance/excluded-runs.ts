@@ -9,7 +9,7 @@ import { isComparable, isOwnLoad, NOT_CALIBRATION } from '../core/run-filters.js
 import { configurationKey, sessionOf } from '../derived/configurations.js';
 import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { queryTrials, type Trial } from '../derived/trials.js';
-import { type Setting, settings } from './configurations.js';
+import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { measuredByRun } from './measured.js';
 
 /** The system under test failed, the toolkit failed, or nothing showed that the fault took effect. */
@@ -33,7 +33,7 @@ export const excludedRuns = cached(async (data): Promise<ExcludedRun[]> => {
     'SELECT run_id, status, status_reason, failure, repeated, client_version FROM runs',
   );
   const statusByRun = new Map(statuses.map((status) => [status.run_id, status]));
-  const configurations = await settings(data);
+  const configurations = await measuredConfigurations(data);
   const included = new Set(configurations.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const attempted = await queryTrials(data, NOT_CALIBRATION);
   const measured = await measuredByRun(data);
@@ -73,7 +73,7 @@ function namedKind({ run_id, workload }: Trial): Kind | undefined {
 }
 
 /** The summary of a load tool that died may lack its options. It joins the other runs of its scenario, if these have only one load. */
-function withLoadOfPeers(run: Trial, configurations: readonly Setting[]): Trial {
+function withLoadOfPeers(run: Trial, configurations: readonly MeasuredConfiguration[]): Trial {
   const candidates = configurations.flatMap((configuration) => {
     const candidate = {
       ...run,

@@ -1,11 +1,11 @@
 // Compares the effects of faults with each other, and with that of the control.
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
-import type { Mean } from './summaries.js';
+import type { ConfigurationSummary } from './summaries.js';
 import type { Metric } from './table.js';
 
 /** The reads and the writes under one level of a fault. */
-type Level = readonly Mean[];
+type Level = readonly ConfigurationSummary[];
 
 /** Slowdowns within this factor of each other are a tie. */
 const TIE_FACTOR = 1.1;
@@ -39,7 +39,7 @@ function isClearlyWorse(level: Level, rival: Level, metrics: readonly Metric[]):
   });
 }
 
-function slowdownOf({ ratios }: Mean, metric: Metric): Slowdown | undefined {
+function slowdownOf({ ratios }: ConfigurationSummary, metric: Metric): Slowdown | undefined {
   const ratio = ratios[metric];
   if (!ratio) return undefined;
   const { value } = ratio;
@@ -51,7 +51,11 @@ function slowdownOf({ ratios }: Mean, metric: Metric): Slowdown | undefined {
 }
 
 /** Whether the whole confidence interval of a ratio is further from 1 than the ratio of its control among `all`, in either direction. */
-export function exceedsControl(mean: Mean, metric: Metric, all: readonly Mean[]): boolean {
+export function exceedsControl(
+  mean: ConfigurationSummary,
+  metric: Metric,
+  all: readonly ConfigurationSummary[],
+): boolean {
   const control = all.find(({ fault, baseline }) => fault === CONTROL_FAULT && baseline === mean.baseline);
   const controlRatio = control?.ratios[metric]?.value ?? 1;
   const noiseFactor = Math.max(controlRatio, 1 / controlRatio);

@@ -10,7 +10,7 @@ import { causesLeaderLoss } from '../derived/leader-losses.js';
 import { comparableDurationS, trials } from '../derived/trials.js';
 import { NAMED_SHARES, STORED_SHARES } from '../latencies.js';
 import { baselineAmong } from './configurations.js';
-import { configurationSummaries, isMeasured, type Mean } from './summaries.js';
+import { type ConfigurationSummary, configurationSummaries, isMeasured } from './summaries.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
 export interface Latencies extends Configuration {
@@ -19,7 +19,7 @@ export interface Latencies extends Configuration {
   points: { share: number; ms: Estimate }[];
 }
 
-export interface Distribution extends Mean {
+export interface Distribution extends ConfigurationSummary {
   /** Empty if a trial has no latencies. */
   cdf: Latencies['points'];
   /** The points of `cdf` beyond which every trial has a request. */
@@ -121,7 +121,10 @@ export function tailRatio(fault: Distribution): number {
 }
 
 /** A curve also has the requests that only succeeded after the fault, which the throughput lacks. So its own count goes first. */
-function errorRateOf({ rows }: Mean, successesIn: (run: string) => number | null | undefined): number {
+function errorRateOf(
+  { rows }: ConfigurationSummary,
+  successesIn: (run: string) => number | null | undefined,
+): number {
   const failed = sumOf(rows.map((row) => (row.failed_per_s ?? 0) * (row.seconds ?? 0)));
   const succeeded = sumOf(
     rows.map((row) => successesIn(row.run_id) ?? (row.throughput_per_s ?? 0) * (row.seconds ?? 0)),

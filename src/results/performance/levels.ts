@@ -2,10 +2,10 @@
 
 import { faultDescription, severityRank } from '../../vocabulary/faults.js';
 import { meanOf } from '../core/interval.js';
-import type { Mean } from './summaries.js';
+import type { ConfigurationSummary } from './summaries.js';
 
 /** The lower, the more a setting suffers. It goes by throughput, and by latency where an open loop keeps its rate or none is known. */
-export function mildness(one: Mean): number {
+export function mildness(one: ConfigurationSummary): number {
   const { throughput_per_s, mean_ms, p50_ms, p99_ms } = one.baseline ? one.ratios : one.means;
   const throughput = throughput_per_s?.value ?? 1;
   const latency = (mean_ms ?? p50_ms ?? p99_ms)?.value || 1;
@@ -13,7 +13,9 @@ export function mildness(one: Mean): number {
 }
 
 /** Returns a function that ranks the levels of one fault. The hardest has the largest rank. */
-export function levelRanks(all: readonly Mean[]): (level: Pick<Mean, 'fault' | 'severity'>) => number {
+export function levelRanks(
+  all: readonly ConfigurationSummary[],
+): (level: Pick<ConfigurationSummary, 'fault' | 'severity'>) => number {
   const compared = all.some(({ baseline }) => baseline) ? all.filter(({ baseline }) => baseline) : all;
   return ({ fault, severity }) => {
     if (faultDescription(fault)) return severityRank(fault, severity);
@@ -23,7 +25,7 @@ export function levelRanks(all: readonly Mean[]): (level: Pick<Mean, 'fault' | '
 }
 
 /** 1 if the larger severities of a fault are the harder ones, and otherwise -1. */
-export function levelDirection(all: readonly Mean[]): number {
+export function levelDirection(all: readonly ConfigurationSummary[]): number {
   const sorted = all.toSorted((a, b) => (a.severity ?? 0) - (b.severity ?? 0));
   const [least, most] = [sorted[0], sorted.at(-1)];
   const rankOf = levelRanks(all);

@@ -5,22 +5,22 @@ import { isOwnLoad, repeats2022 } from '../core/run-filters.js';
 import { loadCurveKey } from '../derived/baseline.js';
 import type { Configuration } from '../derived/configurations.js';
 import { bySystem } from '../derived/systems.js';
-import { type Mean, performanceMeans } from './summaries.js';
+import { type ConfigurationSummary, measuredSummaries } from './summaries.js';
 
 /** Workers, or the requests per second of an open loop. 0 if that is not known. */
 export const loadOf = ({ arrivals, offered_per_s, workers }: Configuration): number =>
   (arrivals === 'open' ? offered_per_s : workers) ?? 0;
 
-const loadKey = (mean: Mean) => mean.rate ?? Math.round(loadOf(mean));
-const countLoads = (all: readonly Mean[]) => new Set(all.map(loadKey)).size;
+const loadKey = (mean: ConfigurationSummary) => mean.rate ?? Math.round(loadOf(mean));
+const countLoads = (all: readonly ConfigurationSummary[]) => new Set(all.map(loadKey)).size;
 
 /**
  * The means without a fault, by load: a curve for each system, which may have a single load. Of several, that with the workload of 2022
  * is taken, or else that with the most loads. A user's own study keeps all of its curves.
  */
-export const loadCurves = cached(async (data): Promise<Mean[][]> => {
-  const healthy = (await performanceMeans(data)).filter(({ fault }) => fault === NO_FAULT);
-  const rank = (curve: readonly Mean[]) =>
+export const loadCurves = cached(async (data): Promise<ConfigurationSummary[][]> => {
+  const healthy = (await measuredSummaries(data)).filter(({ fault }) => fault === NO_FAULT);
+  const rank = (curve: readonly ConfigurationSummary[]) =>
     countLoads(curve) + (countLoads(curve) > 1 && curve.some(repeats2022) ? 1000 : 0);
   const curves = bySystem(healthy).flatMap((system) => {
     const candidates = [
@@ -32,8 +32,9 @@ export const loadCurves = cached(async (data): Promise<Mean[][]> => {
 });
 
 /** Of several configurations with the same load, takes that of the session with the most loads. Reads come first, from the lowest load. */
-function oneForEachLoad(all: readonly Mean[]): Mean[] {
-  const loadsBeside = ({ session }: Mean) => countLoads(all.filter((mean) => mean.session === session));
+function oneForEachLoad(all: readonly ConfigurationSummary[]): ConfigurationSummary[] {
+  const loadsBeside = ({ session }: ConfigurationSummary) =>
+    countLoads(all.filter((mean) => mean.session === session));
   const ranked = all.toSorted((a, b) => loadsBeside(b) - loadsBeside(a) || b.trials.length - a.trials.length);
   return [...groupBy(ranked, (mean) => `${mean.kind} ${loadKey(mean)}`).values()]
     .flatMap((same) => same.slice(0, 1))

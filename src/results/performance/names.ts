@@ -2,17 +2,17 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
-import { faultVariantWords } from '../../vocabulary/fault-labels.js';
+import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
-import type { Setting } from './configurations.js';
+import type { MeasuredConfiguration } from './configurations.js';
 import type { PerformanceRow } from './table.js';
 
 type Names = Pick<PerformanceRow, 'setting' | 'database' | 'release' | 'rate' | 'variant' | 'fault_label'>;
 type Facts = Record<string, unknown>;
-type Naming = (one: Setting) => string;
+type Naming = (one: MeasuredConfiguration) => string;
 
 const join = (...words: (string | false | null)[]) => words.filter(Boolean).join(', ');
 
@@ -27,7 +27,9 @@ const LOAD_WORDS: readonly Naming[] = [
 ];
 
 /** Returns a function that names a setting, differently from all others. */
-export function settingNames(all: readonly Setting[]): (one: Setting) => Names {
+export function configurationNames(
+  all: readonly MeasuredConfiguration[],
+): (one: MeasuredConfiguration) => Names {
   const loadWords = LOAD_WORDS.filter((words) => new Set(all.map(words)).size > 1);
   const plainName: Naming = (one) => join(faultName(one), ...loadWords.map((words) => words(one)));
   const setUp = tellApart(all, plainName, setUpFacts);
@@ -41,13 +43,16 @@ export function settingNames(all: readonly Setting[]): (one: Setting) => Names {
       release: one.debian_release,
       rate: rateOf(one),
       variant: variant || null,
-      fault_label: faultVariantWords(one),
+      fault_label: formatFaultVariant(one),
     };
   };
 }
 
 /** The role that names and labels state. Empty if the fault has no single known target. */
-export function namedRole({ fault, target_role }: Pick<Setting, 'fault' | 'target_role'>): string {
+export function namedRole({
+  fault,
+  target_role,
+}: Pick<MeasuredConfiguration, 'fault' | 'target_role'>): string {
   // a fault on all nodes is stored as one on the leader
   const hitsOneNode = ![NO_FAULT, CONTROL_FAULT].includes(fault) && !faultDescription(fault)?.hitsAll;
   return hitsOneNode && target_role !== NOT_KNOWN ? target_role : '';
@@ -57,16 +62,16 @@ export function namedRole({ fault, target_role }: Pick<Setting, 'fault' | 'targe
 export function faultName(one: Configuration): string {
   const isBareNumber = one.severity !== null && one.severity_unit === null;
   const severity = isBareNumber ? String(one.severity) : severityWords(one);
-  return join(faultVariantWords(one), namedRole(one), severity);
+  return join(formatFaultVariant(one), namedRole(one), severity);
 }
 
-function rateOf({ arrivals, client_settings }: Setting): string | null {
+function rateOf({ arrivals, client_settings }: MeasuredConfiguration): string | null {
   const { rate } = JSON.parse(client_settings ?? '{}');
   return arrivals === 'open' && rate != null ? String(rate) : null;
 }
 
 /** What a fault usually shares with its baseline. */
-function setUpFacts(one: Setting): Facts {
+function setUpFacts(one: MeasuredConfiguration): Facts {
   const { database_label, arrivals, runtime, node_address, campaign } = one;
   const client = JSON.parse(one.client_settings ?? '{}');
   const nodes = Object.entries(JSON.parse(one.node_settings ?? '{}'));
@@ -88,12 +93,22 @@ function setUpFacts(one: Setting): Facts {
   return one.source === 'imported' ? { ...facts, ...client } : facts;
 }
 
-function scheduleFacts({ inject_at_s, lift_at_s, driver_role, scenario, trials }: Setting): Facts {
+function scheduleFacts({
+  inject_at_s,
+  lift_at_s,
+  driver_role,
+  scenario,
+  trials,
+}: MeasuredConfiguration): Facts {
   return { scenario, inject_at_s, lift_at_s, driver_role, first_run: trials[0]?.run_id };
 }
 
 /** Returns a function that lists facts as `name=value`. A fact is listed if it tells more settings apart than the name and earlier facts. */
-function tellApart(all: readonly Setting[], nameOf: Naming, factsOf: (one: Setting) => Facts): Naming {
+function tellApart(
+  all: readonly MeasuredConfiguration[],
+  nameOf: Naming,
+  factsOf: (one: MeasuredConfiguration) => Facts,
+): Naming {
   const described = all.map((one) => ({ name: nameOf(one), facts: factsOf(one) }));
   const list = (facts: Facts, keys: readonly string[]) =>
     join(...keys.map((key) => facts[key] != null && `${key}=${valueText(facts[key])}`));
@@ -110,9 +125,11 @@ function valueText(value: unknown): string {
 }
 
 /** Returns a function that names where a setting was measured. It gives null unless some configuration was measured in several places. */
-export function sourceNames(all: readonly Setting[]): (setting: Setting) => string | null {
+export function sourceNames(
+  all: readonly MeasuredConfiguration[],
+): (setting: MeasuredConfiguration) => string | null {
   const repeats = [...groupBy(all, (setting) => configurationKey({ ...setting, campaign: '' })).values()];
-  const differIn = (field: 'campaign' | 'machine', settings: readonly Setting[]) =>
+  const differIn = (field: 'campaign' | 'machine', settings: readonly MeasuredConfiguration[]) =>
     new Set(settings.map((setting) => setting[field])).size > 1;
   const needsCampaign = repeats.some((same) => differIn('campaign', same));
   const needsMachine = [...groupBy(all, configurationKey).values()].some((same) => differIn('machine', same));

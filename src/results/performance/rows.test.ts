@@ -6,7 +6,7 @@ import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
-import { countUnbounded, performanceMeans } from './summaries.js';
+import { countUnbounded, measuredSummaries } from './summaries.js';
 import type { PerformanceRow } from './table.js';
 
 const on = (target_role: 'leader' | 'follower', fault: string, more: object = {}) => ({
@@ -35,7 +35,7 @@ const LOADS: Record<string, MadeUpLoad> = {
 };
 
 async function writesOf(context: TestContext, run: string, loads = LOADS) {
-  const all = await performanceMeans(await openDatasetOfLoads(context, loads));
+  const all = await measuredSummaries(await openDatasetOfLoads(context, loads));
   return all.find(({ kind, rows }) => kind === 'write' && rows.some(({ run_id }) => run_id === run))!;
 }
 

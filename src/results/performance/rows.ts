@@ -4,10 +4,10 @@ import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
 import { seriesByRun } from '../runs/series-summary.js';
-import { baselineAmong, settings } from './configurations.js';
+import { baselineAmong, measuredConfigurations } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import { measuredByRun } from './measured.js';
-import { settingNames } from './names.js';
+import { configurationNames } from './names.js';
 import { hasOutage, isTrueOf, notesOfRun, trendNote } from './notes.js';
 import type { PerformanceRow } from './table.js';
 import { trendFinder } from './trend.js';
@@ -17,10 +17,10 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
   const measured = await measuredByRun(data);
   const trendOf = await trendFinder(data);
   const series = await seriesByRun(data);
-  const all = (await settings(data)).filter(({ trials }) =>
+  const all = (await measuredConfigurations(data)).filter(({ trials }) =>
     trials.some(({ run_id }) => measured.has(run_id)),
   );
-  const namesOf = settingNames(all);
+  const namesOf = configurationNames(all);
   const blocks = new Set(all.flatMap(({ trials }) => trials.map(({ in_block }) => in_block)));
   const blockIds = new Map([...blocks].sort(naturalOrder).map((block, i) => [block, i + 1]));
   return all.flatMap((setting) => {

@@ -8,7 +8,7 @@ import { leaderLosses, losesLeaderOrPeer } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { hasOutage } from './notes.js';
-import { configurationSummaries, countUnbounded, type Mean } from './summaries.js';
+import { type ConfigurationSummary, configurationSummaries, countUnbounded } from './summaries.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
 
 type LatencyMeasure = 'mean_ms' | 'median_ms' | 'p99_ms';
@@ -17,7 +17,7 @@ type TimeMeasure = LatencyMeasure | OutageMeasure;
 
 /** The reads, or the writes, of a run. The measures of an outage stand with its writes, or with the last operation type of an own load. */
 export interface MeasuredValues extends Record<TimeMeasure, number | null> {
-  configuration: Mean;
+  configuration: ConfigurationSummary;
   run_id: string;
   block: string;
   kind: Kind;
@@ -58,7 +58,11 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
   const impacts = await impactByRun(data);
   const seriesOfRuns = await seriesByRun(data);
 
-  const measureRun = (configuration: Mean, trial: Trial, row: PerformanceRow): MeasuredValues | [] => {
+  const measureRun = (
+    configuration: ConfigurationSummary,
+    trial: Trial,
+    row: PerformanceRow,
+  ): MeasuredValues | [] => {
     const { kind, run_id } = row;
     const [isOpen, isOwn] = [trial.arrivals === 'open', isOwnLoad(trial)];
     const level = serviceLevelOf(trial, kind);
@@ -112,7 +116,7 @@ function gapOfSeries(series: SeriesSummary | undefined, kind: Kind): Time {
   return mayBeInMissingRows ? null : { time: series.worst.longest_gap_s, censored };
 }
 
-function failedRuns(configuration: Mean): MeasuredValues[] {
+function failedRuns(configuration: ConfigurationSummary): MeasuredValues[] {
   return configuration.excluded.flatMap(({ run, kind, cause }) =>
     cause === 'unconfirmed'
       ? []
@@ -120,7 +124,11 @@ function failedRuns(configuration: Mean): MeasuredValues[] {
   );
 }
 
-function latency(configuration: Mean, row: PerformanceRow, statistic: LatencyStatistic): Time {
+function latency(
+  configuration: ConfigurationSummary,
+  row: PerformanceRow,
+  statistic: LatencyStatistic,
+): Time {
   // a closed loop sends nothing during an outage, and a mean leaves out the requests that failed in it
   if (hasOutage(configuration) && (configuration.arrivals !== 'open' || statistic === 'mean_ms')) return null;
   if (row[statistic] !== null) return { time: row[statistic], censored: false };

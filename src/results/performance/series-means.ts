@@ -1,10 +1,10 @@
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { seriesByRun } from '../runs/series-summary.js';
-import { type Mean, performanceMeans } from './summaries.js';
+import { type ConfigurationSummary, measuredSummaries } from './summaries.js';
 
 export interface SeriesMean {
-  configuration: Mean;
+  configuration: ConfigurationSummary;
   trials: number;
   before: Estimate | null;
   during: Estimate | null;
@@ -15,7 +15,7 @@ export interface SeriesMean {
 /** The means of each configuration and operation type that has several time series. */
 export const seriesMeans = cached(async (data): Promise<SeriesMean[]> => {
   const byRun = await seriesByRun(data);
-  return (await performanceMeans(data)).flatMap((configuration) => {
+  return (await measuredSummaries(data)).flatMap((configuration) => {
     const trials = configuration.rows
       .flatMap(({ run_id }) => byRun.get(run_id)?.kinds ?? [])
       .filter(({ kind }) => kind === configuration.kind);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { countUnbounded, type Mean, ratioOf } from './summaries.js';
+import { type ConfigurationSummary, countUnbounded, ratioOf } from './summaries.js';
 import type { PerformanceRow } from './table.js';
 
 /** A trial with 1,000 requests a second, of which `failed` fail. It has no latency unless `known` gives one. */
@@ -32,7 +32,7 @@ const setting = (mean: number | null, ...latencies: (number | null)[]) =>
   ({
     means: { mean_ms: mean === null ? null : { value: mean } },
     rows: latencies.map((mean_ms, block_id) => trial(0, { mean_ms, block_id })),
-  }) as Mean;
+  }) as ConfigurationSummary;
 
 test('a share leaves out the trials that lack the statistic, and needs both means', () => {
   const [measured, unmeasured] = [setting(2, 2, 2), setting(null, null)];

@@ -13,17 +13,17 @@ import { type BlockValue, pairedBlocks, pValue, type RatioEstimate, ratioOfMeans
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
 /** The reads, or the writes, of a configuration: a bar, or a point of a curve. */
-export interface Mean extends Attempted {
+export interface ConfigurationSummary extends Attempted {
   /** Null if no row has the statistic, or if a percentile falls on failed requests. */
   means: Record<Statistic, Estimate | null>;
-  baseline: Mean | null;
+  baseline: ConfigurationSummary | null;
   ratios: Record<Statistic, RatioEstimate | null>;
   /** The notes of the rows. One that only some have ends with their number: `… in 2 of 6 trials`. */
   notes: string[];
 }
 
 /** Every configuration and operation type that was attempted, also if all of its runs failed. */
-export const configurationSummaries = cached(async (data): Promise<Mean[]> => {
+export const configurationSummaries = cached(async (data): Promise<ConfigurationSummary[]> => {
   const all = (await attemptedConfigurations(data)).map(summarize);
   for (const mean of all) {
     const baseline = findBaseline(mean, all);
@@ -40,14 +40,17 @@ export const configurationSummaries = cached(async (data): Promise<Mean[]> => {
   return all;
 });
 
-export const isMeasured = ({ rows }: Pick<Mean, 'rows'>): boolean => rows.length > 0;
+export const isMeasured = ({ rows }: Pick<ConfigurationSummary, 'rows'>): boolean => rows.length > 0;
 
 /** The summaries that have rows in `performance`. */
-export const performanceMeans = cached(async (data) =>
+export const measuredSummaries = cached(async (data) =>
   (await configurationSummaries(data)).filter(isMeasured),
 );
 
-function findBaseline(mean: Mean, all: readonly Mean[]): Mean | undefined {
+function findBaseline(
+  mean: ConfigurationSummary,
+  all: readonly ConfigurationSummary[],
+): ConfigurationSummary | undefined {
   const ofKind = all.filter(({ kind }) => kind === mean.kind);
   const measured = ofKind.filter(isMeasured);
   const [row] = mean.rows;
@@ -56,7 +59,7 @@ function findBaseline(mean: Mean, all: readonly Mean[]): Mean | undefined {
   return measured.find(({ setting }) => setting === row.baseline) ?? baselineAmong(mean, failed);
 }
 
-function summarize(attempted: Attempted): Mean {
+function summarize(attempted: Attempted): ConfigurationSummary {
   const { rows } = attempted;
   const means = eachStatistic((statistic) => {
     const values = rows.flatMap((row) => row[statistic] ?? []);
@@ -86,26 +89,30 @@ function failureNotes(attempted: Attempted): string[] {
 }
 
 /** Divides one mean by another. Null if one is missing, or the divisor is 0. */
-export function ratioOf(mean: Mean, baseline: Mean, statistic: Statistic): RatioEstimate | null {
+export function ratioOf(
+  mean: ConfigurationSummary,
+  baseline: ConfigurationSummary,
+  statistic: Statistic,
+): RatioEstimate | null {
   if (!mean.means[statistic] || !baseline.means[statistic]) return null;
   const ratio = ratioOfMeans(blockValues(mean, statistic), blockValues(baseline, statistic));
   return Number.isFinite(ratio.value) ? ratio : null;
 }
 
-function blockValues({ rows }: Mean, statistic: Statistic): BlockValue[] {
+function blockValues({ rows }: ConfigurationSummary, statistic: Statistic): BlockValue[] {
   return rows.flatMap(({ block_id, [statistic]: value }) =>
     value === null ? [] : { block: String(block_id), value },
   );
 }
 
 /** A study tests the throughput and the p99 of its control's reads and writes, so each test gets a quarter of 5%. */
-function differsClearly({ ratios }: Mean): boolean {
+function differsClearly({ ratios }: ConfigurationSummary): boolean {
   return [ratios.throughput_per_s, ratios.p99_ms].some(
     (ratio) => ratio && (pValue(ratio, 1) ?? 1) < 0.05 / 4,
   );
 }
 
-function pairingNotes(mean: Mean, baseline: Mean): string[] {
+function pairingNotes(mean: ConfigurationSummary, baseline: ConfigurationSummary): string[] {
   const metric = METRICS.find((name) => mean.ratios[name]?.paired);
   if (!metric) return [];
   const [own, other] = [blockValues(mean, metric), blockValues(baseline, metric)];

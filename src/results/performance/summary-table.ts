@@ -1,7 +1,7 @@
 import { boolean, double, integer, type RowOf, type TableDef, varchar } from '../../dataset/schema.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
-import { countUnbounded, type Mean, performanceMeans } from './summaries.js';
+import { type ConfigurationSummary, countUnbounded, measuredSummaries } from './summaries.js';
 import { METRICS, type Metric } from './table.js';
 
 const SAME = 'As in performance';
@@ -53,12 +53,12 @@ export const PERFORMANCE_SUMMARY = {
 export type PerformanceSummaryRow = RowOf<typeof PERFORMANCE_SUMMARY>;
 
 export async function makePerformanceSummary(data: Queryable): Promise<PerformanceSummaryRow[]> {
-  return (await performanceMeans(data)).flatMap((mean) =>
+  return (await measuredSummaries(data)).flatMap((mean) =>
     METRICS.flatMap((metric) => summaryRow(mean, metric) ?? []),
   );
 }
 
-function summaryRow(mean: Mean, metric: Metric): PerformanceSummaryRow | undefined {
+function summaryRow(mean: ConfigurationSummary, metric: Metric): PerformanceSummaryRow | undefined {
   const [estimate, ratio] = [mean.means[metric], mean.ratios[metric]];
   const [firstTrial] = mean.rows;
   const unbounded = countUnbounded(mean, metric);

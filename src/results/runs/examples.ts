@@ -3,7 +3,7 @@ import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { mainSetting, USABLE } from '../core/run-filters.js';
+import { mainSetup, USABLE } from '../core/run-filters.js';
 import { isControl } from '../derived/baseline.js';
 import { outageS, type RunImpact, worstRunFirst } from '../derived/impacts.js';
 import { allRuns } from './run.js';
@@ -70,9 +70,9 @@ function mainOf(ranked: readonly Candidate[]): Candidate {
   return bestToDraw(ranked.filter(isNearlyAsBad))[0]!;
 }
 
-/** Finds the usable runs, and any other run that lost writes. The campaign and release of `mainSetting` come first, then early trials. */
+/** Finds the usable runs, and any other run that lost writes. The campaign and release of `mainSetup` come first, then early trials. */
 async function candidates(data: Queryable): Promise<Candidate[]> {
-  const { campaign, debian_release } = await mainSetting(data);
+  const { campaign, debian_release } = await mainSetup(data);
   return data.query<Candidate>(
     `SELECT impact.*, scenario, fault, severity, target_role, database, database_label, arrivals,
        concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,

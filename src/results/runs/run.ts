@@ -4,7 +4,7 @@ import { releaseOf } from '../../vocabulary/databases.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { keepOneDatabase, mainSetting, USABLE } from '../core/run-filters.js';
+import { keepOneDatabase, mainSetup, USABLE } from '../core/run-filters.js';
 
 /** A single run for a figure. Seconds are from the start of its workload. */
 export interface RunDetails extends Row<'runs'> {
@@ -52,8 +52,8 @@ export async function runByName(data: Queryable, names: string): Promise<RunDeta
 }
 
 /**
- * Picks a run with one of `faults` on this role. Prefers, in this order, the campaign that `mainSetting` picks, faults early in the list,
- * the release that `mainSetting` picks, and harder severities. Always takes the first trial, so that nobody can pick the best-looking run.
+ * Picks a run with one of `faults` on this role. Prefers, in this order, the campaign that `mainSetup` picks, faults early in the list,
+ * the release that `mainSetup` picks, and harder severities. Always takes the first trial, so that nobody can pick the best-looking run.
  * @throws MissingData if there is none
  */
 export async function typicalRun(
@@ -61,7 +61,7 @@ export async function typicalRun(
   faults: readonly string[],
   role: string,
 ): Promise<RunDetails> {
-  const setting = await mainSetting(data);
+  const setting = await mainSetup(data);
   const rows = await data.query<Row<'runs'>>(
     `FROM runs WHERE ${USABLE} AND target_role = $role AND run_id IN (SELECT run_id FROM timelines) ORDER BY trial, run_id`,
     { role },

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
-import { faultVariantWords } from '../../vocabulary/fault-labels.js';
+import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
@@ -97,7 +97,7 @@ function commonFault(ranked: readonly Impact[]): Impact[] {
 
 function faultKey(configuration: Impact): string {
   return [
-    faultVariantWords(configuration),
+    formatFaultVariant(configuration),
     configuration.leaderless ? 'leader' : configuration.target_role,
   ].join();
 }

@@ -3,7 +3,7 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { Queryable } from '../core/query.js';
 import { faultWindows } from '../derived/fault-windows.js';
-import { type Impact, isNotBack, outageS } from '../derived/impacts.js';
+import { type Impact, isUnrecovered, outageS } from '../derived/impacts.js';
 import type { Bin } from './bins.js';
 import { faultPeriods, type Milestone, marksByRun, milestonesOf } from './milestones.js';
 import { allRuns } from './run.js';
@@ -110,7 +110,7 @@ async function alignRuns(data: Queryable, configurations: readonly Impact[]): Pr
 function trialsByOutage({ trials, runs: impacts }: Impact, all: readonly AlignedRun[]): AlignedRun[] {
   const ranked = impacts.toSorted(
     (a, b) =>
-      Number(isNotBack(a)) - Number(isNotBack(b)) ||
+      Number(isUnrecovered(a)) - Number(isUnrecovered(b)) ||
       outageS(a) - outageS(b) ||
       (a.longest_gap_s ?? 0) - (b.longest_gap_s ?? 0),
   );

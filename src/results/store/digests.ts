@@ -6,7 +6,7 @@ import { KEYED_ATTEMPTS, writeCountsSql } from '../../dataset/checked-writes.js'
 import { type RequestArrays, startReadingRequests } from '../../dataset/request-arrays.js';
 import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
-import { type Lateness, lateAfterNsOf, USUAL_LATENESS } from '../core/lateness.js';
+import { DEFAULT_LATENESS, type Lateness, lateAfterNsOf } from '../core/lateness.js';
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
 import { EACH_FAULT } from '../outage/each-fault.js';
 import { OUTAGE_INTERVALS } from '../outage/outage.js';
@@ -16,7 +16,7 @@ import { RESULT_TABLES } from './tables.js';
 const DIGESTS: readonly Digest<object>[] = [...new Set(RESULT_TABLES.flatMap(({ digests = [] }) => digests))];
 
 /** Declares the tables that the SQL of results reads in place of the requests. */
-export function declareDigests(catalog: Catalog, lateness = USUAL_LATENESS): void {
+export function declareDigests(catalog: Catalog, lateness = DEFAULT_LATENESS): void {
   const createAll = untilSuccess(() => createDigests(catalog, DIGESTS, lateness));
   for (const { name } of DIGESTS) catalog.declareHelper(name, createAll);
   for (const digest of [EACH_FAULT, OUTAGE_INTERVALS])

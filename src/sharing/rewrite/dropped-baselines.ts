@@ -1,6 +1,6 @@
 import type { Row } from '../../dataset/schema.js';
 import { withDataset } from '../../open/dataset.js';
-import { type Mean, performanceMeans } from '../../results/performance/summaries.js';
+import { type ConfigurationSummary, measuredSummaries } from '../../results/performance/summaries.js';
 import { allRuns } from '../../results/runs/run.js';
 import { chooseRuns, type SubsetOptions } from './subset.js';
 
@@ -11,7 +11,7 @@ export async function droppedBaselinesWarning(source: string, options: SubsetOpt
     const runs = await allRuns(data);
     const keptIds = new Set(chooseRuns(runs, options).map(({ run_id }) => run_id));
     const neededIds = new Set(
-      (await performanceMeans(data)).flatMap((mean) => droppedBaselineIds(mean, keptIds)),
+      (await measuredSummaries(data)).flatMap((mean) => droppedBaselineIds(mean, keptIds)),
     );
     return runs.filter(({ run_id }) => neededIds.has(run_id));
   });
@@ -25,7 +25,10 @@ export async function droppedBaselinesWarning(source: string, options: SubsetOpt
 }
 
 /** Prefers the baseline's runs in the blocks that were kept, because ratios are paired by block. */
-function droppedBaselineIds({ rows, baseline }: Mean, keptIds: ReadonlySet<string>): string[] {
+function droppedBaselineIds(
+  { rows, baseline }: ConfigurationSummary,
+  keptIds: ReadonlySet<string>,
+): string[] {
   const isKept = ({ run_id }: { run_id: string }) => keptIds.has(run_id);
   const keptBlocks = new Set(rows.filter(isKept).map(({ block_id }) => block_id));
   if (!baseline || keptBlocks.size === 0 || baseline.rows.some(isKept)) return [];

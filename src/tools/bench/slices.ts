@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { readCampaign } from '../../../collect/campaign/campaign.js';
 import { systemOf } from '../../../collect/model/system.js';
 import {
+  configurationsOf,
   designOf,
   HEALTHY,
-  type Setting,
   type Study,
-  settingsOf,
+  type StudyConfiguration,
   withoutFault,
 } from '../../../collect/study/configurations.js';
 import { groupBy } from '../../common/group.js';
@@ -17,7 +17,7 @@ import { withDataset } from '../../open/dataset.js';
 import { holm } from '../../results/core/holm.js';
 import { type Estimate, meanOf } from '../../results/core/interval.js';
 import { pairedRatio, pValue, quotient, type RatioEstimate } from '../../results/performance/ratio.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
@@ -29,7 +29,7 @@ const WHOLE_RUN_S = 30;
 
 /** Compares a setting with itself, on one cluster and on two, and prints how many of the intervals include 1. */
 export async function compareWithItself(folder: string, trials = 4): Promise<void> {
-  const copy = (name: string, cluster: string): Setting => ({
+  const copy = (name: string, cluster: string): StudyConfiguration => ({
     ...withoutFault(FAULT_WORKERS),
     name,
     scenario: name,
@@ -48,8 +48,9 @@ export async function compareWithItself(folder: string, trials = 4): Promise<voi
     ),
   );
   const byScenario = groupBy(rows, ({ scenario }) => scenario);
-  const ratesOf = ({ scenario }: Setting) => (byScenario.get(scenario) ?? []).map(({ rate }) => rate);
-  const meansOf = (all: readonly Setting[]) =>
+  const ratesOf = ({ scenario }: StudyConfiguration) =>
+    (byScenario.get(scenario) ?? []).map(({ rate }) => rate);
+  const meansOf = (all: readonly StudyConfiguration[]) =>
     Array.from({ length: trials }, (_, i) => meanOf(all.map((one) => ratesOf(one)[i] ?? Number.NaN)));
   const groups = groupBy(pairs, ({ own }) => (own.cluster === HEALTHY ? 'one cluster' : 'two clusters'));
   const table = [...groups].map(([on, same]) => {
@@ -69,9 +70,10 @@ export async function compareWithItself(folder: string, trials = 4): Promise<voi
 /** Measures each fault in whole runs of 30 s, with the limits of a campaign of `reproduce`, and returns the dataset. */
 export async function measureWholeRuns(folder: string, campaign: string, trials = 3): Promise<string> {
   const usual = (await readCampaign(campaign)).study?.usual;
-  const settings = settingsOf(systemOf({ release: DEFAULT_RELEASE }), { without: [], unbroken: [] }).filter(
-    ({ workers }) => workers === FAULT_WORKERS,
-  );
+  const settings = configurationsOf(systemOf({ release: DEFAULT_RELEASE }), {
+    without: [],
+    unbroken: [],
+  }).filter(({ workers }) => workers === FAULT_WORKERS);
   return measureStudy(folder, 'whole', {
     trials,
     seconds: { read: WHOLE_RUN_S, write: WHOLE_RUN_S },
@@ -95,7 +97,7 @@ export async function printBesideWholeRuns(study: string, wholeRuns: string): Pr
 }
 
 async function ratiosIn(dataset: string): Promise<Map<string, RatioEstimate | null>> {
-  const means = await withDataset(dataset, performanceMeans);
+  const means = await withDataset(dataset, measuredSummaries);
   const nameOf = ({ fault, target_role, severity, severity_share, kind }: (typeof means)[number]) =>
     [fault, target_role, severity_share ?? severity, `${kind}s`].filter(Boolean).join(', ');
   return new Map(

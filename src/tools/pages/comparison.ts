@@ -12,7 +12,7 @@ import { sumOf } from '../../results/core/interval.js';
 import { type Impact, impacts, lostWrites } from '../../results/derived/impacts.js';
 import { type LivingLeader, livingLeaders } from '../../results/derived/living-leaders.js';
 import { DATABASES, databaseLabel, type OfDatabase } from '../../vocabulary/databases.js';
-import { faultWords } from '../../vocabulary/fault-labels.js';
+import { formatFault } from '../../vocabulary/fault-labels.js';
 import type { Comparison } from './comparison-cells.js';
 
 const OF_RESTARTS = '‡';
@@ -61,7 +61,7 @@ function withMarks(text: string, ...marks: (string | false)[]): string {
 function restartsTable({ onAllNodes, returns }: Comparison): string {
   const cuts = onAllNodes.filter(({ fault }) => fault === 'power-cut');
   const disruption = (one: Cell) => ({
-    [faultWords(one.fault)]: withMarks(outageCell(one), one.isFlagged && FLAGGED),
+    [formatFault(one.fault)]: withMarks(outageCell(one), one.isFlagged && FLAGGED),
   });
   const rows = cuts.map((cut) => ({
     system: databaseLabel(cut),
@@ -77,7 +77,7 @@ function lossesTable({ matrix, onAllNodes, datasetOf }: Comparison): string {
   const labelled = onAllNodes.map((one) => ({
     ...one,
     system: databaseLabel(one),
-    heading: faultWords(one.fault),
+    heading: formatFault(one.fault),
   }));
   const losing = [...cellsOf(matrix), ...labelled].filter((one) => lostWrites(one) > 0);
   return markdownTable(

@@ -1,5 +1,5 @@
-import type { Machine } from '../../../collect/observe/resources.js';
+import type { Resources } from '../../../collect/observe/resources.js';
 
-export function fakeMachine({ memoryBytes = 16e9, diskBytes = 100e9 } = {}): Machine {
+export function fakeMachine({ memoryBytes = 16e9, diskBytes = 100e9 } = {}): Resources {
   return { cpus: 2, freeMemoryBytes: () => memoryBytes, freeDiskBytes: async () => diskBytes };
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Dataset } from '../../dataset/open.js';
 import { figuresOf } from '../../figures/index.js';
 import { captionsOf, type FigureOptions, type Queryable } from '../../figures/parts/figure.js';
-import { commaList } from '../../format/phrases.js';
+import { joinWithCommas } from '../../format/phrases.js';
 import { openDataset } from '../../open/dataset.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { severityWords } from '../../vocabulary/faults.js';
@@ -74,7 +74,7 @@ export async function assertMarksAreMeans(
       );
       const truthOf = (label: string) =>
         candidates.find((mean) =>
-          commaList(mean.fault_label, severityWords(mean)).endsWith(label.replace(' (whole host)', '')),
+          joinWithCommas(mean.fault_label, severityWords(mean)).endsWith(label.replace(' (whole host)', '')),
         )?.[column] ?? Number.NaN;
       const unit = title.startsWith('Relative') ? truthOf('No fault') / 100 : 1;
       for (const { label, value, text } of rows) {

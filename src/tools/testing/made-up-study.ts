@@ -1,16 +1,16 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeCaptures } from '../../../collect/study/capture.js';
-import type { Kind, Setting } from '../../../collect/study/configurations.js';
-import type { Outcome } from '../../../collect/study/measure-clusters.js';
+import type { OperationType, StudyConfiguration } from '../../../collect/study/configurations.js';
+import type { MeasuredRun } from '../../../collect/study/measure-clusters.js';
 import { packagePath } from '../../common/paths.js';
 import { CONTROL_FAULT, FAULTS, NO_FAULT } from '../../vocabulary/faults.js';
 
 export interface MadeUpSetting {
-  readonly setting: Setting;
+  readonly setting: StudyConfiguration;
   readonly severity?: number;
   /** How long a request takes that begins so many ms into a slice of that round. Null: it gets no answer within a second. */
-  latencyMs(kind: Kind, atMs: number, round: number, worker: number): number | null;
+  latencyMs(kind: OperationType, atMs: number, round: number, worker: number): number | null;
   readonly loadCores?: number;
   /** A worker waits so long between an answer and its next request. */
   readonly idleMs?: number;
@@ -18,12 +18,12 @@ export interface MadeUpSetting {
   readonly queuedMs?: number;
   readonly sliceMs?: number;
   /** Default: reads and writes in one run. */
-  readonly only?: Kind;
+  readonly only?: OperationType;
   /** In place of slices of one type, every fourth request of a worker is a write. */
   readonly isMixed?: boolean;
   readonly replacesLeader?: boolean;
   readonly lacksEvidence?: boolean;
-  readonly failure?: Outcome['failure'];
+  readonly failure?: MeasuredRun['failure'];
 }
 
 const SLICE_MS = 100;
@@ -45,7 +45,7 @@ export async function writeStudyTrial(
   for (const name of ['results', 'logs']) mkdirSync(join(source, name), { recursive: true });
   const lines = [HEADER];
   const [leader, follower] = ['raft1', 'raft3'].map((name) => ({ name, address: { host: name, port: 1 } }));
-  const turns = all.map((): Outcome['turns'][number][] => []);
+  const turns = all.map((): MeasuredRun['turns'][number][] => []);
   let nowMs = 0;
   for (const kind of ['read', 'write'] as const)
     for (let round = 1; round <= ROUNDS; round++)
@@ -94,7 +94,7 @@ export async function writeStudyTrial(
     `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
   );
   const outcomes = all.map(
-    ({ setting, severity = null, lacksEvidence, failure, replacesLeader }, i): Outcome => {
+    ({ setting, severity = null, lacksEvidence, failure, replacesLeader }, i): MeasuredRun => {
       const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
       const evidence =
         target && !lacksEvidence

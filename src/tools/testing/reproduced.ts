@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXAMPLE } from '../../dataset/places.js';
-import { hasShares } from '../../format/tables/performance.js';
+import { hasRatios } from '../../format/tables/performance.js';
 import { withDataset } from '../../open/dataset.js';
 import { repeats2022 } from '../../results/core/run-filters.js';
 import { published } from '../../results/derived/published.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { isLimit } from '../../vocabulary/faults.js';
 
 /** Ratios may be this many times larger or smaller than in the example, because machines differ. */
@@ -27,9 +27,9 @@ export async function reproductionProblems(dataset: string, pictures: string): P
 
 /** For each fault, returns the share of reads. The example has other limits than a study, so those are left out. */
 async function throughputRatiosOf(dataset: string): Promise<Map<string, number>> {
-  const means = await withDataset(dataset, performanceMeans);
+  const means = await withDataset(dataset, measuredSummaries);
   const compared = means.filter(
-    (one) => one.kind === 'read' && hasShares(one) && repeats2022(one) && !isLimit(one.fault),
+    (one) => one.kind === 'read' && hasRatios(one) && repeats2022(one) && !isLimit(one.fault),
   );
   return new Map(
     compared.map(({ scenario, severity, kind, ratios }) => [

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { campaignPaths } from '../../../collect/campaign/campaign.js';
 import { runCampaign } from '../../../collect/campaign/run-campaign.js';
 import type { Runtime } from '../../../collect/model/runtime.js';
-import { localMachine } from '../../../collect/observe/resources.js';
+import { localResources } from '../../../collect/observe/resources.js';
 import { planCampaign } from '../../../collect/planning/plan.js';
 import { parseScenario } from '../../../collect/reading/read-scenario.js';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
@@ -49,9 +49,13 @@ export async function runScenarios(
   });
   const campaign = { name: 'once', seed: 1, created_at: '', runtime: runtime.name, runs: plans.flat() };
   const { signal } = new AbortController();
-  await runCampaign(campaign, out, { runtime, machine: localMachine, retries: 2, progress, signal }).finally(
-    () => runtime.close?.(),
-  );
+  await runCampaign(campaign, out, {
+    runtime,
+    machine: localResources,
+    retries: 2,
+    progress,
+    signal,
+  }).finally(() => runtime.close?.());
   await ingest({ paths: [captures], out: data, partial: true });
   await rm(captures, { recursive: true });
   return withDataset(data, (dataset) =>

@@ -141,7 +141,7 @@ export class ScriptedCluster implements Cluster {
     return this.script.joins && running && this.clock.elapsedMs() - startedAt >= JOIN_MS;
   }
 
-  /** Returns the CPU time of a host with two cores. Other programs use `otherCpuShare` of the total. */
+  /** Returns the CPU time of a host with two cores. Other programs use `otherCpuFractionBetween` of the total. */
   hostCpuTime(otherCpuShare: number) {
     const totalNs = 2 * this.clock.elapsedMs() * 1e6;
     const clusterNs = [...this.nodes, ...this.hogs].reduce((sum, one) => sum + one.totalCpuNs(), 0);

@@ -150,7 +150,7 @@ test('with these, everything compiles, and each is found', async () => {
     import { loadScenario } from './dist/collect/reading/read-scenario.js';
     import { planCampaign } from './dist/collect/planning/plan.js';
     import { figures } from './dist/src/figures/index.js';
-    import { faultVariantWords } from './dist/src/format/phrases.js';
+    import { formatFaultVariant } from './dist/src/format/phrases.js';
     import { RUNTIME_KINDS } from './dist/collect/runtimes/index.js';
     import { hostFacts } from './dist/collect/campaign/host-facts.js';
     import { openSynthetic } from './dist/src/tools/testing/synthetic-dataset.js';
@@ -169,7 +169,7 @@ test('with these, everything compiles, and each is found', async () => {
     reference.close();
     console.log(JSON.stringify({
       runs: runs.map(({ run_id }) => run_id).sort(), rows: rows[0], hosts, facts: hostFacts().hostname,
-      label: faultVariantWords({ fault: 'hiccup', lifted: true }), own, runtime: RUNTIME_KINDS.nowhere.releases(),
+      label: formatFaultVariant({ fault: 'hiccup', lifted: true }), own, runtime: RUNTIME_KINDS.nowhere.releases(),
     }));`;
   writeFileSync(join(copy, 'look.mjs'), script);
   const { stdout } = await execa(process.execPath, [join(copy, 'look.mjs')]);

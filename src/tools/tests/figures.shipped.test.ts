@@ -4,7 +4,7 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { figures as all, figuresOf } from '../../figures/index.js';
 import { chooseFigures } from '../../figures/output/figures.js';
-import { FORMER_NAMES } from '../../figures/parts/aliases.js';
+import { ALIASES } from '../../figures/parts/aliases.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { refuseUnknownFields } from '../../figures/render/fields.js';
 import { renderAtWidth, renderSpec } from '../../figures/render/render.js';
@@ -37,7 +37,7 @@ test('the committed figures match the data (fix with: npm run figures)', async (
 
 test('the committed figures have readable numbers', async () => {
   const specs = readdirSync(packagePath('figures')).filter(
-    (file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in FORMER_NAMES),
+    (file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in ALIASES),
   );
   for (const file of specs) {
     const { svg } = await textLayoutOf(JSON.parse(readFileSync(packagePath('figures', file), 'utf8')));

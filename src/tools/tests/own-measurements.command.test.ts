@@ -9,7 +9,7 @@ import type { Dataset } from '../../dataset/open.js';
 import { figures } from '../../figures/index.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { judgeLimits } from '../../format/limits.js';
-import { answersOfRuns } from '../../format/run-results.js';
+import { formatRunResults } from '../../format/run-results.js';
 import { type IngestOptions, ingest } from '../../ingest/ingest.js';
 import { openDataset, withDataset } from '../../open/dataset.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
@@ -111,7 +111,7 @@ test('the sample of the manual is what a file with failed writes gives, and summ
   const file = write(folder, 'requests.csv', `due_s,latency_ms,kind,outcome,error\n${rows.join('')}`);
   const out = join(folder, 'mine');
   await ingest({ paths: [file], out, fault: 'crash', injectAt: 10 });
-  const answers = await withDataset(out, answersOfRuns);
+  const answers = await withDataset(out, formatRunResults);
   assert.match(answers, /:\n {2}Writes down for 10 s\./);
   assert.ok(readFileSync(packagePath('docs/measurements.md'), 'utf8').includes(answers), answers);
   const summaryAs = async (format: string) =>
@@ -147,7 +147,7 @@ test('a log that stops is an outage that did not end, and a light load is none',
     { run_id: 'stops', downtime_s: 14.5, recovered: false },
   ]);
   assert.match(
-    await answersOfRuns(data),
+    await formatRunResults(data),
     /Not recovered: down for ≥ 14 s\.\n.*\n *Downtime ≥ 14 s, longest time without a response ≥ 14 s/,
   );
   assertTells(

@@ -5,7 +5,7 @@ import { withFault, withoutFault } from '../../../collect/study/configurations.j
 import { performanceText } from '../../format/tables/performance-text.js';
 import { ingest } from '../../ingest/ingest.js';
 import { openDataset } from '../../open/dataset.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { summarise } from '../../workflows/reproduce/summary.js';
 import { cellTextsIn } from '../testing/drawn-marks.js';
@@ -67,7 +67,7 @@ test.for([
       { policy },
       database,
     );
-    const flagged = (await performanceMeans(data)).filter(({ notes }) => notes.includes(NOTES.queued));
+    const flagged = (await measuredSummaries(data)).filter(({ notes }) => notes.includes(NOTES.queued));
     assert.deepEqual(
       flagged.map(({ kind }) => kind),
       expected,

@@ -11,7 +11,7 @@ import { captionsOf, type Figure } from '../../figures/parts/figure.js';
 import { failoverTables } from '../../format/failover/table.js';
 import { judgeLimits } from '../../format/limits.js';
 import { cellsOf, downtimeMatrix } from '../../format/matrix/matrix.js';
-import { answersOfRuns } from '../../format/run-results.js';
+import { formatRunResults } from '../../format/run-results.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { markdownTable } from '../../format/tables/markdown.js';
 import { verdictSummary } from '../../format/verdict-summary.js';
@@ -62,7 +62,7 @@ async function outputsOf(run: string): Promise<Record<string, string>> {
   const matrix = await downtimeMatrix(data);
   const [view] = await runViews(data, [run], 100);
   return {
-    'the answers of runs': await answersOfRuns(data),
+    'the answers of runs': await formatRunResults(data),
     'the table of failover': await failoverTables(data),
     'the limits': (await judgeLimits(data, { maxDisruptionS: 1, maxLost: 0 }, run)).text,
     'every-request': await figureTexts(everyRequest, run),
@@ -125,7 +125,7 @@ test('every output prints lost writes that a file of requests cannot show as not
   writeFileSync(file, `due_s,latency_ms,outcome\n${lines.join('')}`);
   await ingest({ paths: [file], out, fault: 'crash', injectAt: 5, scenario: 'killed' });
   await withDataset(out, async (own) => {
-    assert.match(await answersOfRuns(own), /Not measured: .*lost writes/);
+    assert.match(await formatRunResults(own), /Not measured: .*lost writes/);
     assert.match((await judgeLimits(own, { maxLost: 0 })).text, /inconclusive, because .*no keys/);
     assert.match(await failoverTables(own), /lost writes\ncrash .* not measured$/m);
     assert.match(await markdownOf(own), /lost writes \|\n.*\n.*\| not measured \|$/);

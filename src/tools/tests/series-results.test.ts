@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import type { Dataset } from '../../dataset/open.js';
 import { judgeLimits } from '../../format/limits.js';
-import { answersOfRuns } from '../../format/run-results.js';
+import { formatRunResults } from '../../format/run-results.js';
 import { performanceText } from '../../format/tables/performance-text.js';
 import { ingest } from '../../ingest/ingest.js';
 import type { RunOptions } from '../../ingest/stated-run.js';
@@ -53,14 +53,14 @@ test('a series is one trial, measured while its fault lasted, and has no request
 
 test('a fault can be stated as a date and time', async (context) => {
   const times = { injectAt: '2027-01-15T08:00:20Z', liftAt: START_S + 40 };
-  const text = await answersOfRuns(await importMinute(context, zeroBetween(20, 26), times));
+  const text = await formatRunResults(await importMinute(context, zeroBetween(20, 26), times));
   assert.match(text, /1,000\/s before the fault, 700\/s during it, 1,000\/s after it/);
   assert.match(text, /at zero throughput: 6 s \(in steps of 1 s\), from 20 s/);
 });
 
 test('missing rows are reported, and are not zero', async (context) => {
   const data = await importMinute(context, (second) => zeroBetween(20, 26)(second) || undefined);
-  assert.match(await answersOfRuns(data), /1,000\/s during it.*Rows are missing for 6 s/s);
+  assert.match(await formatRunResults(data), /1,000\/s during it.*Rows are missing for 6 s/s);
   assert.deepEqual(await data.query('SELECT longest_gap_s FROM impact'), [{ longest_gap_s: null }]);
   assert.deepEqual(await data.query('SELECT seconds, note FROM performance'), [
     { seconds: 34, note: 'the mean leaves out missing rows of the time series' },
@@ -71,12 +71,12 @@ test('zeros do not join across a missing row, and give a lower bound', async (co
   const data = await importMinute(context, (second) =>
     second === 24 ? undefined : zeroBetween(20, 28)(second),
   );
-  assert.match(await answersOfRuns(data), /at zero throughput: ≥ 4 s/);
+  assert.match(await formatRunResults(data), /at zero throughput: ≥ 4 s/);
 });
 
 test('a series that ends at zero gives a lower bound', async (context) => {
   const data = await importMinute(context, zeroBetween(50, 60));
-  assert.match(await answersOfRuns(data), /≥ 10 s .* the series ends at zero/);
+  assert.match(await formatRunResults(data), /≥ 10 s .* the series ends at zero/);
   assert.deepEqual(await data.query('SELECT recovered FROM impact'), [{ recovered: false }]);
 });
 
@@ -91,7 +91,7 @@ test('the time before and between two faults is not counted for them', async (co
 
 test('a fault within one interval has no throughput of its own', async (context) => {
   const data = await importMinute(context, () => 1000, { injectAt: 20.3, liftAt: 20.7 });
-  assert.match(await answersOfRuns(data), /not measured during it/);
+  assert.match(await formatRunResults(data), /not measured during it/);
   assert.deepEqual(await data.query('SELECT throughput_per_s FROM performance'), [
     { throughput_per_s: null },
   ]);

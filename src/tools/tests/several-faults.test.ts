@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { judgeLimits } from '../../format/limits.js';
-import { answersOfRuns } from '../../format/run-results.js';
+import { formatRunResults } from '../../format/run-results.js';
 import { statedTimes } from '../../ingest/stated-time.js';
 import { withDataset } from '../../open/dataset.js';
 import type { Queryable } from '../../results/core/query.js';
@@ -23,7 +23,7 @@ test('each of several faults gets its own answer, and the limit to itself', asyn
   );
   await withDataset(folder, async (data) => {
     assert.match(
-      await answersOfRuns(data),
+      await formatRunResults(data),
       /Fault 1, at 10 s: down for 3\.0 s\.\n {2}Fault 2, at 40 s: down for 5\.0 s\.\n {2}In all: down for 8\.0 s/,
     );
     const events = await data.query(
@@ -76,7 +76,10 @@ test('two outages count together if service was not yet back for long at the sec
 
 test('each fault is held against its own lift', async (context) => {
   const stated = { fault: 'pause', injectAt: '10,40', liftAt: '25,45' };
-  const text = await withDataset(await ingestLogs(context, { 'a.csv': logFrom(0) }, stated), answersOfRuns);
+  const text = await withDataset(
+    await ingestLogs(context, { 'a.csv': logFrom(0) }, stated),
+    formatRunResults,
+  );
   assert.doesNotMatch(text, /Fault 1.*lifted/);
   assert.match(text, /Fault 2.*lifted/);
 });

@@ -5,7 +5,7 @@ import { test } from 'vitest';
 import { withFault, withoutFault } from '../../../collect/study/configurations.js';
 import { ingest } from '../../ingest/ingest.js';
 import { openDataset } from '../../open/dataset.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { summarise } from '../../workflows/reproduce/summary.js';
 import { afterFile } from '../testing/after-file.js';
@@ -43,7 +43,7 @@ async function open(columnsOfSystems: readonly ({ memoryMB: number } & Record<st
 }
 
 const data = await open([{ memoryMB: 24 }]);
-const means = await performanceMeans(data);
+const means = await measuredSummaries(data);
 const meanOf = (fault: string, kind = 'read', workers = 9) =>
   means.find((one) => one.fault === fault && one.kind === kind && one.workers === workers)!;
 const assertNear = (actual: number, expected: number) =>
@@ -84,7 +84,7 @@ test.for([
   await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
   const slow = await openDataset(join(folder, 'data'));
   context.onTestFinished(() => slow.close());
-  const [writes] = await performanceMeans(slow);
+  const [writes] = await measuredSummaries(slow);
   assertNear(writes?.means.throughput_per_s?.value ?? 0, 1000 / serviceMs);
   assert.deepEqual(writes?.notes, [NOTES.longRequests, NOTES.fewRequests]);
 });

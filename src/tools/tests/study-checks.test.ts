@@ -4,7 +4,7 @@ import { test } from 'vitest';
 import { control, withFault, withoutFault } from '../../../collect/study/configurations.js';
 import { ingest } from '../../ingest/ingest.js';
 import { openDataset, withDataset } from '../../open/dataset.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { afterFile } from '../testing/after-file.js';
 import { cellTextsIn } from '../testing/drawn-marks.js';
@@ -28,7 +28,7 @@ for (const trial of [1, 2, 3]) {
 await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
 const data = await openDataset(join(folder, 'data'));
 afterFile.onTestFinished(() => data.close());
-const means = await performanceMeans(data);
+const means = await measuredSummaries(data);
 const flagged = (note: string) =>
   means
     .filter(({ notes }) => notes.includes(note))
@@ -89,7 +89,7 @@ test('a fault that only shows under writes keeps its confirmed writes', async (c
   );
   await writeStudyTrial(own, runs, { trial: 1 });
   await ingest({ paths: [join(own, 'captures')], out: join(own, 'data') });
-  const kept = await withDataset(join(own, 'data'), performanceMeans);
+  const kept = await withDataset(join(own, 'data'), measuredSummaries);
   assert.deepEqual(
     kept.map(({ fault, kind, fault_confirmed }) => `${fault} ${kind} ${fault_confirmed}`).sort(),
     ['cpu-limit read false', 'cpu-limit write true', 'disk-slow write true'],

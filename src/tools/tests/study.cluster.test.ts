@@ -7,11 +7,11 @@ import { CAMPAIGN_LABEL, listContainers } from '../../../collect/docker/containe
 import { buildImage } from '../../../collect/image/build.js';
 import { cpusByCore } from '../../../collect/observe/cores.js';
 import { allowedCpus } from '../../../collect/observe/process.js';
-import { type Setting, withFault, withoutFault } from '../../../collect/study/configurations.js';
+import { type StudyConfiguration, withFault, withoutFault } from '../../../collect/study/configurations.js';
 import type { StudyFault } from '../../../collect/study/fault-table.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
-import { performanceMeans } from '../../results/performance/summaries.js';
+import { measuredSummaries } from '../../results/performance/summaries.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
 import { reproduce } from '../../workflows/reproduce/reproduce.js';
@@ -22,7 +22,7 @@ async function measure(
   context: TestContext,
   system: object,
   faults: readonly StudyFault[],
-  turns: Setting['turns'],
+  turns: StudyConfiguration['turns'],
 ) {
   const folder = temporaryFolder(context);
   const folders = { campaign: join(folder, 'captures'), dataset: join(folder, 'data') };
@@ -45,7 +45,7 @@ async function measure(
     seed: 1,
   };
   await measureOnce({ ...plan, ...system, study }, folders);
-  return (await withDataset(folders.dataset, performanceMeans)).filter(
+  return (await withDataset(folders.dataset, measuredSummaries)).filter(
     ({ workload }) => workload === 'slices',
   );
 }

@@ -9,7 +9,7 @@ import { formatSystemFailures } from '../../format/failed-runs.js';
 import { configurationLabel } from '../../format/labels.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import type { Mean } from '../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { compareEffects, type Effect } from './effects.js';
 import type { FailureJudgement } from './failures.js';
@@ -144,11 +144,11 @@ function formatUnmatched({ sides, conditions, judgements, failures }: Findings):
 }
 
 /** Lists the configurations of a side that are in no row of the comparison. */
-function unmatchedText({ name, runs }: Side, compared: ReadonlySet<Mean>): string {
+function unmatchedText({ name, runs }: Side, compared: ReadonlySet<ConfigurationSummary>): string {
   const unmatched = new Set(
     runs.map(({ configuration }) => configuration).filter((mean) => !compared.has(mean)),
   );
-  const describeKind = (mean: Mean) =>
+  const describeKind = (mean: ConfigurationSummary) =>
     [`${mean.kind}s`, formatSystemFailures(mean)].filter(Boolean).join(': ');
   const lines = [...groupBy([...unmatched], configurationLabel)].map(([setting, means]) =>
     paragraph(`  ${setting} (${means.map(describeKind).join(', ')})`),
@@ -161,7 +161,10 @@ async function drawComparison(findings: Findings, out: string): Promise<FigureOu
   const sides = loadedSides.map(({ name, faults, curves, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
-    const isCompared = ({ trials, excluded = [] }: Configuration & Partial<Pick<Mean, 'excluded'>>) =>
+    const isCompared = ({
+      trials,
+      excluded = [],
+    }: Configuration & Partial<Pick<ConfigurationSummary, 'excluded'>>) =>
       [...trials, ...excluded.map(({ run }) => run)].some(({ run_id }) => runs.has(run_id));
     return {
       name,

@@ -4,9 +4,9 @@ import type { Anatomy } from '../../figures/outage-anatomy.js';
 import type { Faults, Remark } from '../../figures/parts/faults/choice.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import type { LoadPlot } from '../../figures/parts/load/plot.js';
-import { commaList } from '../../format/phrases.js';
+import { joinWithCommas } from '../../format/phrases.js';
 import type { LeaderOutage } from '../../results/derived/impacts.js';
-import type { Mean } from '../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 
@@ -14,7 +14,7 @@ export interface FigureData {
   name: string;
   faults: Faults;
   /** Without a fault. */
-  curves: readonly Mean[][];
+  curves: readonly ConfigurationSummary[][];
   losses: readonly LeaderOutage[];
 }
 
@@ -41,7 +41,10 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
 }
 
 function withSideName({ name, faults, curves, losses }: FigureData) {
-  const rename = <T extends Mean | Remark>(item: T): T => ({ ...item, origin: commaList(name, item.origin) });
+  const rename = <T extends ConfigurationSummary | Remark>(item: T): T => ({
+    ...item,
+    origin: joinWithCommas(name, item.origin),
+  });
   const baselines = new Map(faults.means.map(({ baseline }) => [baseline, baseline && rename(baseline)]));
   const hasOneRelease = new Set(losses.map(releaseOf)).size === 1;
   return {

@@ -5,10 +5,10 @@ import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.j
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import {
+  type ComparedMetric,
   type JudgedRatio,
   type Judgement,
   MEASURES,
-  type Measure,
   type Question,
   SPEED_MEASURES,
   type Verdict,
@@ -88,9 +88,10 @@ export function failureSection(failures: readonly FailureJudgement[]): string[] 
   return [TABLE_FORMATS.table.table({ name: 'failures', caption, rows, notes: [] })];
 }
 
-const ratioIn = ({ ratios }: Judgement, name: Measure) => ratios.find(({ measure }) => measure === name);
+const ratioIn = ({ ratios }: Judgement, name: ComparedMetric) =>
+  ratios.find(({ measure }) => measure === name);
 const measuredIn = (rows: Rows) => SPEED_MEASURES.filter((name) => rows.some((row) => ratioIn(row, name)));
-const headingOf = (name: Measure) => `${MEASURES[name].column}${name === 'served' ? '' : ' latency'}`;
+const headingOf = (name: ComparedMetric) => `${MEASURES[name].column}${name === 'served' ? '' : ' latency'}`;
 
 function speedTable(rows: Rows): Record<string, string>[] {
   const shown = measuredIn(rows).slice(0, 2);

@@ -29,16 +29,19 @@ export const MEASURES = {
   back_s: { column: 'recovery', worseIf: 'more', floor: 1 },
 } as const;
 
-export type Measure = keyof typeof MEASURES;
-export const SPEED_MEASURES: readonly Measure[] = ['served', 'mean_ms', 'median_ms', 'p99_ms'];
-const OUTAGE_MEASURES = (Object.keys(MEASURES) as Measure[]).filter((name) => !SPEED_MEASURES.includes(name));
+export type ComparedMetric = keyof typeof MEASURES;
+export const SPEED_MEASURES: readonly ComparedMetric[] = ['served', 'mean_ms', 'median_ms', 'p99_ms'];
+const OUTAGE_MEASURES = (Object.keys(MEASURES) as ComparedMetric[]).filter(
+  (name) => !SPEED_MEASURES.includes(name),
+);
 
 /** `speed`: is B slower? `cost`: does a fault slow B down more, relative to its own baseline? `outage`: is it down for longer? */
 const QUESTIONS = { speed: SPEED_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_MEASURES };
 export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
-export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block' | 'failure' | 'step_s'> {
+export interface Point
+  extends Pick<MeasuredValues, ComparedMetric | 'kind' | 'block' | 'failure' | 'step_s'> {
   side: 'A' | 'B';
   censored?: MeasuredValues['censored'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
@@ -51,7 +54,7 @@ export type Verdict = 'worse' | 'better' | 'the same' | 'undecided';
 
 /** The ratio B / A of a measure, and the values of A and of B: their means, or for `cost` their ratios to the baseline. */
 export interface JudgedRatio extends RatioEstimate {
-  measure: Measure;
+  measure: ComparedMetric;
   /** Null if there is no test. */
   p: number | null;
   /** Whether `p` is of the test that limits the weight of stalled and crashed trials. The interval may then contain 1. */
@@ -118,7 +121,7 @@ function failsMoreInB(points: readonly Point[]): boolean {
 /** Tests the direction that `ratio` has, with stalled and crashed trials counted as the slowest. With `baselines`, trials are relative to these. */
 function pValueWithStalls(
   points: readonly Point[],
-  measure: Measure,
+  measure: ComparedMetric,
   ratio: number,
   baselines?: Record<Point['side'], BlockValue[]>,
 ): number | null {
@@ -139,7 +142,7 @@ function pValueWithStalls(
 }
 
 /** A time series does not resolve a gap that is shorter than its step. */
-function coarsestStepS(points: readonly Point[], measure: Measure): number {
+function coarsestStepS(points: readonly Point[], measure: ComparedMetric): number {
   return measure === 'longest_gap_s' ? Math.max(...points.map(({ step_s }) => step_s ?? 0)) : 0;
 }
 
@@ -147,7 +150,7 @@ function coarsestStepS(points: readonly Point[], measure: Measure): number {
 function compareSides(
   points: readonly Point[],
   question: Question,
-  measure: Measure,
+  measure: ComparedMetric,
 ): Omit<JudgedRatio, 'verdict'> | undefined {
   const stepS = coarsestStepS(points, measure);
   const valuesOf = (side: Point['side'], isBaseline = false): BlockValue[] =>

@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import { faultAndRoleLabel, faultLabels } from '../../format/labels.js';
-import { commaList, faultLabel, faultVariantWords, levelWords } from '../../format/phrases.js';
+import { faultLabel, formatFaultVariant, formatLevel, joinWithCommas } from '../../format/phrases.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { namedRole } from '../../results/performance/names.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
@@ -8,7 +8,7 @@ import type { CommonCondition } from './sides.js';
 
 /** Programs look up the rows of comparison.csv by these names. */
 export const storedFaultName = (configuration: Configuration): string =>
-  commaList(faultVariantWords(configuration), namedRole(configuration), levelWords(configuration));
+  joinWithCommas(formatFaultVariant(configuration), namedRole(configuration), formatLevel(configuration));
 
 /** Returns a function that labels a row with its fault, and with the load, settings and sources in which it differs from the others. */
 export function labeller(
@@ -22,10 +22,10 @@ export function labeller(
   for (const group of loads.values()) {
     const labelOf = faultLabels(group.map(withoutSource), nameOf);
     for (const [label, tied] of groupBy(group, (condition) =>
-      commaList(labelOf(withoutSource(condition)), condition.sources),
+      joinWithCommas(labelOf(withoutSource(condition)), condition.sources),
     ))
       for (const { points, configuration } of tied)
-        labels.set(points[0]?.condition, commaList(label, tied.length > 1 && configuration.variant));
+        labels.set(points[0]?.condition, joinWithCommas(label, tied.length > 1 && configuration.variant));
   }
   return <Row extends { condition: string | null }>(row: Row): Row => ({
     ...row,

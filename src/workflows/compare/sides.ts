@@ -1,10 +1,10 @@
 import { unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
-import { commaList } from '../../format/phrases.js';
+import { joinWithCommas } from '../../format/phrases.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
-import type { Mean } from '../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import type { Point } from './judge.js';
 
@@ -34,7 +34,7 @@ export function ofDataset(name: string, allRuns: readonly MeasuredValues[]): Sid
 
 /** A combination of fault, load and settings that both sides have measured. */
 export interface CommonCondition {
-  configuration: Mean;
+  configuration: ConfigurationSummary;
   /** Which sources are compared, if a side has several. */
   sources: string;
   /** The runs of both sides and of their baselines. */
@@ -83,10 +83,10 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
 }
 
 /** An imported run says little about its set-up, and its scenario may be a file name. It matches if what both sides state is equal. */
-function mayBeSame(a: Mean, b: Mean, needsSameRelease: boolean): boolean {
+function mayBeSame(a: ConfigurationSummary, b: ConfigurationSummary, needsSameRelease: boolean): boolean {
   if (a.source !== 'imported' && b.source !== 'imported') return false;
   if (needsSameRelease && releaseOf(a) !== releaseOf(b)) return false;
-  const stated = (mean: Mean): Record<string, unknown> => ({
+  const stated = (mean: ConfigurationSummary): Record<string, unknown> => ({
     ...JSON.parse(mean.client_settings ?? '{}'),
     workers: mean.workers,
   });
@@ -94,7 +94,7 @@ function mayBeSame(a: Mean, b: Mean, needsSameRelease: boolean): boolean {
   const agree = Object.entries(stated(a)).every(
     ([name, value]) => value == null || String(ofB[name] ?? value) === String(value),
   );
-  const faultOf = (mean: Mean) =>
+  const faultOf = (mean: ConfigurationSummary) =>
     [mean.fault, mean.target_role, mean.severity, mean.arrivals === 'open'].join();
   return agree && faultOf(a) === faultOf(b);
 }
@@ -104,7 +104,7 @@ function pairSources(allA: Runs, allB: Runs) {
   const bySource = (runs: Runs) => {
     const hasSystems = new Set(runs.map(({ configuration }) => releaseOf(configuration))).size > 1;
     return groupBy(runs, ({ configuration }) =>
-      commaList(hasSystems && releaseOf(configuration), configuration.origin),
+      joinWithCommas(hasSystems && releaseOf(configuration), configuration.origin),
     );
   };
   const [sourcesA, sourcesB] = [bySource(allA), bySource(allB)];

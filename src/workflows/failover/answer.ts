@@ -1,5 +1,5 @@
 import { CANNOT_TELL, doubtOfWrites, EVIDENCE } from '../../format/caveats.js';
-import { systemWords } from '../../format/failover/system.js';
+import { formatSystem } from '../../format/failover/system.js';
 import { failoverTables } from '../../format/failover/table.js';
 import { judgeLimits, type Limits, latenessNote } from '../../format/limits.js';
 import type { Queryable } from '../../results/core/query.js';
@@ -57,7 +57,7 @@ export async function answerOf(
         leftOut,
       ) +
       section('Not passed, because these runs lack evidence', untold) +
-      section('Not passed, because these systems have no usable run', unmeasured.map(systemWords)) +
+      section('Not passed, because these systems have no usable run', unmeasured.map(formatSystem)) +
       section(
         'Not passed, because these runs break a promise',
         invalid.map(({ run_id }) => run_id),

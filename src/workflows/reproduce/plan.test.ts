@@ -5,7 +5,7 @@ import { test } from 'vitest';
 import { faultsOfStudy } from '../../../collect/campaign/study-columns.js';
 import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
 import { systemOf } from '../../../collect/model/system.js';
-import { type Study, settingsOf } from '../../../collect/study/configurations.js';
+import { configurationsOf, type Study } from '../../../collect/study/configurations.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
 import { afterFile } from '../../tools/testing/after-file.js';
@@ -50,7 +50,7 @@ faults: [cpu-limit:0.5, network-delay: 10]
 test('our study file plans the runs of the shipped study', async () => {
   const campaign = await campaignOf();
   const client = JSON.stringify(faultsOfStudy(campaign)[0]?.client);
-  const planned = settingsOf(systemOf({ release: 'trixie' }), campaign.study).flatMap(
+  const planned = configurationsOf(systemOf({ release: 'trixie' }), campaign.study).flatMap(
     ({ name, workers, turns }) =>
       [turns.read && name, turns.write && `${name}-writes`]
         .filter(Boolean)

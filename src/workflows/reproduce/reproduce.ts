@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path';
 import { readCampaign } from '../../../collect/campaign/campaign.js';
 import { requireEnoughHosts } from '../../../collect/campaign/machines.js';
 import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
-import { localMachine } from '../../../collect/observe/resources.js';
+import { localResources } from '../../../collect/observe/resources.js';
 import { findCapacity } from '../../../collect/runtimes/capacity.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
@@ -95,7 +95,7 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
 /** Returns what `reproduce` would measure, as text. Starts and installs nothing. */
 export async function dryRun(args: readonly string[], options: PlanOptions): Promise<string> {
   const { draft, memoryBytes } = await checkPlan(args, options);
-  return describeCampaign(draft, memoryBytes ?? localMachine.freeMemoryBytes());
+  return describeCampaign(draft, memoryBytes ?? localResources.freeMemoryBytes());
 }
 
 /** @throws UserError for what a system, or its machines, do not allow */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { StackDescription } from '../../../collect/model/stack.js';
 import { systemOf } from '../../../collect/model/system.js';
-import { settingsOf } from '../../../collect/study/configurations.js';
+import { configurationsOf } from '../../../collect/study/configurations.js';
 import { resolveStudy, toStudy } from '../../../collect/study/resolve.js';
 import { runCli } from '../../tools/testing/run-cli.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
@@ -21,7 +21,10 @@ const systemsOf = (changes: object) => ({
   stacks: { mydb: { path: 'mydb.ts', description: { ...STACK, ...changes } } },
 });
 const faultsOf = (changes: object, without: readonly FaultKind[] = []) =>
-  settingsOf(systemOf({ release: 'mydb', stack: { ...STACK, ...changes } }), { without, unbroken: ['write'] })
+  configurationsOf(systemOf({ release: 'mydb', stack: { ...STACK, ...changes } }), {
+    without,
+    unbroken: ['write'],
+  })
     .filter(({ fault }) => fault)
     .map(({ scenario }) => scenario);
 

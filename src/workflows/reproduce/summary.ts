@@ -2,7 +2,7 @@ import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
 import { systemLabels } from '../../format/labels.js';
 import { outageTable } from '../../format/outage-table.js';
-import { commaList, levelLabel, number } from '../../format/phrases.js';
+import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
 import { formatRatio } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import { byRoleAndFault } from '../../format/tables/performance.js';
@@ -16,7 +16,7 @@ import {
 } from '../../results/derived/published.js';
 import { bySystem } from '../../results/derived/systems.js';
 import { hasOutage } from '../../results/performance/notes.js';
-import { configurationSummaries, type Mean } from '../../results/performance/summaries.js';
+import { type ConfigurationSummary, configurationSummaries } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 
 /** Returns the tables of `summary` for the faults and their baselines, with 2022's ratios beside the reads, and the peak of each load curve. */
@@ -35,7 +35,7 @@ export async function summarise(data: Dataset): Promise<string> {
 }
 
 /** 2022 measured only reads. If it had the fault only at other severities, returns the ratio of the nearest, and names that severity. */
-function publishedRatio(mean: Mean): string | null {
+function publishedRatio(mean: ConfigurationSummary): string | null {
   if (mean.kind !== 'read' || mean.fault === NO_FAULT || !repeats2022(mean)) return null;
   const distance = ({ severity }: PublishedValue) =>
     Math.abs(Math.log((severity ?? 1) / (mean.severity ?? 1)));
@@ -49,7 +49,7 @@ function publishedRatio(mean: Mean): string | null {
   return same ? ratio : `${ratio} at ${levelLabel({ ...nearest, severity_unit: mean.severity_unit })}`;
 }
 
-function describePeak(means: readonly Mean[], system: string): string[] {
+function describePeak(means: readonly ConfigurationSummary[], system: string): string[] {
   const [peak] = means
     .flatMap(({ fault, workers, kind, means: { throughput_per_s: rate } }) =>
       fault === NO_FAULT && rate && workers ? { ...rate, workers, kind } : [],
@@ -58,6 +58,6 @@ function describePeak(means: readonly Mean[], system: string): string[] {
   if (!peak) return [];
   const { value, low, high, kind, workers } = peak;
   const interval = low === null || high === null ? '' : ` (${number(Math.max(0, low))} to ${number(high)})`;
-  const subject = commaList('Without a fault', system);
+  const subject = joinWithCommas('Without a fault', system);
   return [`${subject}: up to ${number(value)} ${kind}s/s${interval}, with ${counted(workers, 'worker')}.`];
 }

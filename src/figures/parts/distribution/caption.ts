@@ -1,8 +1,8 @@
 import {
-  commaList,
-  durationWords,
+  describeDuration,
   faultOnRole,
-  faultVariantWords,
+  formatFaultVariant,
+  joinWithCommas,
   labelOnRole,
   onRole,
   round,
@@ -14,12 +14,12 @@ import {
   tailComparison,
   tailRatio,
 } from '../../../results/performance/latency-distributions.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { ROLES, type Role, roleOf, withBaselines } from '../faults/choice.js';
 import { rowLabels } from '../faults/labels.js';
 import { type CaptionParts, caveats, sentences } from '../text/captions.js';
-import { settingSentence, systemLabel } from '../text/names.js';
+import { setupSentence, systemLabel } from '../text/names.js';
 import { joinSentences } from '../text/notes.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { onlySystem, trialCount } from '../text/system-note.js';
@@ -27,7 +27,7 @@ import { CLEAR_TAIL_RATIO, type DistributionPlot } from './choice.js';
 
 const ABOUT_RATIOS = /^The ratio uses/;
 
-type Namer = (fault: Mean) => string;
+type Namer = (fault: ConfigurationSummary) => string;
 
 export function distributionCaption(plot: DistributionPlot): CaptionParts {
   const { means, milder, available, choices } = plot;
@@ -36,7 +36,10 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
   const systemOf: Namer = (fault) =>
     bySystem(available.means).length > 1 ? systemLabel(fault, available.means, choices) : '';
   const nameOf: Namer = (fault) =>
-    commaList(fault.baseline ? labelOnRole(labelOf(fault), roleOf(fault)) : labelOf(fault), systemOf(fault));
+    joinWithCommas(
+      fault.baseline ? labelOnRole(labelOf(fault), roleOf(fault)) : labelOf(fault),
+      systemOf(fault),
+    );
   const hasTrials = drawn.some(({ trials }) => trials.length > 1);
   const trials = hasTrials ? `Geometric means of ${trialCount(drawn)}.` : 'One trial each.';
   const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
@@ -44,7 +47,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
     subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', for the fault levels that raise p99 most' : ''}.`,
     method: {
       full: sentences(
-        settingSentence(drawn, choices),
+        setupSentence(drawn, choices),
         trials,
         fillsStore && 'The phase that fills the store counts too.',
       ),
@@ -68,7 +71,7 @@ function findingOn(role: Role, { means }: DistributionPlot, nameOf: Namer): stri
   if (!tail) return '';
   if (tailRatio(worst) >= CLEAR_TAIL_RATIO) {
     const quantile = tail.share > 0 ? `p${round(100 * tail.share, 2)}` : 'minimum';
-    return `${nameOf(worst)}: ${quantile} ${worst.kind} latency rises from ${durationWords(tail.baselineMs)} to ${durationWords(tail.ms)}.`;
+    return `${nameOf(worst)}: ${quantile} ${worst.kind} latency rises from ${describeDuration(tail.baselineMs)} to ${describeDuration(tail.ms)}.`;
   }
   const areAllKnown = faults.every((fault) => tailComparison(fault)?.share === 0.99);
   return areAllKnown ? `No fault shown ${onRole(role)} doubles p99.` : '';
@@ -78,20 +81,21 @@ function omissions(
   { means, milder, unusable, available, choices }: DistributionPlot,
   systemOf: Namer,
 ): string[] {
-  const typeOf = (fault: Mean) => [systemKey(fault), roleOf(fault), faultVariantWords(fault)].join();
+  const typeOf = (fault: ConfigurationSummary) =>
+    [systemKey(fault), roleOf(fault), formatFaultVariant(fault)].join();
   const drawnTypes = new Set(means.map(typeOf));
   const withoutRoom = milder.filter((fault) => !drawnTypes.has(typeOf(fault)));
   const list = (reason: string, faults: readonly Distribution[], nameOf: Namer) => {
-    const names = new Set(faults.map((fault) => commaList(nameOf(fault), systemOf(fault))));
+    const names = new Set(faults.map((fault) => joinWithCommas(nameOf(fault), systemOf(fault))));
     return names.size > 0 ? `Not drawn, ${reason}: ${[...names].join('; ')}.` : '';
   };
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   return [
-    list('for lack of room', withoutRoom, (fault) => labelOnRole(faultVariantWords(fault), roleOf(fault))),
+    list('for lack of room', withoutRoom, (fault) => labelOnRole(formatFaultVariant(fault), roleOf(fault))),
     list(
       'for lack of a baseline with the same load',
       unusable.filter(({ baseline }) => !baseline),
-      (fault) => commaList(faultOnRole(fault), drawnTypes.has(typeOf(fault)) && 'at another load'),
+      (fault) => joinWithCommas(faultOnRole(fault), drawnTypes.has(typeOf(fault)) && 'at another load'),
     ),
     list(
       'for lack of representative latencies',

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../common/group.js';
 import { naturalOrder } from '../../../common/natural-order.js';
-import { commaList, faultVariantWords } from '../../../format/phrases.js';
+import { formatFaultVariant, joinWithCommas } from '../../../format/phrases.js';
 import { levelKey } from '../../../results/derived/configurations.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
@@ -56,7 +56,7 @@ function hasFailed(fault: Distribution): boolean {
 }
 
 export const faultLevelKey = (fault: Distribution): string =>
-  `${faultVariantWords(fault)}\n${levelKey(fault)}`;
+  `${formatFaultVariant(fault)}\n${levelKey(fault)}`;
 
 /** For each system and role, keeps each fault's level with the longest tail. Where a fault is harmless, it has the level of the other panels. */
 function longestTails(all: readonly Distribution[]): Distribution[] {
@@ -69,7 +69,7 @@ function longestTails(all: readonly Distribution[]): Distribution[] {
     const ranked = group
       .filter(hasCurve)
       .sort((a, b) => ratioHere(b) - ratioHere(a) || ratioAnywhere(b) - ratioAnywhere(a));
-    const settings = [...groupBy(ranked, faultVariantWords).values()]
+    const settings = [...groupBy(ranked, formatFaultVariant).values()]
       .slice(0, MAX_FAULTS)
       .map(([worst]) => worst?.setting);
     return group.filter((fault) => settings.includes(fault.setting) || hasFailed(fault));
@@ -82,7 +82,7 @@ function inOrder(all: readonly Distribution[], names: readonly string[] = []): D
   return all.toSorted(
     (a, b) =>
       place(a) - place(b) ||
-      naturalOrder(faultVariantWords(a), faultVariantWords(b)) ||
+      naturalOrder(formatFaultVariant(a), formatFaultVariant(b)) ||
       (a.severity ?? 0) - (b.severity ?? 0),
   );
 }
@@ -92,6 +92,6 @@ function noCurveError(all: readonly Distribution[], { faults = [], kind }: Choic
     all.filter((fault) => fault.baseline && hasCurve(fault)).map((fault) => allNames(fault)[0]),
   );
   return new UnmetChoice(
-    `no latency distribution for ${commaList(...faults, kind) || 'reads'}. There are: ${[...names].join('; ')}`,
+    `no latency distribution for ${joinWithCommas(...faults, kind) || 'reads'}. There are: ${[...names].join('; ')}`,
   );
 }

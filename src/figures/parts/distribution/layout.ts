@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../common/group.js';
 import { faultLabels } from '../../../format/labels.js';
-import { capitalize, commaList, onRole, uncapitalize } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas, onRole, uncapitalize } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import type { Distribution } from '../../../results/performance/latency-distributions.js';
 import { type Choices, type Names, relabel } from '../choices.js';
@@ -109,7 +109,7 @@ function columnsOf(plot: DistributionPlot): Column[] {
     return [...baselines].map(([setting, baseline]) => ({
       role,
       heading: hasSystems ? `${role}: ${uncapitalize(kind)}` : role,
-      title: commaList(hasSystems ? systemLabel(first, means, choices) : kind, loadOf(baseline)),
+      title: joinWithCommas(hasSystems ? systemLabel(first, means, choices) : kind, loadOf(baseline)),
       x: latencyAxis(
         means.filter((fault) => fault.kind === first.kind),
         choices,

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../common/group.js';
 import { formatRowWarnings } from '../../../format/failed-runs.js';
-import { commaList, percent } from '../../../format/phrases.js';
+import { joinWithCommas, percent } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { type Distribution, hasCurve } from '../../../results/performance/latency-distributions.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
@@ -74,14 +74,14 @@ function warningsAbout(all: readonly Distribution[], choices: Choices): string {
     .map(([warning, affected]) =>
       affected.length === all.length
         ? warning
-        : `${commaList(...new Set(affected.map(panelOf)))}: ${warning}`,
+        : `${joinWithCommas(...new Set(affected.map(panelOf)))}: ${warning}`,
     )
     .join('; ');
 }
 
 function warningOf(distribution: Distribution): string {
   const failed = distribution.errorRate;
-  return commaList(
+  return joinWithCommas(
     formatRowWarnings(distribution),
     failed > MAX_ERROR_RATE && `${percent(failed).replace(/\s%/, '%')} errors`,
     !hasCurve(distribution) && 'no curve',

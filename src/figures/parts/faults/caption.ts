@@ -1,41 +1,46 @@
 import { capitalize } from '../../../common/capitalize.js';
 import { counted } from '../../../common/counted.js';
 import { formatSystemFailures } from '../../../format/failed-runs.js';
-import { meanOutcomeWords, meanTrialsWords, someLostWords, trialsWordsOf } from '../../../format/impact.js';
-import { NOT_BACK } from '../../../format/outage.js';
-import { commaList, isUnclear, labelOnRole, levelLabel } from '../../../format/phrases.js';
+import {
+  formatMeanOutcome,
+  formatMeanTrials,
+  formatSomeLost,
+  trialsWordsOf,
+} from '../../../format/impact.js';
+import { NOT_RECOVERED } from '../../../format/outage.js';
+import { isUnclear, joinWithCommas, labelOnRole, levelLabel } from '../../../format/phrases.js';
 import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
-import { isNotBack, worstFirst } from '../../../results/derived/impacts.js';
+import { isUnrecovered, worstFirst } from '../../../results/derived/impacts.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { exceedsControl } from '../../../results/performance/harm.js';
-import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../../vocabulary/faults.js';
 import { NOTES } from '../../../vocabulary/notes.js';
 import { BACK_FOR_S } from '../../../vocabulary/recovery.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { labelFor } from '../choices.js';
 import {
-  failedWords,
+  type DrawnStatistic,
+  formatFailedFraction,
+  formatMetric,
+  formatStatistic,
   isUnbounded,
-  metricWords,
-  type Statistic,
-  statisticWords,
   THROUGHPUT,
 } from '../statistic.js';
 import { type CaptionParts, caveats, type Method, methodSentences, sentences } from '../text/captions.js';
-import { caveatWords } from '../text/caveats.js';
+import { formatCaveat } from '../text/caveats.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
 
 /** The picture shows this at its mark, so the short caption does not repeat it. */
-const BELOW_LIMIT = capitalize(caveatWords(NOTES.belowLimit));
+const BELOW_LIMIT = capitalize(formatCaveat(NOTES.belowLimit));
 
 /** Describes a plot of faults. The findings are about the first of the drawn statistics, and the caveats about all. */
 export function faultCaption(
   faults: ChosenFaults,
-  drawnStatistics: Statistic | readonly Statistic[],
+  drawnStatistics: DrawnStatistic | readonly DrawnStatistic[],
   subject: string,
   scope = '',
 ): CaptionParts {
@@ -46,17 +51,17 @@ export function faultCaption(
   const labelOf = rowLabels(faults);
   const hasSystems = bySystem(all).length > 1;
   const hasRoles = ROLES.filter((role) => all.some((item) => roleOf(item) === role)).length > 1;
-  const nameOf = (item: Mean | Remark) => {
+  const nameOf = (item: ConfigurationSummary | Remark) => {
     const namesRole = hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault);
     const label = namesRole ? labelOnRole(labelOf(item), roleOf(item)) : labelOf(item);
-    return commaList(label, hasSystems && systemLabel(item, all, choices));
+    return joinWithCommas(label, hasSystems && systemLabel(item, all, choices));
   };
   const [loss] = outages.toSorted(worstFirst);
   const findings = [
     sentences(failureSentence(means, nameOf), effectSentence(faults, statistic, nameOf)),
-    loss ? `${nameOf(loss)}: ${meanOutcomeWords(loss)}${meanTrialsWords([loss])}.` : '',
+    loss ? `${nameOf(loss)}: ${formatMeanOutcome(loss)}${formatMeanTrials([loss])}.` : '',
   ];
-  if (loss && someLostWords(loss.runs)) findings.reverse();
+  if (loss && formatSomeLost(loss.runs)) findings.reverse();
   const drawn = withBaselines(means);
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   const method = methodSentences(
@@ -77,8 +82,8 @@ export function faultCaption(
     ],
     details: [
       ...caveats(drawn, nameOf, true, statistics),
-      outages.some(({ runs }) => runs.some(isNotBack))
-        ? `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`
+      outages.some(({ runs }) => runs.some(isUnrecovered))
+        ? `“${NOT_RECOVERED}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`
         : '',
       hasRareWrites ? 'The few writes of a read workload are not drawn.' : '',
     ],
@@ -98,13 +103,16 @@ function withOutageTrials(method: Method, { means, outages }: ChosenFaults): Met
   };
 }
 
-function fractionsNote(means: readonly Mean[]): string {
+function fractionsNote(means: readonly ConfigurationSummary[]): string {
   const relative = means.find(({ severity_share }) => severity_share != null);
   if (!relative) return '';
   return `A limit such as ${levelLabel({ ...relative, severity: null })} is relative to the node’s fault-free usage.`;
 }
 
-function failureSentence(means: readonly Mean[], nameOf: (mean: Mean) => string): string {
+function failureSentence(
+  means: readonly ConfigurationSummary[],
+  nameOf: (mean: ConfigurationSummary) => string,
+): string {
   const [first, ...others] = means.filter((mean) => !isMeasured(mean) && formatSystemFailures(mean));
   if (!first) return '';
   const more = others.length > 0 ? `, and no run completed in ${counted(others.length, 'more case')}` : '';
@@ -114,11 +122,11 @@ function failureSentence(means: readonly Mean[], nameOf: (mean: Mean) => string)
 /** Names the worst effect whose confidence interval excludes both no change and a change as large as the control's. */
 function effectSentence(
   { means, available }: ChosenFaults,
-  statistic: Statistic,
-  nameOf: (mean: Mean) => string,
+  statistic: DrawnStatistic,
+  nameOf: (mean: ConfigurationSummary) => string,
 ): string {
   const failed = means.find((mean) => isUnbounded(mean, statistic) && mean.baseline?.means[statistic]);
-  if (failed) return `${nameOf(failed)}: ${failedWords(statistic)} of the ${failed.kind}s failed.`;
+  if (failed) return `${nameOf(failed)}: ${formatFailedFraction(statistic)} of the ${failed.kind}s failed.`;
   const tested = means.flatMap((mean) => {
     const ratio = mean.ratios[statistic];
     return ratio && ratio.low !== null ? { mean, ratio } : [];
@@ -131,15 +139,18 @@ function effectSentence(
     const results = means.filter((mean) => isMeasured(mean) || formatSystemFailures(mean));
     if (tested.length < results.length) return '';
     return tested.every(({ ratio }) => isUnclear(ratio))
-      ? `No ${statisticWords(statistic)} differs significantly from its baseline.`
-      : `No change in ${statisticWords(statistic)} is clearly larger than the control’s.`;
+      ? `No ${formatStatistic(statistic)} differs significantly from its baseline.`
+      : `No change in ${formatStatistic(statistic)} is clearly larger than the control’s.`;
   }
   const amount = formatRatioValue(worst.ratio, ratioUnitOf(statistic)).replace('%', '% of');
-  return `${nameOf(worst.mean)}: ${metricWords(statistic, worst.mean.kind)} is ${amount} the baseline.`;
+  return `${nameOf(worst.mean)}: ${formatMetric(statistic, worst.mean.kind)} is ${amount} the baseline.`;
 }
 
 /** A study crashes its leader under another load than that of the bars. */
-function ownLoadWords(outages: readonly Pick<Mean, 'offered_per_s'>[], bars: readonly Mean[]): string {
+function ownLoadWords(
+  outages: readonly Pick<ConfigurationSummary, 'offered_per_s'>[],
+  bars: readonly ConfigurationSummary[],
+): string {
   const [rate, ...otherRates] = new Set(outages.map(({ offered_per_s }) => offered_per_s));
   if (!rate || !bars.some(({ workload }) => workload === SLICED_WORKLOAD)) return '';
   return otherRates.length > 0

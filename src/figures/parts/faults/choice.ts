@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../../common/group.js';
 import { formatSystemFailures } from '../../../format/failed-runs.js';
-import { someLostWords } from '../../../format/impact.js';
-import { meanDisruptionWords } from '../../../format/outage.js';
-import { commaList } from '../../../format/phrases.js';
+import { formatSomeLost } from '../../../format/impact.js';
+import { formatMeanOutage } from '../../../format/outage.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { cached, MissingData, orEmpty } from '../../../results/core/query.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { isControl } from '../../../results/derived/baseline.js';
@@ -16,12 +16,16 @@ import { mostHarmfulLevel } from '../../../results/performance/harm.js';
 import { levelRanks, mildness } from '../../../results/performance/levels.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
 import { hasOutage } from '../../../results/performance/notes.js';
-import { configurationSummaries, isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import {
+  type ConfigurationSummary,
+  configurationSummaries,
+  isMeasured,
+} from '../../../results/performance/summaries.js';
 import { METRICS } from '../../../results/performance/table.js';
-import { faultVariantWords } from '../../../vocabulary/fault-labels.js';
+import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../../vocabulary/faults.js';
 import { type Choices, isAmong } from '../choices.js';
-import { isUnbounded, type Measure, type Statistic, statisticsFor } from '../statistic.js';
+import { type DrawnStatistic, isUnbounded, type Quantity, statisticsFor } from '../statistic.js';
 import { faultsNamed, levelNames } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 
@@ -38,11 +42,11 @@ export function roleOf({
 }
 
 /** A configuration that has a text in place of a bar. */
-export type Remark = Configuration & Pick<Mean, 'origin'> & { text: string };
+export type Remark = Configuration & Pick<ConfigurationSummary, 'origin'> & { text: string };
 
 export interface Faults {
   /** Also those without a trial, whose row says why. */
-  means: readonly Mean[];
+  means: readonly ConfigurationSummary[];
   /** Leaders that were lost under load. A bar would only show how long their runs were. */
   outages: readonly (LeaderOutage & Remark)[];
 }
@@ -54,7 +58,8 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   const summariesOf = ({ trials }: Configuration) =>
     all.filter((mean) => trials.some(({ run_id }) => run_id === mean.trials[0]?.run_id));
   const originsOf = (configuration: Configuration) => {
-    const isBeside = (mean: Mean) => configuration.trials.some(({ sitting }) => sitting === mean.sitting);
+    const isBeside = (mean: ConfigurationSummary) =>
+      configuration.trials.some(({ sitting }) => sitting === mean.sitting);
     const own = summariesOf(configuration);
     return own.length > 0
       ? [...new Set(own.map(({ origin }) => origin))]
@@ -62,10 +67,10 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   };
   const losses = all.some(hasOutage) ? (await orEmpty(leaderOutages(data))).filter(hasOutage) : [];
   const outages = losses.flatMap((loss) => {
-    const text = commaList(someLostWords(loss.runs, false), meanDisruptionWords(loss, { isShort: true }));
+    const text = joinWithCommas(formatSomeLost(loss.runs, false), formatMeanOutage(loss, { isShort: true }));
     return originsOf(loss).map((origin) => {
       const summary = summariesOf(loss).find((mean) => mean.origin === origin);
-      return { ...loss, origin, text: commaList(text, summary && formatSystemFailures(summary)) };
+      return { ...loss, origin, text: joinWithCommas(text, summary && formatSystemFailures(summary)) };
     });
   });
   const inOutage = new Set(losses.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
@@ -75,9 +80,15 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   return { means, outages };
 });
 
-export const everyFault = ({ means, outages }: Faults): (Mean | Remark)[] => [...means, ...outages];
+export const everyFault = ({ means, outages }: Faults): (ConfigurationSummary | Remark)[] => [
+  ...means,
+  ...outages,
+];
 
-export function filterFaults({ means, outages }: Faults, keep: (fault: Mean | Remark) => boolean): Faults {
+export function filterFaults(
+  { means, outages }: Faults,
+  keep: (fault: ConfigurationSummary | Remark) => boolean,
+): Faults {
   return { means: means.filter(keep), outages: outages.filter(keep) };
 }
 
@@ -100,12 +111,12 @@ export function chooseFaults(available: Faults, choices: Choices): ChosenFaults 
 /** Undefined without two bars to compare. A campaign without a baseline is about outages, but a user's study may compare faults alone. */
 export function comparableStatistic(
   { means, choices }: ChosenFaults,
-  measures: readonly Measure[],
-): Statistic | undefined {
+  measures: readonly Quantity[],
+): DrawnStatistic | undefined {
   return measures
     .flatMap((measure) => statisticsFor(measure, means, choices))
     .find((statistic) => {
-      const hasBaseline = (mean: Mean) =>
+      const hasBaseline = (mean: ConfigurationSummary) =>
         mean.baseline?.means[statistic] &&
         (mean.means[statistic] ||
           isUnbounded(mean, statistic) ||
@@ -119,15 +130,18 @@ export function comparableStatistic(
  * Keeps each fault's most harmful level, for each system and role, and those with failed runs. In a tie, it takes the nominally hardest.
  * Of several loads, it takes the one that most faults have, or else the highest.
  */
-export function mostHarmful(faults: ChosenFaults, statistics: readonly Statistic[] = METRICS): ChosenFaults {
+export function mostHarmful(
+  faults: ChosenFaults,
+  statistics: readonly DrawnStatistic[] = METRICS,
+): ChosenFaults {
   const peers = groupBy(faults.means, ({ baseline }) => baseline?.setting);
   const rivals = groupBy(faults.means, (mean) =>
-    [systemKey(mean), roleOf(mean), faultVariantWords(mean), isOwnLoad(mean) && mean.variant].join(),
+    [systemKey(mean), roleOf(mean), formatFaultVariant(mean), isOwnLoad(mean) && mean.variant].join(),
   );
   const means = [...rivals.values()].flatMap((group) => {
     const measured = group.filter(isMeasured);
     const rankOf = levelRanks(measured);
-    const peerCount = ({ baseline }: Mean) => peers.get(baseline?.setting)?.length ?? 0;
+    const peerCount = ({ baseline }: ConfigurationSummary) => peers.get(baseline?.setting)?.length ?? 0;
     const preferredFirst = measured.toSorted(
       (a, b) =>
         Number(!a.baseline) - Number(!b.baseline) ||
@@ -140,7 +154,8 @@ export function mostHarmful(faults: ChosenFaults, statistics: readonly Statistic
       ofLevel.filter(({ setting }) => setting === ofLevel[0]?.setting),
     );
     const [chosen] = mostHarmfulLevel(levels, statistics);
-    const isNamed = (mean: Mean) => faults.choices.faults?.some((name) => isAmong(name, levelNames(mean)));
+    const isNamed = (mean: ConfigurationSummary) =>
+      faults.choices.faults?.some((name) => isAmong(name, levelNames(mean)));
     const failing = group.filter((mean) => !isMeasured(mean) || countExcluded(mean, 'system') > 0);
     const kept = new Set([chosen, ...failing].map((mean) => mean?.setting));
     return group.filter((mean) => kept.has(mean.setting) || isNamed(mean));
@@ -149,7 +164,7 @@ export function mostHarmful(faults: ChosenFaults, statistics: readonly Statistic
 }
 
 /** The baselines, and then the faults. */
-export function withBaselines(means: readonly Mean[]): Mean[] {
+export function withBaselines(means: readonly ConfigurationSummary[]): ConfigurationSummary[] {
   return [...new Set([...means.flatMap(({ baseline }) => baseline ?? []), ...means])];
 }
 

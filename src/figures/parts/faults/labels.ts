@@ -3,16 +3,16 @@
 import { groupBy } from '../../../common/group.js';
 import { formerLabels } from '../../../compat/figure-labels.js';
 import { faultLabels } from '../../../format/labels.js';
-import { commaList, faultLabel, levelLabel } from '../../../format/phrases.js';
+import { faultLabel, joinWithCommas, levelLabel } from '../../../format/phrases.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { isAmong, labelFor, type Names, type Offer } from '../choices.js';
-import { axisNames, type Statistic } from '../statistic.js';
+import { axisNames, type DrawnStatistic } from '../statistic.js';
 import { allNames, faultNames, faultsNamed, levelNames, NO_FAULT_NAMES, systemNames } from '../text/names.js';
 import { type ChosenFaults, everyFault, type Remark, roleOf, withBaselines } from './choice.js';
 
-type Labelled = Mean | Remark;
+type Labelled = ConfigurationSummary | Remark;
 
 /** Returns a function that labels a configuration, differently from the others of its system, role and baseline. So systems share their rows. */
 export function rowLabels(faults: ChosenFaults): (configuration: Labelled) => string {
@@ -34,7 +34,7 @@ function distinctLabelsOf<T extends Labelled>(
     const isShared = (part: string) => tied.every((item) => partsOf(item).includes(part));
     return tied.map((item): [T, string] => [
       item,
-      commaList(label, ...partsOf(item).filter((part) => !isShared(part))),
+      joinWithCommas(label, ...partsOf(item).filter((part) => !isShared(part))),
     ]);
   });
 }
@@ -57,7 +57,7 @@ export function finalLabel(item: Labelled, label: string, { choices, available }
   );
   if (ofRow !== undefined || ofFault === undefined) return ofRow ?? usual;
   const isAlone = !details && siblings.every((other) => levelKey(other) === levelKey(item));
-  return isAlone ? ofFault : commaList(ofFault, levelLabel(level)) + details;
+  return isAlone ? ofFault : joinWithCommas(ofFault, levelLabel(level)) + details;
 }
 
 /** Systems share the row of a relative limit, so it has an amount only if they all had the same. */
@@ -69,7 +69,10 @@ function withCommonAmount(item: Labelled, siblings: readonly Labelled[]): Labell
 }
 
 /** The names that the options `faults` and `labels` accept for these faults. */
-export function faultOffer(faults: ChosenFaults, statistics: readonly Statistic[]): Omit<Offer, 'options'> {
+export function faultOffer(
+  faults: ChosenFaults,
+  statistics: readonly DrawnStatistic[],
+): Omit<Offer, 'options'> {
   const available = everyFault(faults.available);
   const drawn = [...withBaselines(faults.means), ...faults.outages];
   const labelOf = rowLabels({ ...faults, choices: {} });

@@ -1,17 +1,17 @@
 import { capitalize } from '../../../common/capitalize.js';
-import { meanTrialsWords } from '../../../format/impact.js';
+import { formatMeanTrials } from '../../../format/impact.js';
 import { withThreshold } from '../../../format/outage.js';
-import { commaList, labelOnRole } from '../../../format/phrases.js';
+import { joinWithCommas, labelOnRole } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
 import type { Impact } from '../../../results/derived/impacts.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { relabel } from '../choices.js';
-import { absoluteCell, meanRow, methodNote, runIdsOf, usualTrialCount } from '../numbers/mean-table.js';
+import { absoluteCell, commonestTrialCount, meanRow, methodNote, runIdsOf } from '../numbers/mean-table.js';
 import type { FigureNumbers, TableRow, TableSection } from '../numbers/numbers.js';
 import { valuesOf } from '../numbers/quoted-values.js';
 import { configurationKeys } from '../numbers/value-keys.js';
-import { absenceText, amountText, axisNames, type Statistic } from '../statistic.js';
+import { absenceText, amountText, axisNames, type DrawnStatistic } from '../statistic.js';
 import { caveats } from '../text/captions.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
@@ -27,15 +27,15 @@ import {
 import { rowLabels } from './labels.js';
 import { faultRows } from './rows.js';
 
-type LabelOf = (item: Mean | Remark) => string;
+type LabelOf = (item: ConfigurationSummary | Remark) => string;
 
 interface Column {
-  statistic: Statistic;
+  statistic: DrawnStatistic;
   isRelative: boolean;
-  cellOf(mean: Mean, statistic: Statistic): string;
+  cellOf(mean: ConfigurationSummary, statistic: DrawnStatistic): string;
 }
 
-export function faultNumbers(faults: ChosenFaults, statistics: readonly Statistic[]): FigureNumbers {
+export function faultNumbers(faults: ChosenFaults, statistics: readonly DrawnStatistic[]): FigureNumbers {
   const labelOf = rowLabels(faults);
   const sections = [
     ...meanSections(faults, columnsOf(faults, statistics), labelOf),
@@ -48,13 +48,13 @@ export function faultNumbers(faults: ChosenFaults, statistics: readonly Statisti
   };
 }
 
-const configurationsIn = ({ means, outages }: Faults): (Mean | Impact)[] => [
+const configurationsIn = ({ means, outages }: Faults): (ConfigurationSummary | Impact)[] => [
   ...withBaselines(means),
   ...outages,
 ];
 
 /** Has all levels even if only the most harmful one is drawn, because that may be another one on another machine. */
-function faultValues(faults: ChosenFaults, statistics: readonly Statistic[]): Record<string, string> {
+function faultValues(faults: ChosenFaults, statistics: readonly DrawnStatistic[]): Record<string, string> {
   const { available, choices } = faults;
   const chosen = new Set([faults, chooseFaults(available, choices)].flatMap(configurationsIn));
   const keys = configurationKeys([...new Set([...configurationsIn(available), ...chosen])]);
@@ -65,7 +65,7 @@ function faultValues(faults: ChosenFaults, statistics: readonly Statistic[]): Re
 }
 
 /** A column of a paper has room for two values with their intervals. */
-function columnsOf({ means }: Faults, statistics: readonly Statistic[]): Column[] {
+function columnsOf({ means }: Faults, statistics: readonly DrawnStatistic[]): Column[] {
   return statistics.flatMap((statistic): Column[] => {
     const absolute = { statistic, isRelative: false, cellOf: absoluteCell };
     if (!means.some(({ ratios }) => ratios[statistic])) return [absolute];
@@ -74,12 +74,12 @@ function columnsOf({ means }: Faults, statistics: readonly Statistic[]): Column[
   });
 }
 
-function ratioCell({ ratios }: Mean, statistic: Statistic): string {
+function ratioCell({ ratios }: ConfigurationSummary, statistic: DrawnStatistic): string {
   const ratio = ratios[statistic];
   return ratio ? formatRatio(ratio, ratioUnitOf(statistic)) : '–';
 }
 
-function ratioOrAmountCell(mean: Mean, statistic: Statistic): string {
+function ratioOrAmountCell(mean: ConfigurationSummary, statistic: DrawnStatistic): string {
   const estimate = mean.means[statistic];
   if (!estimate) return absenceText(mean, statistic);
   return mean.ratios[statistic] ? ratioCell(mean, statistic) : amountText(statistic, estimate.value);
@@ -87,8 +87,8 @@ function ratioOrAmountCell(mean: Mean, statistic: Statistic): string {
 
 /** A section for each system and operation type. */
 function meanSections(faults: ChosenFaults, columns: readonly Column[], labelOf: LabelOf): TableSection[] {
-  const usualTrials = usualTrialCount(withBaselines(faults.means));
-  const rowsOf = (means: readonly Mean[]) =>
+  const usualTrials = commonestTrialCount(withBaselines(faults.means));
+  const rowsOf = (means: readonly ConfigurationSummary[]) =>
     faultRows({ ...faults, means, outages: [] }, labelOf, hasSeveralRoles(faults)).map(
       ({ label, items: [item] }): TableRow => {
         if (!item || 'text' in item) return { label: `${label}:`, cells: [] };
@@ -112,13 +112,13 @@ function meanSections(faults: ChosenFaults, columns: readonly Column[], labelOf:
 
 function outageSections(faults: ChosenFaults, labelOf: LabelOf): TableSection[] {
   const rows = faults.outages.map((outage) => ({
-    label: `${fullLabel(outage, faults, labelOf)}: ${withThreshold(outage.text)}${meanTrialsWords([outage])}`,
+    label: `${fullLabel(outage, faults, labelOf)}: ${withThreshold(outage.text)}${formatMeanTrials([outage])}`,
     cells: [],
   }));
   return rows.length > 0 ? [{ title: '', headings: [], rows }] : [];
 }
 
-function notesOf(faults: ChosenFaults, statistics: readonly Statistic[], labelOf: LabelOf): string[] {
+function notesOf(faults: ChosenFaults, statistics: readonly DrawnStatistic[], labelOf: LabelOf): string[] {
   const means = withBaselines(faults.means);
   if (faults.choices.withoutNotes) return [methodNote(means)];
   return [
@@ -127,9 +127,9 @@ function notesOf(faults: ChosenFaults, statistics: readonly Statistic[], labelOf
   ];
 }
 
-function fullLabel(item: Mean | Remark, faults: ChosenFaults, labelOf: LabelOf): string {
+function fullLabel(item: ConfigurationSummary | Remark, faults: ChosenFaults, labelOf: LabelOf): string {
   const namesRole = ['leader', 'follower'].includes(roleOf(item)) && hasSeveralRoles(faults);
-  return commaList(
+  return joinWithCommas(
     systemName(item, faults),
     namesRole ? labelOnRole(labelOf(item), item.target_role) : labelOf(item),
   );
@@ -146,7 +146,7 @@ function hasSeveralRoles(faults: Faults): boolean {
 }
 
 /** Empty if there is only one system. */
-function systemName(item: Mean | Remark, faults: ChosenFaults): string {
+function systemName(item: ConfigurationSummary | Remark, faults: ChosenFaults): string {
   const all = everyFault(faults);
   return new Set(all.map(systemKey)).size > 1 ? systemLabel(item, all, faults.choices) : '';
 }

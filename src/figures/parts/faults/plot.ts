@@ -2,19 +2,19 @@
 
 import { capitalize, uncapitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
-import { commaList, faultLabel } from '../../../format/phrases.js';
+import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
 import { loadCurveKey } from '../../../results/derived/baseline.js';
 import { levelKey } from '../../../results/derived/configurations.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
-import type { Mean } from '../../../results/performance/summaries.js';
-import { faultVariantWords } from '../../../vocabulary/fault-labels.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { type BarRow, barTable, labelWidth } from '../bar-table.js';
 import { relabel } from '../choices.js';
 import { curvePanel } from '../curve-panel.js';
 import type { Strip } from '../layout/layout.js';
 import { type LoadSeries, loadPanels, variantOf } from '../load/panels.js';
-import { axisNames, metricWords, type Statistic, THROUGHPUT } from '../statistic.js';
+import { axisNames, type DrawnStatistic, formatMetric, THROUGHPUT } from '../statistic.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import {
@@ -29,7 +29,7 @@ import { finalLabel, rowLabels } from './labels.js';
 import { barAxis, barRow, cellsIn, faultRows, headingRow } from './rows.js';
 
 export interface FaultPlot extends ChosenFaults {
-  statistic: Statistic;
+  statistic: DrawnStatistic;
 }
 
 /** Reads stand above writes, and each system has a column. */
@@ -40,16 +40,16 @@ export function faultStrips(plot: FaultPlot, width: number): Strip[] {
   const bars = { ...plot, means: plot.means.filter((mean) => !onCurve.has(mean)) };
   // a load without a value has no point on its curve, so its row must name it
   const labelOf = rowLabels(plot);
-  const systems = bySystem<Mean | Remark>(bars.means.length > 0 ? bars.means : everyFault(bars)).map(
-    ([first]) => first,
-  );
-  const hasColumn = (fault: Mean | Remark) =>
+  const systems = bySystem<ConfigurationSummary | Remark>(
+    bars.means.length > 0 ? bars.means : everyFault(bars),
+  ).map(([first]) => first);
+  const hasColumn = (fault: ConfigurationSummary | Remark) =>
     systems.some((system) => systemKey(system) === systemKey(fault));
   // a system without any bar would waste a column
   const otherSystems = bars.outages
     .filter((fault) => !hasColumn(fault))
     .map((fault) => ({
-      label: commaList(labelOf(fault), systemLabel(fault, everyFault(bars), choices)),
+      label: joinWithCommas(labelOf(fault), systemLabel(fault, everyFault(bars), choices)),
       cells: [],
       remark: fault.text,
     }));
@@ -94,17 +94,17 @@ export function faultStrips(plot: FaultPlot, width: number): Strip[] {
 /** A curve for each fault that has several loads, and for its baseline. */
 export function faultCurves(plot: FaultPlot): LoadSeries[] {
   if (plot.choices.shares) return [];
-  const curveKey = (mean: Mean) =>
+  const curveKey = (mean: ConfigurationSummary) =>
     [
       systemKey(mean),
       mean.session,
       loadCurveKey(mean),
-      faultVariantWords(mean),
+      formatFaultVariant(mean),
       levelKey(mean),
       mean.kind,
     ].join();
   const measured = plot.means.filter((mean) => mean.means[plot.statistic] && loadOf(mean) > 0);
-  const isCurve = (points: readonly Mean[]) =>
+  const isCurve = (points: readonly ConfigurationSummary[]) =>
     points.length > 1 && new Set(points.map(loadOf)).size === points.length;
   const onCurves = withBaselines([...groupBy(measured, curveKey).values()].filter(isCurve).flat());
   const curves = [...groupBy(onCurves, curveKey).values()];
@@ -115,7 +115,7 @@ export function faultCurves(plot: FaultPlot): LoadSeries[] {
     if (!first) return [];
     const fault = finalLabel(first, faultLabel(first), plot);
     return {
-      label: commaList(
+      label: joinWithCommas(
         hasSystems && systemLabel(first, onCurves, plot.choices),
         fault,
         hasVariants && variantOf(first),
@@ -128,7 +128,7 @@ export function faultCurves(plot: FaultPlot): LoadSeries[] {
 /** Both roles in one table, on relative axes. Each statistic and operation type has a column, and each system a section. */
 export function roleTable(
   faults: ChosenFaults,
-  statistics: readonly Statistic[],
+  statistics: readonly DrawnStatistic[],
   width: number,
 ): { strips: Strip[]; labelPx: number } {
   const { choices } = faults;
@@ -162,7 +162,7 @@ export function roleTable(
       cells.filter((_, i) => cuts[i]?.statistic === cut.statistic),
     );
     const axis = barAxis(cells, cut, choices);
-    const title = capitalize(metricWords(cut.statistic, cut.kind)).replace('P99', 'p99');
+    const title = capitalize(formatMetric(cut.statistic, cut.kind)).replace('P99', 'p99');
     const names = [...axisNames(cut.statistic, cut.kind, true), ...axisNames(cut.statistic, cut.kind)];
     return {
       title: relabel(choices, title, ...names),

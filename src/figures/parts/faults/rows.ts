@@ -5,20 +5,20 @@ import { groupBy } from '../../../common/group.js';
 import { naturalOrder } from '../../../common/natural-order.js';
 import { formatRowWarnings } from '../../../format/failed-runs.js';
 import { NOT_MEASURED } from '../../../format/measures.js';
-import { commaList, onRole } from '../../../format/phrases.js';
+import { joinWithCommas, onRole } from '../../../format/phrases.js';
 import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { levelDirection } from '../../../results/performance/levels.js';
-import type { Mean } from '../../../results/performance/summaries.js';
-import { faultVariantWords } from '../../../vocabulary/fault-labels.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { faultDescription, severityRank } from '../../../vocabulary/faults.js';
 import type { BarCell, BarRow } from '../bar-table.js';
 import { type Choices, isAmong, relabel } from '../choices.js';
 import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
 import { type Axis, scaleFor } from '../layout/ticks.js';
-import { absenceText, amountText, axisNames, type Statistic, THROUGHPUT } from '../statistic.js';
+import { absenceText, amountText, axisNames, type DrawnStatistic, THROUGHPUT } from '../statistic.js';
 import { faultsNamed, levelNames } from '../text/names.js';
 import { type ChosenFaults, type Remark, ROLES, roleOf } from './choice.js';
 
@@ -26,14 +26,14 @@ import { type ChosenFaults, type Remark, ROLES, roleOf } from './choice.js';
 export interface Cut {
   system: string;
   kind: Kind;
-  statistic: Statistic;
+  statistic: DrawnStatistic;
   isRelative: boolean;
 }
 
 /** At most one configuration for each system and operation type. A row without any is a heading. */
 export interface FaultRow {
   label: string;
-  items: readonly (Mean | Remark)[];
+  items: readonly (ConfigurationSummary | Remark)[];
   isBaseline?: boolean;
 }
 
@@ -42,12 +42,12 @@ export const headingRow = (label: string): FaultRow => ({ label, items: [] });
 /** Each baseline stands above its faults. Those without one come last. */
 export function faultRows(
   faults: ChosenFaults,
-  labelOf: (item: Mean | Remark) => string,
+  labelOf: (item: ConfigurationSummary | Remark) => string,
   withRoles = false,
 ): FaultRow[] {
   const { means, outages } = faults;
   // without a baseline, a fault joins the row that it has in another system
-  const baselineOf = (mean: Mean) =>
+  const baselineOf = (mean: ConfigurationSummary) =>
     mean.baseline ??
     means.find(
       (other) => other.baseline && systemKey(other) !== systemKey(mean) && labelOf(other) === labelOf(mean),
@@ -79,10 +79,13 @@ export function faultRows(
 }
 
 /** Configurations with one label share a row, unless they need the same cell. */
-function mergeRows(items: readonly (Mean | Remark)[], labelOf: (item: Mean | Remark) => string): FaultRow[] {
-  const rows: { label: string; items: (Mean | Remark)[] }[] = [];
+function mergeRows(
+  items: readonly (ConfigurationSummary | Remark)[],
+  labelOf: (item: ConfigurationSummary | Remark) => string,
+): FaultRow[] {
+  const rows: { label: string; items: (ConfigurationSummary | Remark)[] }[] = [];
   for (const item of items) {
-    const collides = (other: Mean | Remark) =>
+    const collides = (other: ConfigurationSummary | Remark) =>
       systemKey(other) === systemKey(item) && ('text' in item || 'text' in other || item.kind === other.kind);
     const row = rows.find(({ label, items }) => label === labelOf(item) && !items.some(collides));
     if (row) row.items.push(item);
@@ -93,10 +96,10 @@ function mergeRows(items: readonly (Mean | Remark)[], labelOf: (item: Mean | Rem
 
 /** The user's order, or else by name with crashes last. Levels go from mild to severe. */
 function inOrder(
-  items: readonly (Mean | Remark)[],
+  items: readonly (ConfigurationSummary | Remark)[],
   { means, choices: { faults = [] } }: ChosenFaults,
-): (Mean | Remark)[] {
-  const place = (item: Mean | Remark) => {
+): (ConfigurationSummary | Remark)[] {
+  const place = (item: ConfigurationSummary | Remark) => {
     const ofLevel = faults.findIndex((name) => isAmong(name, levelNames(item)));
     return ofLevel >= 0 ? ofLevel : faults.findIndex((name) => faultsNamed(items, name).includes(item));
   };
@@ -109,7 +112,7 @@ function inOrder(
     (a, b) =>
       place(a) - place(b) ||
       removesNode(a) - removesNode(b) ||
-      naturalOrder(faultVariantWords(a), faultVariantWords(b)) ||
+      naturalOrder(formatFaultVariant(a), formatFaultVariant(b)) ||
       rank(a) - rank(b),
   );
 }
@@ -137,7 +140,7 @@ function cellOf({ items, isBaseline }: FaultRow, { system, kind, statistic, isRe
   const amount = amountText(statistic, mean.value);
   const someTrials = mean.trials < item.rows.length && `${mean.trials} of ${item.rows.length} trials`;
   const cell = {
-    warning: commaList(formatRowWarnings(item), someTrials),
+    warning: joinWithCommas(formatRowWarnings(item), someTrials),
     colour: BAR_COLOURS[isBaseline ? 'control' : roleOf(item)],
   };
   const unit = statistic === THROUGHPUT ? 100 : 1;
@@ -165,7 +168,7 @@ export function barAxis(
     choices.scale ? choices.scale === 'log' : isSpread,
     choices.xRange,
   );
-  const title = commaList(
+  const title = joinWithCommas(
     relabel(choices, ...axisNames(statistic, kind, isRelative)),
     scale.isLog && 'log scale',
   );

@@ -1,13 +1,13 @@
 import { capitalize } from '../../../common/capitalize.js';
-import { commaList } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { ratioUnitOf } from '../../../format/ratio.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
 import { type Choices, labelFor } from '../choices.js';
-import { axisNames, metricWords, type Statistic, THROUGHPUT } from '../statistic.js';
+import { axisNames, type DrawnStatistic, formatMetric, THROUGHPUT } from '../statistic.js';
 import { type Axis, type Interval, type Scale, scaleFor } from './ticks.js';
 
 export interface Quantity {
-  statistic: Statistic;
+  statistic: DrawnStatistic;
   kind: Kind;
   isRelative: boolean;
 }
@@ -26,12 +26,12 @@ export function valueAxis(values: readonly Interval[], quantity: Quantity, choic
   const scale = valueScale(values, statistic, choices);
   const suffix = isRelative ? ratioUnitOf(statistic) : '';
   const endsNear100 = suffix === '%' && !scale.isLog && !choices.yRange && scale.domain[1] < 150;
-  const title = commaList(titleOf(quantity, choices), scale.isLog && 'log scale');
+  const title = joinWithCommas(titleOf(quantity, choices), scale.isLog && 'log scale');
   return { ...scale, suffix, title, ...(endsNear100 && { ticks: PERCENT_TICKS }) };
 }
 
 /** Latencies that lie far apart get a log scale. */
-export function valueScale(values: readonly Interval[], statistic: Statistic, choices: Choices): Scale {
+export function valueScale(values: readonly Interval[], statistic: DrawnStatistic, choices: Choices): Scale {
   const heights = values.map(({ value }) => value);
   const [min, max] = [Math.min(...heights), Math.max(...heights)];
   const isSpread = statistic !== THROUGHPUT && min > 0 && max > MAX_LINEAR_RATIO * min;
@@ -43,7 +43,7 @@ function titleOf({ statistic, kind, isRelative }: Quantity, choices: Choices): s
   const ownTitle = labelFor(choices, names);
   const namesKind = statistic === THROUGHPUT && !isRelative;
   if (namesKind || kind === 'request') return ownTitle ?? names[0];
-  if (ownTitle !== undefined) return commaList(ownTitle, !choices.kind && `${kind}s`);
-  const metric = metricWords(statistic, kind);
+  if (ownTitle !== undefined) return joinWithCommas(ownTitle, !choices.kind && `${kind}s`);
+  const metric = formatMetric(statistic, kind);
   return isRelative ? `Relative ${metric}` : `${capitalize(metric).replace('P99', 'p99')} (ms)`;
 }

@@ -1,12 +1,12 @@
 import { formatNoTrials, formatRowWarnings } from '../../../format/failed-runs.js';
 import { configurationLabel } from '../../../format/labels.js';
-import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { LINE_PX, linesOf, type Strip, textLines, textPanel } from './layout.js';
 
 const MAX_WARNINGS = 4;
 
 /** Names the points of load curves at which runs failed or the leader was replaced. They have no row for that. */
-export function warningLines(means: readonly Mean[], width: number): Strip[] {
+export function warningLines(means: readonly ConfigurationSummary[], width: number): Strip[] {
   const warnings = means.flatMap((mean) => {
     const warning = isMeasured(mean) ? formatRowWarnings(mean) : formatNoTrials(mean);
     return warning ? `${configurationLabel(mean)}, ${mean.kind}s: ${warning}` : [];

@@ -1,9 +1,9 @@
 // What changes how a point of a curve reads, and the marker that says so.
 
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
-import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { NOTES } from '../../../vocabulary/notes.js';
-import { isUnbounded, type Statistic } from '../statistic.js';
+import { type DrawnStatistic, isUnbounded } from '../statistic.js';
 
 /** The shapes are outlines: names of Vega's symbols, or SVG paths. */
 export const WARNINGS = {
@@ -19,7 +19,11 @@ export const WARNINGS = {
 export type Warning = keyof typeof WARNINGS;
 
 /** @param failovers the runs in which another node became the leader */
-export function warningsOf(mean: Mean, failovers: readonly string[] = [], statistic?: Statistic): Warning[] {
+export function warningsOf(
+  mean: ConfigurationSummary,
+  failovers: readonly string[] = [],
+  statistic?: DrawnStatistic,
+): Warning[] {
   const hasNote = (text: string) => mean.notes.some((note) => note.startsWith(text));
   const warnings: Warning[] = [];
   if (hasNote(NOTES.leaderReplaced) || mean.rows.some(({ run_id }) => failovers.includes(run_id)))

@@ -1,10 +1,10 @@
 import { capitalize } from '../../../common/capitalize.js';
 import { configurationLabel } from '../../../format/labels.js';
-import { commaList } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { relabel } from '../choices.js';
-import { absoluteCell, meanRow, methodNote, runIdsOf, usualTrialCount } from '../numbers/mean-table.js';
+import { absoluteCell, commonestTrialCount, meanRow, methodNote, runIdsOf } from '../numbers/mean-table.js';
 import type { FigureNumbers, TableSection } from '../numbers/numbers.js';
 import { valuesOf } from '../numbers/quoted-values.js';
 import { configurationKeys } from '../numbers/value-keys.js';
@@ -18,7 +18,7 @@ export function loadNumbers(plot: LoadPlot): FigureNumbers {
   // failed configurations have rows, and need no note
   const caveats = plot.choices.withoutNotes ? [] : loadNotes({ ...plot, failed: [] });
   return {
-    table: { sections: sectionsOf(plot, usualTrialCount(means)), notes: [methodNote(means), ...caveats] },
+    table: { sections: sectionsOf(plot, commonestTrialCount(means)), notes: [methodNote(means), ...caveats] },
     values: valuesOf(configurationKeys(means, true), statisticsOf(plot)),
     runIds: runIdsOf(means),
   };
@@ -26,9 +26,9 @@ export function loadNumbers(plot: LoadPlot): FigureNumbers {
 
 function sectionsOf(plot: LoadPlot, usualTrials: number): TableSection[] {
   const statistics = statisticsOf(plot);
-  const labels = new Map<Mean, string>();
+  const labels = new Map<ConfigurationSummary, string>();
   for (const { label, points } of seriesOf(plot))
-    for (const mean of points) labels.set(mean, commaList(label, loadOf(mean) > 0 && loadText(mean)));
+    for (const mean of points) labels.set(mean, joinWithCommas(label, loadOf(mean) > 0 && loadText(mean)));
   for (const mean of plot.failed ?? []) labels.set(mean, configurationLabel(mean));
   return kindsIn([...labels.keys()]).map((kind) => ({
     title: `${capitalize(kind)}s`,

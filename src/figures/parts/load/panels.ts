@@ -4,23 +4,23 @@ import { capitalize } from '../../../common/capitalize.js';
 import { counted } from '../../../common/counted.js';
 import { groupBy } from '../../../common/group.js';
 import { number } from '../../../common/quantities.js';
-import { commaList, round } from '../../../format/phrases.js';
+import { joinWithCommas, round } from '../../../format/phrases.js';
 import { KINDS } from '../../../results/derived/find-service-levels.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { type Choices, relabel } from '../choices.js';
 import { type CurvePanel, type CurvePoint, MAX_CURVES } from '../curve-panel.js';
 import { chunks } from '../layout/layout.js';
 import { exactly } from '../layout/scale-estimate.js';
 import { scaleFor } from '../layout/ticks.js';
 import { valueScale } from '../layout/value-axis.js';
-import { axisNames, type Statistic, type THROUGHPUT } from '../statistic.js';
+import { axisNames, type DrawnStatistic, type THROUGHPUT } from '../statistic.js';
 import { kindsIn } from '../text/operation-types.js';
 
 /** A system, a variant or a fault at each of its loads. */
 export interface LoadSeries {
   label: string;
-  points: readonly Mean[];
+  points: readonly ConfigurationSummary[];
   /** Draws each trial in place of error bars. */
   showsTrials?: boolean;
 }
@@ -28,17 +28,17 @@ export interface LoadSeries {
 /** On a longer curve, only the first, second, fourth, eighth … and the last point get a label and error bars, which would bury it. */
 export const MAX_MARKED_POINTS = 8;
 
-export const loadText = (mean: Mean): string =>
+export const loadText = (mean: ConfigurationSummary): string =>
   mean.arrivals === 'open' ? `${number(loadOf(mean))}/s` : counted(loadOf(mean), 'worker');
 
-export const variantOf = ({ variant }: Mean): string =>
+export const variantOf = ({ variant }: ConfigurationSummary): string =>
   variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
 
 /** A panel for each operation type. More curves than there are markers continue in another panel with the same axes. */
 export function loadPanels(
   all: readonly LoadSeries[],
   x: 'load' | typeof THROUGHPUT,
-  y: Statistic,
+  y: DrawnStatistic,
   choices: Choices,
 ): CurvePanel[] {
   const labels = [...new Set(all.map(({ label }) => label))];
@@ -46,7 +46,8 @@ export function loadPanels(
     .flatMap(({ points }) => points)
     .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
   // workers and rates do not share an axis
-  const panelKey = ({ kind, arrivals }: Mean) => `${kind} ${x === 'load' && arrivals === 'open'}`;
+  const panelKey = ({ kind, arrivals }: ConfigurationSummary) =>
+    `${kind} ${x === 'load' && arrivals === 'open'}`;
   return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
     const curves = all
       .map(({ label, points, showsTrials }) => {
@@ -76,7 +77,7 @@ export function loadPanels(
       },
       y: {
         ...yScale,
-        title: commaList(relabel(choices, ...axisNames(y, first.kind)), yScale.isLog && 'log scale'),
+        title: joinWithCommas(relabel(choices, ...axisNames(y, first.kind)), yScale.isLog && 'log scale'),
       },
     };
     const highestLoad = Math.max(...points.map(({ load = 0 }) => load));
@@ -103,9 +104,9 @@ function withFewTexts(points: readonly CurvePoint[], highestLoad: number): Curve
 
 /** A line through all noisy means would zigzag, so it joins only the marked loads. */
 function withTrials(
-  means: readonly Mean[],
+  means: readonly ConfigurationSummary[],
   xName: 'load' | typeof THROUGHPUT,
-  yName: Statistic,
+  yName: DrawnStatistic,
 ): Record<'points' | 'trials', CurvePoint[]> {
   const points = curvePoints(means, xName, yName)
     .filter(({ hidesErrorBars }) => !hidesErrorBars)
@@ -120,9 +121,9 @@ function withTrials(
 }
 
 function curvePoints(
-  means: readonly Mean[],
+  means: readonly ConfigurationSummary[],
   xName: 'load' | typeof THROUGHPUT,
-  yName: Statistic,
+  yName: DrawnStatistic,
 ): CurvePoint[] {
   return means
     .toSorted((a, b) => loadOf(a) - loadOf(b))

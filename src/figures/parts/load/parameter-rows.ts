@@ -2,17 +2,17 @@
 
 import { groupBy } from '../../../common/group.js';
 import { naturalOrder } from '../../../common/natural-order.js';
-import { commaList, faultLabel } from '../../../format/phrases.js';
+import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { type Choices, type Names, relabel } from '../choices.js';
 import { scaleEstimate } from '../layout/scale-estimate.js';
 import { valueAxis } from '../layout/value-axis.js';
 import { type LevelRow, MIN_LEVELS } from '../levels/grid.js';
 import { warningsOf } from '../levels/warnings.js';
-import type { Statistic } from '../statistic.js';
+import type { DrawnStatistic } from '../statistic.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import { loadText } from './panels.js';
@@ -21,7 +21,7 @@ export interface ParameterSweep {
   /** The parameter, with its unit. */
   title: string;
   /** `label` names the curve, by all else in which the means differ. */
-  points: { mean: Mean; level: number; label: string }[];
+  points: { mean: ConfigurationSummary; level: number; label: string }[];
 }
 
 /** These numbers name something, and measure nothing. */
@@ -31,9 +31,9 @@ const AMOUNT = /^(-?\d*\.?\d+(?:e[-+]?\d+)?) ?([\p{L}%/]*)$/iu;
 
 /** Finds the numeric parameter that gives the longest curve. Means without a number for it have no point. */
 export function parameterSweep(
-  all: readonly Mean[],
+  all: readonly ConfigurationSummary[],
   choices: Choices,
-  faultLabelOf: (mean: Mean) => string = faultLabel,
+  faultLabelOf: (mean: ConfigurationSummary) => string = faultLabel,
 ): ParameterSweep | undefined {
   const means = all.filter(isOwnLoad).sort(variantOrder);
   const names = new Set(means.flatMap((mean) => [...parametersOf(mean).keys()]));
@@ -41,8 +41,8 @@ export function parameterSweep(
   const hasSystems = bySystem(means).length > 1;
   const hasFaults = new Set(means.map(faultLabel)).size > 1;
   const hasLoads = new Set(means.map(loadOf)).size > 1;
-  const prefixOf = (mean: Mean) =>
-    commaList(
+  const prefixOf = (mean: ConfigurationSummary) =>
+    joinWithCommas(
       hasSystems && systemLabel(mean, means, choices),
       hasFaults && faultLabelOf(mean),
       hasLoads && loadOf(mean) > 0 && loadText(mean),
@@ -57,7 +57,7 @@ export function parameterSweep(
 /** A row for each operation type and statistic. */
 export function parameterRows(
   sweep: ParameterSweep,
-  statistics: readonly Statistic[],
+  statistics: readonly DrawnStatistic[],
   choices: Choices,
 ): LevelRow[] {
   const levels = { title: relabel(choices, sweep.title), values: sweep.points.map(({ level }) => level) };
@@ -85,7 +85,7 @@ export function sweepNames(sweep: ParameterSweep | undefined): Names[] {
 }
 
 /** Compares parameter by parameter, and numbers by their value. */
-export function variantOrder(a: Mean, b: Mean): number {
+export function variantOrder(a: ConfigurationSummary, b: ConfigurationSummary): number {
   const [ofA, ofB] = [parametersOf(a), parametersOf(b)];
   for (const name of new Set([...ofA.keys(), ...ofB.keys()])) {
     const [textA, textB] = [ofA.get(name) ?? '', ofB.get(name) ?? ''];
@@ -97,7 +97,7 @@ export function variantOrder(a: Mean, b: Mean): number {
 }
 
 /** Reads `mode=sync, batch=8`. The label of the system has the campaign and the machine. */
-function parametersOf({ variant }: Mean): Map<string, string> {
+function parametersOf({ variant }: ConfigurationSummary): Map<string, string> {
   const pairs = (variant?.split(/, (?=[^,=]+=)/) ?? []).map((pair): [string, string] => {
     const [name = '', ...value] = pair.split('=');
     return [name, value.join('=')];
@@ -108,8 +108,8 @@ function parametersOf({ variant }: Mean): Map<string, string> {
 /** Undefined if the values have different units. */
 function sweepOver(
   name: string,
-  means: readonly Mean[],
-  prefixOf: (mean: Mean) => string,
+  means: readonly ConfigurationSummary[],
+  prefixOf: (mean: ConfigurationSummary) => string,
 ): ParameterSweep | undefined {
   const points = means.flatMap((mean) => {
     const parameters = parametersOf(mean);
@@ -118,7 +118,9 @@ function sweepOver(
     const others = [...parameters].map(([other, value]) =>
       other === 'variant' ? value : `${other}=${value}`,
     );
-    return amount ? { mean, level: Number(amount), unit, label: commaList(prefixOf(mean), ...others) } : [];
+    return amount
+      ? { mean, level: Number(amount), unit, label: joinWithCommas(prefixOf(mean), ...others) }
+      : [];
   });
   const [unit, ...otherUnits] = new Set(points.map((point) => point.unit));
   if (otherUnits.length > 0) return undefined;

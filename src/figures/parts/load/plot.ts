@@ -5,17 +5,17 @@ import { number } from '../../../common/quantities.js';
 import { meansCsv } from '../../../compat/estimates/figure-csv.js';
 import { formatNoTrials } from '../../../format/failed-runs.js';
 import { configurationLabel } from '../../../format/labels.js';
-import { commaList } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { MissingData, type Queryable } from '../../../results/core/query.js';
 import { campaignAdvice } from '../../../results/core/run-filters.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { loadCurves } from '../../../results/performance/load-curve.js';
 import {
+  type ConfigurationSummary,
   configurationSummaries,
   eachStatistic,
   isMeasured,
-  type Mean,
   ratioOf,
 } from '../../../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
@@ -24,7 +24,7 @@ import { seriesByRun } from '../../../results/runs/series-summary.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { type Choices, relabel } from '../choices.js';
 import type { CurvePanel } from '../curve-panel.js';
-import { requireMeasured, type Statistic, statisticsFor, THROUGHPUT } from '../statistic.js';
+import { type DrawnStatistic, requireMeasured, statisticsFor, THROUGHPUT } from '../statistic.js';
 import { caveats } from '../text/captions.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn, withoutRareWrites } from '../text/operation-types.js';
@@ -33,17 +33,21 @@ import { variantOrder } from './parameter-rows.js';
 
 export interface LoadPlot {
   /** The means of each system or variant. */
-  curves: Mean[][];
+  curves: ConfigurationSummary[][];
   choices: Choices;
-  latency: Statistic;
+  latency: DrawnStatistic;
   /** The names of the configurations without a fault that are not drawn. */
   leftOut: string[];
   /** Those that have no trial. */
-  failed?: Mean[];
+  failed?: ConfigurationSummary[];
 }
 
 /** Takes the latency that most loads have: one at which over 1 % of the requests fail has no p99, but a mean. */
-export async function loadPlot(data: Queryable, choices: Choices, preferred?: Statistic): Promise<LoadPlot> {
+export async function loadPlot(
+  data: Queryable,
+  choices: Choices,
+  preferred?: DrawnStatistic,
+): Promise<LoadPlot> {
   const all = await loadCurves(data);
   if (all.length < 2 && !hasSeveralLoads({ curves: all })) {
     const advice = await campaignAdvice(data, 'add the scenario capacity to the campaign');
@@ -60,11 +64,11 @@ export async function loadPlot(data: Queryable, choices: Choices, preferred?: St
     )
     .filter(({ length }) => length > 0);
   const points = curves.flat();
-  const count = (statistic: Statistic) => points.filter(({ means }) => means[statistic]).length;
+  const count = (statistic: DrawnStatistic) => points.filter(({ means }) => means[statistic]).length;
   const statistics = [preferred ?? [], statisticsFor('latency', points, choices)].flat();
   const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
-  const isComplete = ({ means }: Mean) =>
-    [THROUGHPUT as Statistic, latency].every((name) => means[name] || count(name) === 0);
+  const isComplete = ({ means }: ConfigurationSummary) =>
+    [THROUGHPUT as DrawnStatistic, latency].every((name) => means[name] || count(name) === 0);
   const others = (await configurationSummaries(data)).filter(
     (mean) => mean.fault === NO_FAULT && !all.flat().includes(mean),
   );
@@ -84,8 +88,8 @@ export const hasSeveralLoads = ({ curves }: Pick<LoadPlot, 'curves'>): boolean =
 export const hasCurve = ({ curves }: LoadPlot, kind: Kind): boolean =>
   curves.some((points) => points.filter((mean) => mean.kind === kind).length > 1);
 
-export const statisticsOf = ({ curves, latency }: LoadPlot): Statistic[] =>
-  [THROUGHPUT as Statistic, latency].filter((name) => curves.flat().some(({ means }) => means[name]));
+export const statisticsOf = ({ curves, latency }: LoadPlot): DrawnStatistic[] =>
+  [THROUGHPUT as DrawnStatistic, latency].filter((name) => curves.flat().some(({ means }) => means[name]));
 
 /** A single curve has no label. */
 export function seriesOf({ curves, choices }: LoadPlot): LoadSeries[] {
@@ -93,7 +97,7 @@ export function seriesOf({ curves, choices }: LoadPlot): LoadSeries[] {
   const hasSystems = bySystem(firsts).length > 1;
   const series = firsts.map((first, i) => {
     const hasVariants = firsts.some((other) => other !== first && systemKey(other) === systemKey(first));
-    const label = commaList(
+    const label = joinWithCommas(
       hasSystems && systemLabel(first, firsts, choices),
       hasVariants && (variantOf(first) || first.scenario),
     );

@@ -4,8 +4,8 @@ import { formatMeanParts } from '../../../format/mean.js';
 import { formatRatioInterval, formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { bareText, meanReading, rangeText, sumReading } from '../../../format/readings.js';
 import type { Impact } from '../../../results/derived/impacts.js';
-import type { Mean } from '../../../results/performance/summaries.js';
-import { metricWords, type Statistic } from '../statistic.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { type DrawnStatistic, formatMetric } from '../statistic.js';
 import { keyText } from './value-keys.js';
 
 type Value = [key: string, text: string];
@@ -17,8 +17,8 @@ const OUTAGE_MEASURES = [
 ] as const;
 
 export function valuesOf(
-  keys: Iterable<[Mean | Impact, string]>,
-  statistics: readonly Statistic[] = [],
+  keys: Iterable<[ConfigurationSummary | Impact, string]>,
+  statistics: readonly DrawnStatistic[] = [],
 ): Record<string, string> {
   const values = [...keys].flatMap(([item, key]) =>
     'means' in item
@@ -28,10 +28,14 @@ export function valuesOf(
   return Object.fromEntries(values.filter(([, text]) => text !== ''));
 }
 
-function meanValues({ means, ratios, kind }: Mean, statistic: Statistic, prefix: string): Value[] {
+function meanValues(
+  { means, ratios, kind }: ConfigurationSummary,
+  statistic: DrawnStatistic,
+  prefix: string,
+): Value[] {
   const [estimate, ratio] = [means[statistic], ratios[statistic]];
   if (!estimate) return [];
-  const key = `${prefix}/${keyText(metricWords(statistic, kind))}`;
+  const key = `${prefix}/${keyText(formatMetric(statistic, kind))}`;
   const { mean, margin = '' } = formatMeanParts(estimate);
   const unit = ratioUnitOf(statistic);
   return [

@@ -4,11 +4,11 @@ import { counted } from '../../../common/counted.js';
 import { groupBy } from '../../../common/group.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
 import { namedRole } from '../../../results/performance/names.js';
-import type { Mean } from '../../../results/performance/summaries.js';
-import { faultVariantWords, faultWords } from '../../../vocabulary/fault-labels.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { formatFault, formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 
-type Keyed = Configuration & Partial<Pick<Mean, 'kind' | 'origin' | 'variant'>>;
+type Keyed = Configuration & Partial<Pick<ConfigurationSummary, 'kind' | 'origin' | 'variant'>>;
 type KeyPart = (item: Keyed) => string | null | undefined;
 
 const SYSTEM_PARTS: readonly KeyPart[] = [
@@ -79,8 +79,8 @@ function keyOf(item: Keyed, parts: readonly KeyPart[]): string {
 function faultPart(item: Keyed): string {
   const { fault, severity, severity_share: fraction } = item;
   if (fault === NO_FAULT) return 'no fault';
-  const variant = faultVariantWords(item);
-  const name = variant === faultWords(fault) ? fault : variant;
+  const variant = formatFaultVariant(item);
+  const name = variant === formatFault(fault) ? fault : variant;
   if (fraction != null) return `${name} ${Number((100 * fraction).toPrecision(6))}%`;
   return `${name} ${String(severity ?? '').replace(/^-/, 'minus ')}`;
 }

@@ -2,14 +2,14 @@
 
 import { uncapitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
-import { FLAGGED, flagWords, NOT_HEALTHY, STILL_DOWN } from '../../../format/cells.js';
+import { FLAGGED, formatFlag, NOT_HEALTHY, STILL_DOWN } from '../../../format/cells.js';
 import { BOUND_SIGN } from '../../../format/units.js';
 import { type CaptionParts, sentences } from '../text/captions.js';
 import { lastsUntilLifted } from './bars.js';
 import { type OutagePlot, outagesIn } from './plot.js';
 
 /** Returns `One trial each` or `Means of 3 to 10 trials`. */
-export function trialCountWords(counts: readonly number[]): string {
+export function formatTrialCount(counts: readonly number[]): string {
   const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
   return range === '1' ? 'One trial each' : `Means of ${range} trials`;
 }
@@ -17,7 +17,7 @@ export function trialCountWords(counts: readonly number[]): string {
 /** @param database is named unless the rows name it */
 export function outageMethod(plot: OutagePlot, database?: string): CaptionParts['method'] {
   const cells = outagesIn(plot);
-  const trials = trialCountWords(cells.map((cell) => cell.trials));
+  const trials = formatTrialCount(cells.map((cell) => cell.trials));
   const isUnnamed = database !== undefined && !plot.rows.some(({ system }) => system.includes(database));
   const hasTotals = cells.some((cell) => cell.lostText && cell.trials > 1);
   const exception = cells.some((cell) => cell.trials > 1 && cell.unrecoveredS.length > 0)
@@ -61,7 +61,7 @@ export function outageDetails(plot: OutagePlot): string[] {
     cells.some((cell) => cell.lostText.includes(BOUND_SIGN)) &&
       `A count with ${BOUND_SIGN} omits writes that could not be checked.`,
     unverifiedSentence(plot),
-    flags.length > 0 && `${FLAGGED}: in some trials, ${flags.map(flagWords).join(', or ')}.`,
+    flags.length > 0 && `${FLAGGED}: in some trials, ${flags.map(formatFlag).join(', or ')}.`,
     clientSentence(plot),
   ].flatMap((sentence) => sentence || []);
 }

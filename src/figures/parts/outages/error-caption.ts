@@ -2,7 +2,7 @@
 
 import { counted } from '../../../common/counted.js';
 import { groupBy } from '../../../common/group.js';
-import { systemAndLoadWords, systemLabels } from '../../../format/labels.js';
+import { formatSystemAndLoad, systemLabels } from '../../../format/labels.js';
 import { faultOnRole, percent, round } from '../../../format/phrases.js';
 import { BOUND_SIGN, COUNT, numberText, SECONDS } from '../../../format/units.js';
 import type { KindOutcomes } from '../../../results/derived/request-outcomes.js';
@@ -10,7 +10,7 @@ import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import type { Choices } from '../choices.js';
 import { type CaptionParts, sentences } from '../text/captions.js';
-import { trialCountWords } from './caption.js';
+import { formatTrialCount } from './caption.js';
 import type { ErrorRow, ErrorRows } from './error-rows.js';
 
 export type ErrorAnswer = ErrorRows & { choices: Choices };
@@ -24,7 +24,7 @@ export function errorCaption({
   unmeasured,
   choices,
 }: ErrorAnswer): CaptionParts {
-  const trials = `${trialCountWords(rows.map((row) => row.trials.length))}.`;
+  const trials = `${formatTrialCount(rows.map((row) => row.trials.length))}.`;
   const [system] = rows.map(systemLabels(rows));
   const rates = rows.filter(({ unit }) => unit === 'percent');
   const details = sentences(
@@ -38,7 +38,7 @@ export function errorCaption({
   return {
     subject: subjectOf(rows),
     method: {
-      full: sentences(systemAndLoadWords(rows), trials),
+      full: sentences(formatSystemAndLoad(rows), trials),
       brief: sentences(system && `${system}.`, trials),
       shorter: [trials],
     },

@@ -3,9 +3,9 @@
 import { groupBy } from '../../../common/group.js';
 import { formatSystemFailures } from '../../../format/failed-runs.js';
 import { systemLabels } from '../../../format/labels.js';
-import { faultVariantWords } from '../../../format/phrases.js';
+import { formatFaultVariant } from '../../../format/phrases.js';
 import { formatUnmeasured } from '../../../format/unmeasured-faults.js';
-import { keepOneDatabase, mainSetting } from '../../../results/core/run-filters.js';
+import { keepOneDatabase, mainSetup } from '../../../results/core/run-filters.js';
 import { isControl } from '../../../results/derived/baseline.js';
 import {
   type OutcomeUnit,
@@ -41,7 +41,7 @@ const MAX_FAULTS_PER_UNIT = 7;
 
 export async function errorRows(data: Queryable): Promise<ErrorRows> {
   // a dataset can have several workloads and releases: this figure shows the same ones as the other figures
-  const main = await mainSetting(data);
+  const main = await mainSetup(data);
   const isMain = (run: Pick<RequestOutcomes, 'workload' | 'debian_release'>) =>
     run.workload === main.workload && run.debian_release === main.debian_release;
   const all = await requestOutcomes(data);
@@ -88,13 +88,13 @@ function firstOfEach(
 /** Of the configurations with the same level of a fault, the one with the most trials counts. */
 function mostHarmfulFaults(all: readonly RequestOutcomes[]): RequestOutcomes[] {
   const byTrials = all.toSorted((a, b) => b.trials.length - a.trials.length);
-  const levels = firstOfEach(byTrials, (row) => [faultVariantWords(row), row.target_role, row.severity])
+  const levels = firstOfEach(byTrials, (row) => [formatFaultVariant(row), row.target_role, row.severity])
     .filter((row) => harmOf(row) > NEGLIGIBLE[row.unit])
     .sort(
       (a, b) =>
         harmOf(b) - harmOf(a) || severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity),
     );
-  const faults = firstOfEach(levels, (row) => [faultVariantWords(row), row.target_role, row.unit]);
+  const faults = firstOfEach(levels, (row) => [formatFaultVariant(row), row.target_role, row.unit]);
   return firstOfEach(faults, ({ unit }) => [unit], MAX_FAULTS_PER_UNIT);
 }
 

@@ -1,9 +1,9 @@
-import { someLostWords } from '../../../format/impact.js';
+import { formatSomeLost } from '../../../format/impact.js';
 import { faultLabels } from '../../../format/labels.js';
 import { cellsOf, isCell, type Matrix } from '../../../format/matrix/matrix.js';
 import { NOT_MEASURED } from '../../../format/measures.js';
-import { meanDisruptionWords, withThreshold } from '../../../format/outage.js';
-import { commaList } from '../../../format/phrases.js';
+import { formatMeanOutage, withThreshold } from '../../../format/outage.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import type { Impact } from '../../../results/derived/impacts.js';
 import { NOTES } from '../../../vocabulary/notes.js';
 import { runIdsOf } from '../numbers/mean-table.js';
@@ -40,7 +40,7 @@ export function matrixNumbers(matrix: Matrix): FigureNumbers {
       if (!cell || !isCell(cell)) return { label: system, cells: ['0', cell?.missing ?? NOT_MEASURED] };
       return {
         ...outageRow(cell, system),
-        footnote: commaList(cell.failedRuns, cell.isFlagged && NOTES.behind),
+        footnote: joinWithCommas(cell.failedRuns, cell.isFlagged && NOTES.behind),
       };
     }),
   }));
@@ -53,6 +53,6 @@ export function matrixNumbers(matrix: Matrix): FigureNumbers {
 }
 
 function outageRow(impact: Impact, label: string): TableRow {
-  const outage = withThreshold(meanDisruptionWords(impact, { withRange: true })) ?? NOT_MEASURED;
-  return { label, cells: [String(impact.runs.length), commaList(outage, someLostWords(impact.runs))] };
+  const outage = withThreshold(formatMeanOutage(impact, { withRange: true })) ?? NOT_MEASURED;
+  return { label, cells: [String(impact.runs.length), joinWithCommas(outage, formatSomeLost(impact.runs))] };
 }

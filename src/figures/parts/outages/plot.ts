@@ -2,7 +2,7 @@
 
 import { FLAGGED } from '../../../format/cells.js';
 import { type OutageSummary, UNTIL_LIFTED } from '../../../format/outage-summary.js';
-import { commaList } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { sumOf } from '../../../results/core/interval.js';
 import type { Flag } from '../../../vocabulary/flags.js';
 import { PAGE_HEIGHT_PX } from '../../render/fixed-layout.js';
@@ -76,7 +76,7 @@ function tableOf(plot: OutagePlot, width: number): TrialTable {
       group: '',
       cells: [withRoomForTrials(cell)],
     }));
-    const details = commaList(first.client, ...first.warnings);
+    const details = joinWithCommas(first.client, ...first.warnings);
     return {
       headings: [details ? `${first.system} (${details})` : first.system],
       rows: faultRows,
@@ -105,7 +105,7 @@ function stacked({ headings, rows, axisTitle }: TrialTable): TrialTable {
 
 function labelOf(row: OutageRow, above: OutageRow | undefined): Pick<TrialRow, 'label' | 'details'> {
   if (row.specialFault) return { label: row.specialFault, details: [] };
-  const detailOf = ({ client, warnings }: OutageRow) => commaList(shortClient(client), ...warnings);
+  const detailOf = ({ client, warnings }: OutageRow) => joinWithCommas(shortClient(client), ...warnings);
   const isRepeated = above?.family === row.family && detailOf(above) === detailOf(row);
   return { label: row.system, details: isRepeated ? [] : [detailOf(row)] };
 }

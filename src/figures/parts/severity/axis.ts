@@ -1,6 +1,6 @@
 // The severity of a fault as an x axis.
 
-import { faultVariantWords, HOG_PLACES, round } from '../../../format/phrases.js';
+import { formatFaultVariant, HOG_PLACES, round } from '../../../format/phrases.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
 import { faultDescription } from '../../../vocabulary/faults.js';
 import { type Choices, labelFor } from '../choices.js';
@@ -25,7 +25,7 @@ export function severityTitle(configuration: Configuration, choices: Choices = {
   const unit = unitOf(configuration);
   const hogPlace = HOG_PLACES.get(configuration.fault);
   if (!ownName && hogPlace && unit === 'CPU hogs') return `${unit} ${hogPlace}`;
-  const name = ownName ?? faultVariantWords(configuration);
+  const name = ownName ?? formatFaultVariant(configuration);
   return unit ? `${name} (${unit})` : name;
 }
 

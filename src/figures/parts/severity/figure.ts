@@ -1,5 +1,5 @@
 import { meansCsv } from '../../../compat/estimates/figure-csv.js';
-import { capitalize, commaList, onRole } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas, onRole } from '../../../format/phrases.js';
 import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
@@ -18,7 +18,7 @@ import { faultNumbers } from '../faults/numbers.js';
 import { COLUMN_PX, type FigureOptions, figure, type Queryable } from '../figure.js';
 import { contentWidth, stackSpec } from '../layout/layout.js';
 import { levelGrid } from '../levels/grid.js';
-import { requireMeasured, statisticWords, THROUGHPUT } from '../statistic.js';
+import { formatStatistic, requireMeasured, THROUGHPUT } from '../statistic.js';
 import { type CaptionParts, captionsFrom } from '../text/captions.js';
 import { controlSentence } from './role-curves.js';
 import { byFault, type SeverityPlot, severityRows, showsRatios, withSeverityCurve } from './rows.js';
@@ -71,7 +71,7 @@ async function querySeverities(data: Queryable, options: FigureOptions): Promise
   if (!statistic || !chosen.means.some((mean) => onCurves.includes(mean))) {
     const names = new Set(onCurves.map(({ fault }) => fault));
     throw new UnmetChoice(
-      `no curve for these options. The faults with three or more levels are: ${commaList(...names)}`,
+      `no curve for these options. The faults with three or more levels are: ${joinWithCommas(...names)}`,
     );
   }
   return { ...chosen, statistic, failovers: await failoverRuns(data) };
@@ -83,7 +83,7 @@ function curvesOf(plot: Severities): SeverityPlot {
 
 function heading(plot: Severities): string {
   const [role = '', ...otherRoles] = new Set(curvesOf(plot).means.map(({ target_role }) => target_role));
-  const quantity = capitalize(statisticWords(plot.statistic)).replace('P99', 'p99');
+  const quantity = capitalize(formatStatistic(plot.statistic)).replace('P99', 'p99');
   return `${quantity} against fault severity${otherRoles.length > 0 ? '' : ` ${onRole(role)}`}`;
 }
 
@@ -91,7 +91,7 @@ function caption(plot: Severities): CaptionParts {
   const { choices, statistic } = plot;
   const isRelative = showsRatios(curvesOf(plot));
   const ownHeading = choices.withoutTitle && labelFor(choices, [heading(plot)]);
-  const subject = ownHeading || commaList(heading(plot), isRelative && 'relative to no fault');
+  const subject = ownHeading || joinWithCommas(heading(plot), isRelative && 'relative to no fault');
   const parts = faultCaption(plot, statistic, `${subject}.`);
   const scope = 'Only faults and operation types with three or more levels are drawn.';
   return { ...parts, details: [scope, controlSentence(plot), ...(parts.details ?? [])] };

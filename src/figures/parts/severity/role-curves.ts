@@ -1,11 +1,11 @@
 // Which faults on one role are drawn as curves against their severity or a parameter, and which stay bars.
 
 import { uncapitalize } from '../../../common/capitalize.js';
-import { commaList, faultLabel, faultWords } from '../../../format/phrases.js';
+import { faultLabel, formatFault, joinWithCommas } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { bySystem } from '../../../results/derived/systems.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { CONTROL_FAULT } from '../../../vocabulary/faults.js';
 import { labelFor, type Names, relabel } from '../choices.js';
 import { everyFault, roleOf, withBaselines } from '../faults/choice.js';
@@ -23,14 +23,14 @@ export interface RolePlot extends FaultPlot, SeverityPlot {
   /** Set for a plot of the levels of this fault. */
   levelsOf?: string;
   /** The same fault on the leader if the plot is of a follower, and the other way round. */
-  counterparts?: readonly Mean[];
+  counterparts?: readonly ConfigurationSummary[];
 }
 
 export interface RoleCurves {
   /** What the x axis shows. */
   against: string;
   isRelative: boolean;
-  means: readonly Mean[];
+  means: readonly ConfigurationSummary[];
   rows: LevelRow[];
   /** Further texts that the option `labels` can replace. */
   names: Names[];
@@ -68,7 +68,7 @@ function severityCurves(plot: RolePlot): RoleCurves | undefined {
 
 function parameterCurves(plot: RolePlot): RoleCurves | undefined {
   const { choices, statistic } = plot;
-  const labelOf = (mean: Mean) => finalLabel(mean, faultLabel(mean), plot);
+  const labelOf = (mean: ConfigurationSummary) => finalLabel(mean, faultLabel(mean), plot);
   const sweep =
     parameterSweep(plot.means, choices) && parameterSweep(withBaselines(plot.means), choices, labelOf);
   if (!sweep) return undefined;
@@ -99,8 +99,8 @@ export function controlSentence({ means, statistic, choices }: SeverityPlot): st
     const ratio = mean.ratios[statistic];
     if (roleOf(mean) !== 'control' || !ratio) return [];
     const amount = formatRatio(ratio, ratioUnitOf(statistic));
-    return commaList(hasSystems && systemLabel(mean, means, choices), `${mean.kind}s ${amount}`);
+    return joinWithCommas(hasSystems && systemLabel(mean, means, choices), `${mean.kind}s ${amount}`);
   });
-  const name = relabel(choices, faultWords(CONTROL_FAULT), CONTROL_FAULT);
+  const name = relabel(choices, formatFault(CONTROL_FAULT), CONTROL_FAULT);
   return results.length > 0 ? `${name}: ${results.join('; ')}.` : '';
 }

@@ -3,13 +3,13 @@
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
 import { naturalOrder } from '../../../common/natural-order.js';
-import { commaList, number, onRole } from '../../../format/phrases.js';
+import { joinWithCommas, number, onRole } from '../../../format/phrases.js';
 import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { faultDurationS } from '../../../results/derived/trials.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { faultName } from '../../../results/performance/names.js';
-import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { type Choices, labelFor } from '../choices.js';
 import { ROLES, roleOf } from '../faults/choice.js';
 import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
@@ -18,14 +18,14 @@ import { valueAxis } from '../layout/value-axis.js';
 import { type LevelPanel, type LevelRow, MIN_LEVELS } from '../levels/grid.js';
 import type { LevelPoint } from '../levels/panel.js';
 import { warningsOf } from '../levels/warnings.js';
-import { amountText, axisNames, type Statistic, THROUGHPUT } from '../statistic.js';
+import { amountText, axisNames, type DrawnStatistic, THROUGHPUT } from '../statistic.js';
 import { faultsNamed, NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import { isWorseIfLower, severityLevel, severityTitle } from './axis.js';
 
 export interface SeverityPlot {
-  means: readonly Mean[];
-  statistic: Statistic;
+  means: readonly ConfigurationSummary[];
+  statistic: DrawnStatistic;
   choices: Choices;
   /** The runs in which another node became the leader. */
   failovers?: readonly string[];
@@ -38,13 +38,13 @@ export function severityRows(plot: SeverityPlot): LevelRow[] {
   const pointOf = pointMaker(plot, isRelative);
   const hasSystems = bySystem(means).length > 1;
   const baselineName = labelFor(choices, NO_FAULT_NAMES) ?? (hasSystems ? 'no fault' : 'No fault');
-  const panelOf = (own: readonly [Mean, ...Mean[]]): LevelPanel => {
+  const panelOf = (own: readonly [ConfigurationSummary, ...ConfigurationSummary[]]): LevelPanel => {
     const [first] = own;
     const ofFault = means.filter((mean) => severityTitle(mean) === severityTitle(first));
     const baseline = commonBaseline(own, statistic);
     const baselineText = baseline !== undefined && `${baselineName}: ${amountText(statistic, baseline)}`;
     return {
-      heading: commaList(hasSystems && systemLabel(first, means, choices), baselineText),
+      heading: joinWithCommas(hasSystems && systemLabel(first, means, choices), baselineText),
       levels: {
         title: severityTitle(first, choices),
         values: ofFault.flatMap((mean) => severityLevel(mean) ?? []),
@@ -75,11 +75,12 @@ export function severityRows(plot: SeverityPlot): LevelRow[] {
 }
 
 /** The means of each fault and operation type that some system has at three or more severities, all else being equal. */
-export function withSeverityCurve(all: readonly Mean[]): Mean[] {
+export function withSeverityCurve(all: readonly ConfigurationSummary[]): ConfigurationSummary[] {
   const means = all.filter((mean) => severityLevel(mean) !== null && roleOf(mean) !== 'control');
   const detailsOf = detailLabels(means);
-  const curveKey = (mean: Mean) => [systemKey(mean), mean.kind, mean.target_role, detailsOf(mean)].join();
-  const hasCurve = (ofFault: readonly Mean[]) => {
+  const curveKey = (mean: ConfigurationSummary) =>
+    [systemKey(mean), mean.kind, mean.target_role, detailsOf(mean)].join();
+  const hasCurve = (ofFault: readonly ConfigurationSummary[]) => {
     const results = ofFault.filter((mean) => isMeasured(mean) || countExcluded(mean, 'system') > 0);
     return [...groupBy(results, curveKey).values()].some(
       (curve) => new Set(curve.map(severityLevel)).size >= MIN_LEVELS,
@@ -98,22 +99,22 @@ export function showsRatios({ means, statistic, choices }: SeverityPlot): boolea
   return means.every((mean) => mean.ratios[statistic] || !mean.means[statistic]);
 }
 
-export function byFault(means: readonly Mean[]): Mean[][] {
+export function byFault(means: readonly ConfigurationSummary[]): ConfigurationSummary[][] {
   return [...groupBy(means, (mean) => severityTitle(mean)).values()];
 }
 
-function inChosenOrder({ means, choices: { faults = [] } }: SeverityPlot): Mean[] {
+function inChosenOrder({ means, choices: { faults = [] } }: SeverityPlot): ConfigurationSummary[] {
   const chosen = faults.flatMap((name) => faultsNamed(means, name));
   const byName = means.toSorted((a, b) => naturalOrder(severityTitle(a), severityTitle(b)));
   return [...new Set([...chosen, ...byName])];
 }
 
-const noChange = (statistic: Statistic): number => (statistic === THROUGHPUT ? 100 : 1);
+const noChange = (statistic: DrawnStatistic): number => (statistic === THROUGHPUT ? 100 : 1);
 
 function pointMaker(
   { means, statistic, failovers }: SeverityPlot,
   isRelative: boolean,
-): (mean: Mean) => LevelPoint {
+): (mean: ConfigurationSummary) => LevelPoint {
   const hasRoles = new Set(means.map(({ target_role }) => target_role)).size > 1;
   const detailsOf = detailLabels(means);
   const textOf = (estimate: Interval) =>
@@ -121,7 +122,7 @@ function pointMaker(
   return (mean) => {
     const estimate = isRelative ? mean.ratios[statistic] : mean.means[statistic];
     return {
-      label: commaList(hasRoles && capitalize(onRole(mean.target_role)), detailsOf(mean)),
+      label: joinWithCommas(hasRoles && capitalize(onRole(mean.target_role)), detailsOf(mean)),
       role: mean.target_role,
       level: severityLevel(mean) ?? 0,
       y: estimate && scaleEstimate(estimate, isRelative ? noChange(statistic) : 1),
@@ -132,26 +133,29 @@ function pointMaker(
 }
 
 /** Returns a function that names what else differs within a panel, such as the load or the duration of the fault. */
-function detailLabels(means: readonly Mean[]): (mean: Mean) => string {
-  const partsOf = (mean: Mean) =>
+function detailLabels(means: readonly ConfigurationSummary[]): (mean: ConfigurationSummary) => string {
+  const partsOf = (mean: ConfigurationSummary) =>
     mean.setting
       .replace(faultName(mean), '')
       .replace(/lift_at_s=[\d.]+/, `for ${number(faultDurationS(mean) ?? 0)} s`)
       .replace('variant=', '')
       .split(', ');
-  const labels = new Map<Mean, string>();
+  const labels = new Map<ConfigurationSummary, string>();
   for (const ofPanel of groupBy(means, (mean) =>
     [systemKey(mean), mean.kind, severityTitle(mean)].join(),
   ).values()) {
     const allParts = ofPanel.map(partsOf);
     const differs = (part: string) => allParts.some((parts) => !parts.includes(part));
-    for (const mean of ofPanel) labels.set(mean, commaList(...partsOf(mean).filter(differs)));
+    for (const mean of ofPanel) labels.set(mean, joinWithCommas(...partsOf(mean).filter(differs)));
   }
   return (mean) => labels.get(mean) ?? '';
 }
 
 /** Undefined unless all have the same run without a fault as their baseline. */
-function commonBaseline(means: readonly Mean[], statistic: Statistic): number | undefined {
+function commonBaseline(
+  means: readonly ConfigurationSummary[],
+  statistic: DrawnStatistic,
+): number | undefined {
   const values = means
     .filter(isMeasured)
     .map(({ baseline, fault }) =>

@@ -2,11 +2,11 @@
 
 import { groupBy } from '../../../common/group.js';
 import { settingLabels } from '../../../format/labels.js';
-import { capitalize, commaList, number, onRole } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas, number, onRole } from '../../../format/phrases.js';
 import { type Configuration, configurationKey } from '../../../results/derived/configurations.js';
 import { KINDS, type Kind } from '../../../results/derived/find-service-levels.js';
 import type { Sweep } from '../../../results/derived/sweep.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { scaleEstimate } from '../layout/scale-estimate.js';
 import type { Interval } from '../layout/ticks.js';
 import { PERCENT_TICKS } from '../layout/value-axis.js';
@@ -18,7 +18,7 @@ import { isWorseIfLower, severityLevel, severityTitle } from './axis.js';
 export interface SweepPlot {
   sweeps: readonly Sweep[];
   /** Every level that was attempted, also those without a result. */
-  means: readonly Mean[];
+  means: readonly ConfigurationSummary[];
   /** The runs in which another node became the leader. */
   failovers: readonly string[];
 }
@@ -52,12 +52,12 @@ function headings(all: readonly Sweep[]): (sweep: Sweep) => string {
   const mixOf = ({ readShare }: Sweep) =>
     Number.isNaN(readShare) ? '' : `${Math.round(100 * readShare)}% reads`;
   const mixesDiffer = new Set(all.map(mixOf)).size > 1;
-  return (sweep) => commaList(mixesDiffer && mixOf(sweep), settingLabel(sweep));
+  return (sweep) => joinWithCommas(mixesDiffer && mixOf(sweep), settingLabel(sweep));
 }
 
 function curveOf(sweep: Sweep, kind: Kind, { sweeps, means, failovers }: SweepPlot): LevelPoint[] {
   const durationsDiffer = sweeps.some(({ for_s }) => for_s !== sweep.for_s);
-  const label = commaList(
+  const label = joinWithCommas(
     capitalize(onRole(sweep.target_role)),
     durationsDiffer && `for ${number(sweep.for_s)} s`,
   );

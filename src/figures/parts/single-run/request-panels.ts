@@ -1,7 +1,7 @@
 // The panels of `every-request`: a dot for each request of a run.
 
 import { MEASURES } from '../../../format/measures.js';
-import { capitalize, commaList, number, round } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas, number, round } from '../../../format/phrases.js';
 import { isStated } from '../../../results/core/run-filters.js';
 import { faultPeriods } from '../../../results/runs/milestones.js';
 import type { RequestPoint } from '../../../results/runs/request-points.js';
@@ -143,7 +143,7 @@ function requestPanel(requests: RequestPanel, { x, y, width, height }: Frame): S
   ];
   const names = headings.flatMap((heading) => boldLinesOf(heading, width + MARGIN_PX));
   const outcomes = linesOf(
-    capitalize(commaList(outcome, endsEarly && `run ends at ${number(run.duration_s)} s`)),
+    capitalize(joinWithCommas(outcome, endsEarly && `run ends at ${number(run.duration_s)} s`)),
     width + MARGIN_PX,
   );
   const lines = [...names, ...outcomes, ...linesOf(y.title ?? '', width)];

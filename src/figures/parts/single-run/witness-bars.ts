@@ -65,7 +65,7 @@ export function barLayers(bars: readonly Bar[], x: ReturnType<typeof timeAxis>, 
   const [left, right] = x.scale.domain as [number, number];
   const rows = bars.map((one) => {
     const end = one.to ?? right;
-    const text = `${operationWords(one, columns)}${one.outcome === 'fail' ? ': failed' : ''}`;
+    const text = `${formatOperation(one, columns)}${one.outcome === 'fail' ? ': failed' : ''}`;
     const room = { after: right - end, before: one.from - left };
     const side = room.after > room.before ? 'after' : 'before';
     const textWidth = (text.length * CHAR_WIDTH_SHARE * (right - left)) / columns;
@@ -110,7 +110,7 @@ export function barLayers(bars: readonly Bar[], x: ReturnType<typeof timeAxis>, 
 }
 
 /** Returns in words what an operation did and saw, such as `write VALUE to KEY` or `read KEY: VALUE`. */
-export function operationWords({ op, key, argument, result }: Request, columns = 1): string {
+export function formatOperation({ op, key, argument, result }: Request, columns = 1): string {
   switch (op) {
     case 'write':
     case 'append':

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { NOTES } from '../../../vocabulary/notes.js';
-import type { Statistic } from '../statistic.js';
+import type { DrawnStatistic } from '../statistic.js';
 import { captionsFrom, caveats } from './captions.js';
 
 test('many disturbed runs are counted, also if two sources have the same run IDs', () => {
@@ -11,7 +11,7 @@ test('many disturbed runs are counted, also if two sources have the same run IDs
     origin: i < 3 ? 'ours' : 'theirs',
     notes: [`${NOTES.disturbed} in 1 of 2 trials`],
     rows: [{ run_id: `${setting}1`, note: NOTES.disturbed }, { run_id: `${setting}2` }],
-  })) as unknown as Mean[];
+  })) as unknown as ConfigurationSummary[];
   assert.deepEqual(
     caveats(means, ({ setting }) => setting, true),
     ['Other programs competed for the CPU in 6 of 12 runs.'],
@@ -22,25 +22,30 @@ test('a note on one system’s client is not said of the others', () => {
   const means = [
     { database: 'dqlite', notes: [NOTES.queued] },
     { database: 'etcd', notes: [] },
-  ] as unknown as Mean[];
+  ] as unknown as ConfigurationSummary[];
   assert.deepEqual(
     caveats(means, () => ''),
     [`With dqlite, ${NOTES.queued}.`],
   );
 });
 
-test.for<[Statistic, RegExp]>([
+test.for<[DrawnStatistic, RegExp]>([
   ['throughput_per_s', /^Over 5% [^.]*\.$/],
   ['mean_ms', /^Write latency [^.]*\.$/],
   ['p99_ms', /^Write latency .* fewer than 1,000 requests \(Scan\)\.$/],
   ['p50_ms', /^Write latency [^.]*\. No median latency was recorded \(Scan in 1 of 3 trials\)\.$/],
 ])('a plot of %s has only the caveats that concern it', ([statistic, expected]) => {
   const notes = [NOTES.late, NOTES.queued, NOTES.fewRequests, 'no p50_ms in 1 of 3 trials'];
-  assert.match(caveats([{ notes } as Mean], () => 'Scan', false, [statistic]).join(' '), expected);
+  assert.match(
+    caveats([{ notes } as ConfigurationSummary], () => 'Scan', false, [statistic]).join(' '),
+    expected,
+  );
 });
 
 test('each caption has a caveat once: the short one counts its configurations, and the long one names them', () => {
-  const means = [...'abc'].map((setting) => ({ setting, notes: [NOTES.loadIsLimit] }) as Mean);
+  const means = [...'abc'].map(
+    (setting) => ({ setting, notes: [NOTES.loadIsLimit] }) as ConfigurationSummary,
+  );
   const { short, caption } = captionsFrom<void>(() => ({
     subject: 'Throughput.',
     method: { full: '', brief: '' },

@@ -2,16 +2,16 @@
 
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
-import { commaList } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
-import { isMeasured, type Mean } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { METRICS } from '../../../results/performance/table.js';
 import { NOTES } from '../../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import type { Choices } from '../choices.js';
-import type { Statistic } from '../statistic.js';
-import { caveatWords, concernsAny } from './caveats.js';
-import { settingSentence, settingWords, systemLabel } from './names.js';
+import type { DrawnStatistic } from '../statistic.js';
+import { concernsAny, formatCaveat } from './caveats.js';
+import { formatSharedSetup, setupSentence, systemLabel } from './names.js';
 
 const MAX_SHORT_WORDS = 60;
 const MAX_NAMED = 2;
@@ -72,10 +72,10 @@ export function captionsFrom<A>(
  * @param statistic what is drawn. A trial that lacks it does not count
  */
 export function methodSentences(
-  all: readonly Mean[],
+  all: readonly ConfigurationSummary[],
   choices: Choices,
   scope = '',
-  statistic?: Statistic,
+  statistic?: DrawnStatistic,
 ): Method {
   const means = all.filter(isMeasured);
   const range = trialRange(means, statistic);
@@ -85,23 +85,27 @@ export function methodSentences(
       : `Means of ${range} trials${trialsBySystem(means, choices, statistic)}; error bars: 95% confidence intervals${scope}.`;
   const briefTrials = range === '1' ? 'One trial each.' : `${range} trials, 95% CIs.`;
   const lineWith = (names: string) => sentences(names && `${names}.`, briefTrials);
-  const { systems, load } = settingWords(means, choices);
+  const { systems, load } = formatSharedSetup(means, choices);
   // several systems are named at their marks
   const essential = bySystem(means).length > 1 ? capitalize(load) : systems;
   return {
-    full: sentences(settingSentence(means, choices), trials),
-    brief: lineWith(commaList(systems, load)),
+    full: sentences(setupSentence(means, choices), trials),
+    brief: lineWith(joinWithCommas(systems, load)),
     shorter: [lineWith(essential), briefTrials],
   };
 }
 
-function trialRange(means: readonly Mean[], statistic?: Statistic): string {
+function trialRange(means: readonly ConfigurationSummary[], statistic?: DrawnStatistic): string {
   const counts = means.map((mean) => (statistic && mean.means[statistic]?.trials) ?? mean.trials.length);
   return [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
 }
 
 /** Returns ` (20 for dqlite, 3 for etcd)` if the systems differ in their number of trials. */
-function trialsBySystem(means: readonly Mean[], choices: Choices, statistic?: Statistic): string {
+function trialsBySystem(
+  means: readonly ConfigurationSummary[],
+  choices: Choices,
+  statistic?: DrawnStatistic,
+): string {
   const byRange = groupBy(bySystem(means), (system) => trialRange(system, statistic));
   const parts = [...byRange].map(
     ([range, systems]) =>
@@ -119,10 +123,10 @@ const TREND = /^throughput .* during the run$/;
  * @param statistics what is drawn. Notes on other statistics are left out
  */
 export function caveats(
-  means: readonly Mean[],
-  labelOf: (mean: Mean) => string,
+  means: readonly ConfigurationSummary[],
+  labelOf: (mean: ConfigurationSummary) => string,
   isComplete = false,
-  statistics: readonly Statistic[] = METRICS,
+  statistics: readonly DrawnStatistic[] = METRICS,
 ): string[] {
   const each = means.flatMap((mean) =>
     mean.notes.flatMap((note) => {
@@ -138,7 +142,7 @@ export function caveats(
     }),
   );
   return [...groupBy(each, ({ text }) => text)].flatMap(([text, same]) => {
-    const words = capitalize(caveatWords(text));
+    const words = capitalize(formatCaveat(text));
     if (text === NOTES.idle) return isComplete ? `${words}.` : [];
     // the picture shows it at its mark
     if (text === NOTES.leaderReplaced && !isComplete) return [];
@@ -155,7 +159,7 @@ export function caveats(
 }
 
 /** Runs from different sources can have the same ID. */
-function countRuns(means: readonly Mean[], withNote = ''): number {
+function countRuns(means: readonly ConfigurationSummary[], withNote = ''): number {
   const runs = means.flatMap(({ origin, rows }) =>
     rows.filter(({ note }) => (note ?? '').includes(withNote)).map(({ run_id }) => `${origin}\n${run_id}`),
   );

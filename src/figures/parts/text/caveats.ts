@@ -1,13 +1,13 @@
 // Which notes of `performance_summary` concern a figure, and how its caption words them.
 
 import { isUnclear } from '../../../format/phrases.js';
-import type { Mean } from '../../../results/performance/summaries.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, METRICS } from '../../../results/performance/table.js';
 import { NOTES } from '../../../vocabulary/notes.js';
-import { type Statistic, statisticWords, THROUGHPUT } from '../statistic.js';
+import { type DrawnStatistic, formatStatistic, THROUGHPUT } from '../statistic.js';
 
 /** Any other note concerns every statistic. */
-const CONCERNED_STATISTICS = new Map<string, readonly Statistic[]>([
+const CONCERNED_STATISTICS = new Map<string, readonly DrawnStatistic[]>([
   [NOTES.queued, LATENCY_STATISTICS],
   [NOTES.fewRequests, ['p99_ms']],
   [NOTES.late, [THROUGHPUT]],
@@ -15,7 +15,11 @@ const CONCERNED_STATISTICS = new Map<string, readonly Statistic[]>([
   ...METRICS.map((metric) => [`no ${metric}`, [metric]] as const),
 ]);
 
-export function concernsAny(note: string, mean: Mean, statistics: readonly Statistic[]): boolean {
+export function concernsAny(
+  note: string,
+  mean: ConfigurationSummary,
+  statistics: readonly DrawnStatistic[],
+): boolean {
   if (note === NOTES.controlDiffers)
     return statistics.flatMap((statistic) => mean.ratios[statistic] ?? []).some((ratio) => !isUnclear(ratio));
   return (CONCERNED_STATISTICS.get(note) ?? METRICS).some((statistic) => statistics.includes(statistic));
@@ -33,7 +37,7 @@ const CAPTION_WORDS = new Map<string, string>([
   [NOTES.loadIsLimit, 'the load generator was the bottleneck'],
   [NOTES.otherSession, 'the baseline was measured in a separate session'],
   [NOTES.fewRequests, 'the p99 is estimated from fewer than 1,000 requests'],
-  ...METRICS.map((metric) => [`no ${metric}`, `no ${statisticWords(metric)} was recorded`] as const),
+  ...METRICS.map((metric) => [`no ${metric}`, `no ${formatStatistic(metric)} was recorded`] as const),
 ]);
 
-export const caveatWords = (note: string): string => CAPTION_WORDS.get(note) ?? note;
+export const formatCaveat = (note: string): string => CAPTION_WORDS.get(note) ?? note;

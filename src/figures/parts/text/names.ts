@@ -1,34 +1,34 @@
 // The names by which the options `faults` and `labels` find a fault or a system.
 
 import { formerStudyLevels } from '../../../compat/figure-labels.js';
-import { systemAndLoadNames, systemAndLoadWords, systemLabels } from '../../../format/labels.js';
+import { formatSystemAndLoad, systemAndLoadNames, systemLabels } from '../../../format/labels.js';
 import {
-  commaList,
   faultLabel,
-  faultVariantWords,
-  faultWords,
+  formatFault,
+  formatFaultVariant,
+  formatLevel,
+  joinWithCommas,
   levelLabel,
-  levelWords,
 } from '../../../format/phrases.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
 import { bySystem } from '../../../results/derived/systems.js';
-import { formerFaultWords } from '../../../vocabulary/fault-labels.js';
+import { formatFormerFault } from '../../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { type Choices, isAmong, labelFor, type Names } from '../choices.js';
 
-export const NO_FAULT_NAMES: Names = [faultWords(NO_FAULT), NO_FAULT];
+export const NO_FAULT_NAMES: Names = [formatFault(NO_FAULT), NO_FAULT];
 
 /** The names of a fault at any level. */
 export function faultNames(one: Configuration): Names {
-  return [faultVariantWords(one), one.fault, faultWords(one.fault), formerFaultWords(one.fault)];
+  return [formatFaultVariant(one), one.fault, formatFault(one.fault), formatFormerFault(one.fault)];
 }
 
 /** The names of a fault at its level, or in its scenario. */
 export function levelNames(one: Configuration): string[] {
-  const levels = one.severity == null ? [] : [levelWords(one), String(one.severity)];
+  const levels = one.severity == null ? [] : [formatLevel(one), String(one.severity)];
   const former = one.workload === SLICED_WORKLOAD ? formerStudyLevels(one.scenario, one.severity ?? 0) : [];
-  const details = [...levels, ...former, one.scenario, commaList(levelWords(one), one.scenario)];
+  const details = [...levels, ...former, one.scenario, joinWithCommas(formatLevel(one), one.scenario)];
   return [
     ...faultNames(one).flatMap((name) => details.map((detail) => `${name}, ${detail}`)),
     ...levels.slice(0, 1),
@@ -37,12 +37,12 @@ export function levelNames(one: Configuration): string[] {
 }
 
 export function allNames(one: Configuration): Names {
-  return [commaList(faultVariantWords(one), levelWords(one)), ...faultNames(one), ...levelNames(one)];
+  return [joinWithCommas(formatFaultVariant(one), formatLevel(one)), ...faultNames(one), ...levelNames(one)];
 }
 
 /** A label goes before a name: a host failure is a crash too, but is not meant if there is a row “Crash”. */
 export function faultsNamed<T extends Configuration>(all: readonly T[], name: string): T[] {
-  const labelled = all.filter((one) => isAmong(name, [faultVariantWords(one)]));
+  const labelled = all.filter((one) => isAmong(name, [formatFaultVariant(one)]));
   return labelled.length > 0 ? labelled : all.filter((one) => isAmong(name, allNames(one)));
 }
 
@@ -62,12 +62,12 @@ export function systemLabel(one: Configuration, all: readonly Configuration[], c
 }
 
 /** Names the systems, under the user's labels, and the load. */
-export function settingSentence(all: readonly Configuration[], choices: Choices): string {
-  return systemAndLoadWords(bySystem(all).flat(), ownSystemLabels(all, choices));
+export function setupSentence(all: readonly Configuration[], choices: Choices): string {
+  return formatSystemAndLoad(bySystem(all).flat(), ownSystemLabels(all, choices));
 }
 
-/** The names in `settingSentence`. */
-export function settingWords(
+/** The names in `setupSentence`. */
+export function formatSharedSetup(
   all: readonly Configuration[],
   choices: Choices,
 ): Record<'systems' | 'load', string> {

@@ -1,7 +1,7 @@
 // The y axis and the curves of a timeline's panels.
 
 import { counted } from '../../../common/counted.js';
-import { commaList, number, round } from '../../../format/phrases.js';
+import { joinWithCommas, number, round } from '../../../format/phrases.js';
 import { sumOf } from '../../../results/core/interval.js';
 import {
   areAdjacent,
@@ -185,7 +185,7 @@ function throughputAxis(top: number, height: number): Axis {
 function peakWords(row: TimelineRow, top: number): string {
   const successes = quantileOf(binsOf(row).map(throughputOf), 1);
   const failures = quantileOf(binsOf(row).map(failureRateOf), 1);
-  const peaks = commaList(
+  const peaks = joinWithCommas(
     successes > top && `${number(successes)}/s`,
     failures > top && `${number(failures)} failed/s`,
   );

@@ -23,7 +23,7 @@ import { binsOf, type Curves, curveLegend, latenciesOf, latencyCurves, throughpu
 import { seriesLegend } from './series-marks.js';
 import { latencyNames } from './text.js';
 
-export interface Metric {
+export interface TimelineMetric {
   titleOf(row: TimelineRow, timeline: Timeline): string;
   curvesOf(row: TimelineRow, timeline: Timeline, height: number): Curves;
 }
@@ -47,15 +47,20 @@ interface PanelTexts {
   heading: readonly string[];
 }
 
-const THROUGHPUT: Metric = { titleOf: () => 'Throughput (requests/s)', curvesOf: throughputCurves };
-const LATENCY: Metric = { titleOf: latencyTitle, curvesOf: latencyCurves };
+const THROUGHPUT: TimelineMetric = { titleOf: () => 'Throughput (requests/s)', curvesOf: throughputCurves };
+const LATENCY: TimelineMetric = { titleOf: latencyTitle, curvesOf: latencyCurves };
 const HOUR_S = 3600;
 const MAX_AXIS_IN_SECONDS = 3 * HOUR_S;
 const MIN_WIDTH_PX = 40;
 /** In a lower panel, a second line of a warning would cross the curve. */
 const MIN_TWO_LINE_HEIGHT_PX = 64;
 
-export function timelinePanel(row: TimelineRow, metric: Metric, frame: Frame, shown: PanelTexts): Strip {
+export function timelinePanel(
+  row: TimelineRow,
+  metric: TimelineMetric,
+  frame: Frame,
+  shown: PanelTexts,
+): Strip {
   const { timeline, choices, time, marginPx, width, height } = frame;
   const { y, layers, warning = '', highTimesS = [] } = metric.curvesOf(row, timeline, height);
   const labels = shown.namesEvents ? directLabels(frame) : [];
@@ -113,7 +118,7 @@ function latencyTitle(row: TimelineRow, timeline: Timeline): string {
   return /^p\d/.test(name) ? name : capitalize(name);
 }
 
-export function metricsOf({ rows }: Timeline): Metric[] {
+export function metricsOf({ rows }: Timeline): TimelineMetric[] {
   return rows.some((row) => latenciesOf(row).length > 0) ? [THROUGHPUT, LATENCY] : [THROUGHPUT];
 }
 

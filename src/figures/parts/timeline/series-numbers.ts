@@ -1,14 +1,14 @@
 // What `timeline` reports of imported time series: in its headings, its captions, its CSV file and LaTeX.
 
 import { spreadsheetCsv } from '../../../common/csv.js';
-import { commaList, number } from '../../../format/phrases.js';
+import { joinWithCommas, number } from '../../../format/phrases.js';
 import { gapText, seriesTime } from '../../../format/series.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-series.js';
 import type { SeriesSummaryRow } from '../../../results/series/summary-table.js';
 import type { FigureNumbers } from '../numbers/numbers.js';
 import { configurationKeys } from '../numbers/value-keys.js';
-import { rangeWords } from '../text/range.js';
+import { describeRange } from '../text/range.js';
 
 export type SeriesRow = TimelineRow & { series: SeriesResult };
 type NameOf = (row: TimelineRow) => string;
@@ -41,13 +41,13 @@ export function seriesOutcome(series: SeriesResult): string {
   const rate = (value: number | undefined, when: string) =>
     value === undefined ? '' : `${number(value)}/s ${when}`;
   const parts = [
-    commaList(rate(before_per_s, 'before'), rate(during_per_s, 'during')) ||
+    joinWithCommas(rate(before_per_s, 'before'), rate(during_per_s, 'during')) ||
       rate(throughput_per_s, 'on average'),
     series.trials.some(({ longest_gap_s }) => longest_gap_s) ? `${gapRange(series)} s at zero` : '',
     missingWords(series),
   ];
   // a line only breaks at a comma
-  return commaList(...parts).replace(/(?<!,) /g, '\u00a0');
+  return joinWithCommas(...parts).replace(/(?<!,) /g, '\u00a0');
 }
 
 /** Says how precise the times are. An outage shorter than two intervals need not leave one at zero. */
@@ -124,7 +124,7 @@ function gapRange({ trials }: SeriesResult): string {
 }
 
 function stepRange(trials: readonly SeriesSummaryRow[]): string {
-  return rangeWords(trials.map(({ step_s }) => step_s));
+  return describeRange(trials.map(({ step_s }) => step_s));
 }
 
 function missingWords({ trials }: SeriesResult): string {

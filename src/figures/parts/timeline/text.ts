@@ -1,17 +1,17 @@
 // What `timeline` and `overview` say about a timeline.
 
-import { someLostWords } from '../../../format/impact.js';
+import { formatSomeLost } from '../../../format/impact.js';
 import {
-  meanDisruptionWords,
-  NOT_BACK,
-  sicknessWords,
-  stallWords,
+  formatMeanOutage,
+  formatSickness,
+  formatStall,
+  NOT_RECOVERED,
   withThreshold,
 } from '../../../format/outage.js';
-import { commaList, faultOnRole, onRole } from '../../../format/phrases.js';
+import { faultOnRole, joinWithCommas, onRole } from '../../../format/phrases.js';
 import { isOwnLoad, isStated } from '../../../results/core/run-filters.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
-import { type Impact, isNotBack } from '../../../results/derived/impacts.js';
+import { type Impact, isUnrecovered } from '../../../results/derived/impacts.js';
 import { quantileOf } from '../../../results/runs/bins.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
@@ -19,7 +19,7 @@ import { BACK_FOR_S, LATE_AFTER_S } from '../../../vocabulary/recovery.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { type Choices, labelFor } from '../choices.js';
 import { allNames } from '../text/names.js';
-import { rangeWords } from '../text/range.js';
+import { describeRange } from '../text/range.js';
 import { hasBacklogPeak, latenciesOf } from './marks.js';
 import { isSeries, precisionSentence, type SeriesRow } from './series-numbers.js';
 
@@ -41,20 +41,20 @@ export function latencyNames({ rows }: Pick<Timeline, 'rows'>): string[] {
 export function faultHeading(configuration: Configuration, choices: Choices): string {
   const label = labelFor(choices, allNames(configuration));
   if (configuration.fault === NO_FAULT)
-    return label ?? noFaultWords(configuration) ?? faultOnRole(configuration);
+    return label ?? formatNoFault(configuration) ?? faultOnRole(configuration);
   const name = label ? `${label} ${onRole(configuration.target_role)}` : faultOnRole(configuration);
-  return commaList(name, isStated(configuration) && 'as stated');
+  return joinWithCommas(name, isStated(configuration) && 'as stated');
 }
 
 /** A request log counts as a run without a fault unless its owner states one, but that does not prove that there was none. */
-export function noFaultWords(run: Pick<Configuration, 'source' | 'workload' | 'fault'>): string | undefined {
+export function formatNoFault(run: Pick<Configuration, 'source' | 'workload' | 'fault'>): string | undefined {
   return run.source === 'imported' && isOwnLoad(run) && run.fault === NO_FAULT
     ? 'No fault stated'
     : undefined;
 }
 
 /** Returns `quorum, batch=8`: the imported parameters that differ among all. The name of a column of throughput is one of them. */
-export function parameterWords(configuration: Configuration, all: readonly Configuration[]): string {
+export function formatParameter(configuration: Configuration, all: readonly Configuration[]): string {
   const parametersOf = ({ client_settings }: Configuration): Record<string, unknown> =>
     JSON.parse(client_settings ?? '{}');
   const needsName = /^([\d.-].*|true|false|on|off|yes|no|none)$/i;
@@ -67,11 +67,11 @@ export function parameterWords(configuration: Configuration, all: readonly Confi
 /** Returns `down for 7.1 s`, or `no response for 0.7 s, no outage over 1 s`. Times are means over trials. */
 export function outcomeOf(configuration: Impact): string {
   const { runs } = configuration;
-  return commaList(
-    someLostWords(runs, false),
-    stallWords(configuration),
-    withThreshold(meanDisruptionWords(configuration, { isShort: true })),
-    runs.every(sicknessWords) && runs[0] && sicknessWords(runs[0]),
+  return joinWithCommas(
+    formatSomeLost(runs, false),
+    formatStall(configuration),
+    withThreshold(formatMeanOutage(configuration, { isShort: true })),
+    runs.every(formatSickness) && runs[0] && formatSickness(runs[0]),
   );
 }
 
@@ -87,7 +87,7 @@ function seriesNotes(rows: SeriesRow[]): string[] {
   return [
     precisionSentence(rows),
     mergedS.length > 0
-      ? `Bins of ${rangeWords(mergedS)} s show the mean throughput${latency}; sharp drops are kept.`
+      ? `Bins of ${describeRange(mergedS)} s show the mean throughput${latency}; sharp drops are kept.`
       : '',
   ];
 }
@@ -104,7 +104,7 @@ function requestNotes(rows: readonly TimelineRow[]): string[] {
     );
   const hasRecovery = rows.some(({ configuration }) => configuration.runs.some(({ back_s }) => back_s));
   return [
-    `Bins: ${rangeWords(usualWidthsS)} s${rows.some(hasBacklogPeak) ? '; the peak is the backlog draining' : ''}.`,
+    `Bins: ${describeRange(usualWidthsS)} s${rows.some(hasBacklogPeak) ? '; the peak is the backlog draining' : ''}.`,
     hasRecovery ? `An outage ends when requests succeed within ${LATE_AFTER_S} s again.` : '',
   ];
 }
@@ -119,8 +119,8 @@ export function timelineDetails({ rows }: Timeline): string[] {
       !types.includes('removal') &&
       '“During” is from the fault to the end of the run.',
     !rows.every(isSeries) && 'Requests count when they end; those without a response count at their start.',
-    rows.some(({ configuration }) => configuration.runs.some(isNotBack)) &&
-      `“${NOT_BACK}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
+    rows.some(({ configuration }) => configuration.runs.some(isUnrecovered)) &&
+      `“${NOT_RECOVERED}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
     rows.some(({ others }) => others.length > 0) &&
       'The highlighted trial has the median outage, and marked events are its own.',
     rows.some(({ configuration }) => configuration.workload === FILLING_WORKLOAD) &&

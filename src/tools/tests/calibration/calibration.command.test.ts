@@ -7,7 +7,7 @@ import everyRequest from '../../../figures/every-request.js';
 import { captionsOf } from '../../../figures/parts/figure.js';
 import { EVIDENCE } from '../../../format/caveats.js';
 import { judgeLimits } from '../../../format/limits.js';
-import { answersOfRuns } from '../../../format/run-results.js';
+import { formatRunResults } from '../../../format/run-results.js';
 import { withDataset } from '../../../open/dataset.js';
 import { runViews } from '../../../pages/report/run-view.js';
 import { impactByRun, type RunImpact } from '../../../results/derived/impacts.js';
@@ -153,7 +153,7 @@ function testBatch(first: number, hasDefaults: boolean, judged: Judged[]): void 
     await withDataset(data, async (dataset) => {
       const ids = cases.map(({ id }) => id);
       const impacts = await impactByRun(dataset);
-      const terminal = (await answersOfRuns(dataset)).split(/^(?=case-)/m);
+      const terminal = (await formatRunResults(dataset)).split(/^(?=case-)/m);
       const page = await runViews(dataset, ids, 10);
       for (const [i, one] of cases.entries()) {
         const run = impacts.get(one.id)!;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import type { Dataset } from '../../../dataset/open.js';
 import { judgeLimits, type Limits, latenessOf } from '../../../format/limits.js';
-import { answersOfRuns } from '../../../format/run-results.js';
+import { formatRunResults } from '../../../format/run-results.js';
 import { ingest } from '../../../ingest/ingest.js';
 import { openWithLateness, withDataset } from '../../../open/dataset.js';
 import { subset } from '../../../sharing/rewrite/subset.js';
@@ -120,7 +120,7 @@ test.for<[string, RegExp]>([
 });
 
 test('latency that stays much higher is told', async () => {
-  const answers = (await withDataset(data, answersOfRuns)).split(/^(?=\S)/m);
+  const answers = (await withDataset(data, formatRunResults)).split(/^(?=\S)/m);
   assert.deepEqual(
     answers
       .filter((text) => /Requests took/.test(text))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'vitest';
-import { DISRUPTION } from '../../../results/outage/outage.js';
+import { OUTAGE } from '../../../results/outage/outage.js';
 import { type Experiment, ORDINARY_LOADS, ordinaryRun } from './ordinary-loads.js';
 
 const LIMIT_S = 10;
@@ -9,7 +9,7 @@ const SEEDS = [1, 2, 3, 4];
 describe.for(Object.entries(ORDINARY_LOADS))('%s', ([, load]) => {
   function measure(changes: Partial<Experiment>) {
     const run = ordinaryRun(load, { seed: 1, faultS: 120, endS: 270, outageS: 0, depth: 1, ...changes });
-    const [row] = DISRUPTION.rowsOf(run, [{ workers: load.clients ?? null }]);
+    const [row] = OUTAGE.rowsOf(run, [{ workers: load.clients ?? null }]);
     const { disruption_s, recovered, healthy_before } = row as {
       disruption_s: number;
       recovered: boolean;
