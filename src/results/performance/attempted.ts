@@ -1,65 +1,101 @@
 // Groups the rows of `performance`, and the runs without a row, by configuration and operation type.
 
-import { groupBy } from '../../common/group.js';
+import { addTo, groupBy } from '../../common/group.js';
 import type { Queryable } from '../core/query.js';
 import { configurationKey, sessionOf } from '../derived/configurations.js';
+import type { Trial } from '../derived/trials.js';
 import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import { machineByRun } from './machines.js';
 import { configurationNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
 
-/** The reads, or the writes, of a configuration. `trials` has the run of each of `rows`. Both are empty if every run is excluded. */
-export interface Attempted
+interface NamedConfiguration
   extends MeasuredConfiguration,
-    Pick<PerformanceRow, 'setting' | 'kind' | 'rate' | 'variant'> {
-  /** The campaign or machine, in a dataset that has a configuration from several. */
+    Pick<PerformanceRow, 'setting' | 'rate' | 'variant'> {
+  /** The campaign or machine. Null unless the dataset has the same configuration from several of them. */
   origin: string | null;
+}
+
+/** One operation type of a configuration, such as its reads, with every run that was attempted. */
+export interface AttemptedConfiguration extends NamedConfiguration {
+  kind: PerformanceRow['kind'];
+  /** `rows[i]` belongs to `trials[i]`. Both lists are empty if every run is excluded. */
   rows: PerformanceRow[];
   excluded: ExcludedRun[];
 }
 
-export async function attemptedConfigurations(data: Queryable): Promise<Attempted[]> {
-  const excludedOf = await excludedByConfiguration(data);
-  const configurations = [...excludedOf.keys()];
-  const [originOf, namesOf] = [sourceNames(configurations), configurationNames(configurations)];
-  const rowsByRun = groupBy(await data.query<PerformanceRow>('FROM performance'), ({ run_id }) => run_id);
-  return [...excludedOf].flatMap(([configuration, allExcluded]) => {
-    const allRows = configuration.trials.flatMap(({ run_id }) => rowsByRun.get(run_id) ?? []);
-    const { setting, rate, variant } = allRows[0] ?? namesOf(configuration);
-    const shared = { ...configuration, setting, rate, variant, origin: originOf(configuration) };
-    const kinds = new Set([...allRows, ...allExcluded].map(({ kind }) => kind));
-    return [...kinds].map((kind) => {
-      const rows = allRows.filter((row) => row.kind === kind);
-      const excluded = allExcluded.filter((run) => run.kind === kind);
-      const runIds = new Set(rows.map(({ run_id }) => run_id));
-      const trials = configuration.trials.filter(({ run_id }) => runIds.has(run_id));
-      return { ...shared, kind, rows, excluded, trials, fault_confirmed: trials[0]?.fault_confirmed ?? null };
-    });
+export async function attemptedConfigurations(data: Queryable): Promise<AttemptedConfiguration[]> {
+  const excludedByConfiguration = await groupExcludedRuns(data);
+  const configurations = [...excludedByConfiguration.keys()];
+  const originOf = sourceNames(configurations);
+  const namesOf = configurationNames(configurations);
+  const performanceRows = await data.query<PerformanceRow>('FROM performance');
+  const rowsByRun = groupBy(performanceRows, (row) => row.run_id);
+
+  return [...excludedByConfiguration].flatMap(([configuration, excluded]) => {
+    const rows = configuration.trials.flatMap((trial) => rowsByRun.get(trial.run_id) ?? []);
+    // A configuration that has rows keeps the names that it has in `performance`.
+    const { setting, rate, variant } = rows[0] ?? namesOf(configuration);
+    const named = { ...configuration, setting, rate, variant, origin: originOf(configuration) };
+    return splitByOperationType(named, rows, excluded);
   });
 }
 
-/** Has every configuration: those with trials, and then those whose runs are all excluded. */
-async function excludedByConfiguration(data: Queryable): Promise<Map<MeasuredConfiguration, ExcludedRun[]>> {
+/** The keys are all configurations: first those with trials, then those whose runs are all excluded. */
+async function groupExcludedRuns(data: Queryable): Promise<Map<MeasuredConfiguration, ExcludedRun[]>> {
   const measured = await measuredConfigurations(data);
   const machines = await machineByRun(data);
-  const pooledSessions = new Map(
-    measured.flatMap(({ machine, session, trials }) =>
-      trials.map((run) => [`${machine}\n${sessionOf(run)}`, session] as const),
-    ),
-  );
-  const keyOf = (setting: MeasuredConfiguration) =>
-    [setting.machine, setting.session, configurationKey(setting)].join('\n');
-  const byKey = new Map(measured.map((setting) => [keyOf(setting), setting]));
-  const result = new Map(measured.map((setting): [MeasuredConfiguration, ExcludedRun[]] => [setting, []]));
+  const pooledSessionOf = pooledSessionFinder(measured);
+
+  const configurationByKey = new Map<string, MeasuredConfiguration>();
+  const groups = new Map<MeasuredConfiguration, ExcludedRun[]>();
+  for (const configuration of measured) {
+    configurationByKey.set(keyOf(configuration), configuration);
+    groups.set(configuration, []);
+  }
+
   for (const excluded of await excludedRuns(data)) {
     const { run } = excluded;
     const machine = machines.get(run.run_id) ?? '';
-    const session = pooledSessions.get(`${machine}\n${sessionOf(run)}`) ?? sessionOf(run);
-    const withoutTrials = { ...run, machine, session, trials: [], missed: 0 };
-    const configuration = byKey.get(keyOf(withoutTrials)) ?? withoutTrials;
-    byKey.set(keyOf(configuration), configuration);
-    result.set(configuration, [...(result.get(configuration) ?? []), excluded]);
+    const session = pooledSessionOf(run, machine);
+    const withoutTrials: MeasuredConfiguration = { ...run, machine, session, trials: [], missed: 0 };
+    const key = keyOf(withoutTrials);
+    const configuration = configurationByKey.get(key) ?? withoutTrials;
+    configurationByKey.set(key, configuration);
+    addTo(groups, configuration, excluded);
   }
-  return result;
+  return groups;
+}
+
+function keyOf(configuration: MeasuredConfiguration): string {
+  return [configuration.machine, configuration.session, configurationKey(configuration)].join('\n');
+}
+
+/** Returns a function that finds the session with which a run's session was pooled, or else the run's own. */
+function pooledSessionFinder(
+  measured: readonly MeasuredConfiguration[],
+): (run: Trial, machine: string) => string {
+  const sessionKey = (run: Trial, machine: string): string => `${machine}\n${sessionOf(run)}`;
+  const pooledSessions = new Map<string, string>();
+  for (const { machine, session, trials } of measured) {
+    for (const trial of trials) pooledSessions.set(sessionKey(trial, machine), session);
+  }
+  return (run, machine) => pooledSessions.get(sessionKey(run, machine)) ?? sessionOf(run);
+}
+
+function splitByOperationType(
+  configuration: NamedConfiguration,
+  allRows: readonly PerformanceRow[],
+  allExcluded: readonly ExcludedRun[],
+): AttemptedConfiguration[] {
+  const operationTypes = new Set([...allRows, ...allExcluded].map(({ kind }) => kind));
+  return [...operationTypes].map((kind) => {
+    const rows = allRows.filter((row) => row.kind === kind);
+    const excluded = allExcluded.filter((run) => run.kind === kind);
+    const runIds = new Set(rows.map((row) => row.run_id));
+    const trials = configuration.trials.filter((trial) => runIds.has(trial.run_id));
+    const isConfirmed = trials[0]?.fault_confirmed ?? null;
+    return { ...configuration, kind, rows, excluded, trials, fault_confirmed: isConfirmed };
+  });
 }

@@ -1,8 +1,8 @@
-// Which runs have a row in `performance`, which of them are trials of one setting, and what a setting is compared with.
+// Decides which runs count in `performance`, groups them into configurations, and finds their baselines.
 
 import { groupBy } from '../../common/group.js';
 import { isLimit, NO_FAULT } from '../../vocabulary/faults.js';
-import { cached } from '../core/query.js';
+import { cached, type Queryable } from '../core/query.js';
 import { CONFIRMED, NOT_CALIBRATION, NOT_REPLACED } from '../core/run-filters.js';
 import { baselineOf } from '../derived/baseline.js';
 import {
@@ -14,70 +14,108 @@ import {
 import { queryTrials, type Trial } from '../derived/trials.js';
 import { machineByRun } from './machines.js';
 
+/** A configuration on one machine. `trials` has only the runs that count. */
 export interface MeasuredConfiguration extends Configuration {
-  /** Equal for the settings that were measured together. */
+  /** Equal for configurations that were measured together. Pooled sessions go by the first of them. */
   session: string;
   machine: string;
 }
 
+/** Runs that may be averaged: they come from one machine, and from sessions with the same configurations. */
+interface RunPool {
+  machine: string;
+  session: string;
+  runs: Trial[];
+}
+
+interface RunIds {
+  /** The runs whose fault was confirmed, or needs no confirmation. */
+  confirmed: ReadonlySet<string>;
+  /** The runs of a study that measure only writes. */
+  writeOnly: ReadonlySet<string>;
+}
+
 const COMPLETE = `status = 'complete' AND ${NOT_REPLACED} AND ${NOT_CALIBRATION}`;
+const CONFIRMED_RUNS = `SELECT run_id FROM runs WHERE ${CONFIRMED}`;
+const WRITE_ONLY_RUNS = `SELECT run_id FROM slices GROUP BY run_id HAVING bool_and(kind = 'write')`;
 
-const completeRuns = cached((data) => queryTrials(data, COMPLETE));
-
-/**
- * A limit counts with all of its runs, because to keep only those that reached it would pick the fast ones. Another fault counts with its
- * confirmed runs, if they are the majority.
- */
+/** Returns the configurations that have at least one run that counts. */
 export const measuredConfigurations = cached(async (data): Promise<MeasuredConfiguration[]> => {
-  const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${CONFIRMED}`);
-  const confirmed = new Set(rows.map(({ run_id }) => run_id));
-  const counts = (run: Trial) => confirmed.has(run.run_id) || isBelowLimit(run);
-  const writeRuns = await data.query<{ run_id: string }>(
-    `SELECT run_id FROM slices GROUP BY run_id HAVING bool_and(kind = 'write')`,
-  );
-  const onlyWrites = new Set(writeRuns.map(({ run_id }) => run_id));
-  // a study has separate runs for reads and writes, and a fault of the disk only shows under writes
-  const countedAmong = (runs: readonly Trial[]) =>
-    [...groupBy(runs, ({ run_id }) => onlyWrites.has(run_id)).values()].flatMap((ofKind) => {
-      const counted = ofKind.filter(counts);
-      return 2 * counted.length > ofKind.length ? counted : [];
-    });
+  const runIds: RunIds = {
+    confirmed: await queryRunIds(data, CONFIRMED_RUNS),
+    writeOnly: await queryRunIds(data, WRITE_ONLY_RUNS),
+  };
   const machines = await machineByRun(data);
-  const byMachine = groupBy(await completeRuns(data), ({ run_id }) => machines.get(run_id) ?? '');
-  return [...byMachine].flatMap(([machine, ofMachine]) =>
-    groupSessions(ofMachine).flatMap((runs) =>
-      configurations(runs).flatMap((configuration) => {
-        const trials = countedAmong(configuration.trials);
-        const missed = configuration.trials.length - trials.length;
-        // a limit relative to normal use has another amount in each session
-        const hasOneAmount = trials.every(({ severity }) => severity === configuration.severity);
-        const severity = hasOneAmount ? configuration.severity : null;
-        const session = sessionOf(runs[0]!);
-        return trials.length > 0 ? { ...configuration, severity, trials, missed, session, machine } : [];
-      }),
-    ),
-  );
+  const completeRuns = await queryTrials(data, COMPLETE);
+
+  const runsByMachine = groupBy(completeRuns, (run) => machines.get(run.run_id) ?? '');
+  const pools = [...runsByMachine].flatMap(([machine, runs]) => poolSessions(machine, runs));
+  return pools.flatMap((pool) => configurationsInPool(pool, runIds));
 });
 
+async function queryRunIds(data: Queryable, sql: string): Promise<Set<string>> {
+  const rows = await data.query<{ run_id: string }>(sql);
+  return new Set(rows.map((row) => row.run_id));
+}
+
+/** A machine's speed changes between sessions, so only sessions with the same configurations are pooled. */
+function poolSessions(machine: string, runs: readonly Trial[]): RunPool[] {
+  const poolByPlan = new Map<string, RunPool>();
+  for (const [session, sessionRuns] of groupBy(runs, sessionOf)) {
+    const configurationKeys = new Set(sessionRuns.map(configurationKey));
+    const plan = [...configurationKeys].sort().join('\n');
+    const pool: RunPool = poolByPlan.get(plan) ?? { machine, session, runs: [] };
+    pool.runs = pool.runs.concat(sessionRuns);
+    poolByPlan.set(plan, pool);
+  }
+  return [...poolByPlan.values()];
+}
+
+function configurationsInPool({ machine, session, runs }: RunPool, runIds: RunIds): MeasuredConfiguration[] {
+  const measured: MeasuredConfiguration[] = [];
+  for (const configuration of configurations(runs)) {
+    const trials = runsThatCount(configuration.trials, runIds);
+    if (trials.length === 0) continue;
+
+    const missed = configuration.trials.length - trials.length;
+    // A limit that is relative to normal usage has a different amount in each session.
+    const hasOneSeverity = trials.every((trial) => trial.severity === configuration.severity);
+    const severity = hasOneSeverity ? configuration.severity : null;
+    measured.push({ ...configuration, severity, trials, missed, session, machine });
+  }
+  return measured;
+}
+
+/**
+ * Under a resource limit, runs count whether or not they reached it: keeping only those that did would select
+ * the fast ones. Under any other fault, the confirmed runs count, provided that they are the majority.
+ */
+function runsThatCount(runs: readonly Trial[], { confirmed, writeOnly }: RunIds): Trial[] {
+  // A study's read runs and write runs are judged separately, because a disk fault only shows under writes.
+  const groups = groupBy(runs, (run) => writeOnly.has(run.run_id));
+  return [...groups.values()].flatMap((group) => {
+    const usable = group.filter((run) => confirmed.has(run.run_id) || isBelowLimit(run));
+    const isMajority = usable.length > group.length / 2;
+    return isMajority ? usable : [];
+  });
+}
+
+/** Whether the run had a resource limit and never reached it. */
 export function isBelowLimit({ fault, fault_confirmed }: Trial): boolean {
   return isLimit(fault) && fault_confirmed === false;
 }
 
-/** The machine changes between sessions. So sessions only count together if they measured the same configurations. */
-function groupSessions(runs: readonly Trial[]): Trial[][] {
-  const sessions = [...groupBy(runs, sessionOf).values()];
-  const planOf = (session: readonly Trial[]) => [...new Set(session.map(configurationKey))].sort().join('\n');
-  return [...groupBy(sessions, planOf).values()].map((same) => same.flat());
-}
-
-/** A baseline is of the same campaign and machine. One of the same session is preferred, and otherwise the one with the most trials. */
+/**
+ * Finds the baseline of a configuration, which must come from the same campaign and machine. It prefers the
+ * baseline of the same session, and otherwise takes the one with the most trials.
+ */
 export function baselineAmong<T extends MeasuredConfiguration>(
-  setting: MeasuredConfiguration,
-  all: readonly T[],
+  configuration: MeasuredConfiguration,
+  candidates: readonly T[],
 ): T | undefined {
-  if (setting.fault === NO_FAULT) return undefined;
-  const ofMachine = all.filter(({ machine }) => machine === setting.machine);
-  const together = ofMachine.filter(({ session }) => session === setting.session);
-  const largestFirst = ofMachine.toSorted((a, b) => b.trials.length - a.trials.length);
-  return baselineOf(setting, together) ?? baselineOf(setting, largestFirst);
+  if (configuration.fault === NO_FAULT) return undefined;
+  const sameMachine = candidates.filter(({ machine }) => machine === configuration.machine);
+  const sameSession = sameMachine.filter(({ session }) => session === configuration.session);
+  const mostTrialsFirst = sameMachine.toSorted((a, b) => b.trials.length - a.trials.length);
+  return baselineOf(configuration, sameSession) ?? baselineOf(configuration, mostTrialsFirst);
 }

@@ -1,4 +1,5 @@
-// The ratio of two means, with its confidence interval by the delta method. docs/reference/statistics.md has the formulas.
+// The ratio of two means, with its confidence interval by the delta method.
+// docs/reference/statistics.md has the formulas.
 
 import jstat from 'jstat';
 import { groupBy } from '../../common/group.js';
@@ -17,7 +18,10 @@ export interface RatioEstimate extends Estimate {
   paired: boolean;
 }
 
-/** Divides within the blocks that both sides have, so that the changing speed of the machine cancels out. Without them, it uses all values. */
+/**
+ * Divides within the blocks that both sides have, so that the changing speed of the machine cancels out.
+ * Without enough common blocks, it uses all values.
+ */
 export function ratioOfMeans(own: readonly BlockValue[], baseline: readonly BlockValue[]): RatioEstimate {
   const blocks = pairedBlocks(own, baseline);
   if (blocks.length === 0) return quotient(uncertainMean(valuesOf(own)), uncertainMean(valuesOf(baseline)));
@@ -25,7 +29,7 @@ export function ratioOfMeans(own: readonly BlockValue[], baseline: readonly Bloc
   return { ...pairedRatio(blockMeans(own, blocks), blockMeans(baseline, blocks)), trials };
 }
 
-/** The common blocks. Empty if they give no interval, or if pairing would discard most of the numerator's trials. */
+/** The common blocks. Empty if they give no confidence interval, or leave out most trials of `own`. */
 export function pairedBlocks(own: readonly BlockValue[], baseline: readonly BlockValue[]): string[] {
   const baselineBlocks = new Set(baseline.map(({ block }) => block));
   const matched = own.filter(({ block }) => baselineBlocks.has(block));
@@ -36,7 +40,8 @@ export function pairedBlocks(own: readonly BlockValue[], baseline: readonly Bloc
 /** The values at the same position belong together. */
 export function pairedRatio(own: readonly number[], baseline: readonly number[]): RatioEstimate {
   const value = meanOf(own) / meanOf(baseline);
-  const { variance } = moments(own.map((numerator, i) => numerator - value * (baseline[i] ?? Number.NaN)));
+  const residuals = own.map((numerator, i) => numerator - value * (baseline[i] ?? Number.NaN));
+  const { variance } = moments(residuals);
   const standardError = Math.sqrt(variance / own.length) / meanOf(baseline);
   return withInterval({
     value,
@@ -90,10 +95,11 @@ function combineErrors(first: StandardError, second: StandardError): StandardErr
   };
 }
 
-/** Null if a side has a single trial. */
+/** Half the width of the confidence interval. Null if a side has a single trial. */
 export function halfWidth({ standardError, degreesOfFreedom }: Uncertain, confidence = 0.95): number | null {
   if (Number.isNaN(standardError)) return null;
-  return standardError && jstat.studentt.inv((1 + confidence) / 2, degreesOfFreedom) * standardError;
+  if (standardError === 0) return 0;
+  return jstat.studentt.inv((1 + confidence) / 2, degreesOfFreedom) * standardError;
 }
 
 function withInterval(ratio: Omit<RatioEstimate, 'low' | 'high'>): RatioEstimate {
@@ -102,14 +108,20 @@ function withInterval(ratio: Omit<RatioEstimate, 'low' | 'high'>): RatioEstimate
   return { ...ratio, low: Math.max(0, ratio.value - margin), high: ratio.value + margin };
 }
 
-/** Takes the interval on the logarithm. It then agrees with `pValue`, and that of A / B is the inverse of that of B / A. */
+/**
+ * Computes the confidence interval on a logarithmic scale. It then agrees with `pValue`, and the interval of
+ * A / B is the inverse of that of B / A.
+ */
 export function withLogInterval(ratio: RatioEstimate): RatioEstimate {
   if (ratio.high === null || ratio.value === 0) return ratio;
   const factor = Math.exp((ratio.high - ratio.value) / ratio.value);
   return { ...ratio, low: ratio.value / factor, high: ratio.value * factor };
 }
 
-/** A two-sided t-test of whether the ratio equals `expected`, on the logarithm. Null if a side has a single trial. */
+/**
+ * A two-sided t-test of whether the ratio equals `expected`, on a logarithmic scale. Null if a side has a
+ * single trial.
+ */
 export function pValue(
   { value, standardError, degreesOfFreedom }: Uncertain,
   expected: number,
@@ -120,21 +132,25 @@ export function pValue(
   return 2 * jstat.studentt.cdf(-Math.abs(t), degreesOfFreedom);
 }
 
-/** A t-test of whether the logarithms of two samples differ. Unlike `pValue`, it cannot be won by one extreme trial. */
+/**
+ * A t-test of whether the logarithms of two samples differ. Unlike with `pValue`, one extreme trial cannot
+ * make the difference significant.
+ */
 export function logPValue(own: readonly BlockValue[], baseline: readonly BlockValue[]): number | null {
-  const geometricMean = (values: readonly number[]): Uncertain => {
-    const ofLogs = uncertainMean(values.map(Math.log));
-    const value = Math.exp(ofLogs.value);
-    return { ...ofLogs, value, standardError: value * ofLogs.standardError };
-  };
   const blocks = pairedBlocks(own, baseline);
-  if (blocks.length === 0)
-    return pValue(quotient(geometricMean(valuesOf(own)), geometricMean(valuesOf(baseline))), 1);
+  if (blocks.length === 0) {
+    const ratio = quotient(geometricMean(valuesOf(own)), geometricMean(valuesOf(baseline)));
+    return pValue(ratio, 1);
+  }
   const divisors = blockMeans(baseline, blocks);
-  return pValue(
-    geometricMean(blockMeans(own, blocks).map((mean, i) => mean / (divisors[i] ?? Number.NaN))),
-    1,
-  );
+  const blockRatios = blockMeans(own, blocks).map((mean, i) => mean / (divisors[i] ?? Number.NaN));
+  return pValue(geometricMean(blockRatios), 1);
+}
+
+function geometricMean(values: readonly number[]): Uncertain {
+  const logMean = uncertainMean(values.map(Math.log));
+  const value = Math.exp(logMean.value);
+  return { ...logMean, value, standardError: value * logMean.standardError };
 }
 
 function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {
@@ -142,4 +158,6 @@ function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): n
   return blocks.map((block) => meanOf(valuesOf(byBlock.get(block) ?? [])));
 }
 
-const valuesOf = (all: readonly BlockValue[]) => all.map(({ value }) => value);
+function valuesOf(blockValues: readonly BlockValue[]): number[] {
+  return blockValues.map(({ value }) => value);
+}

@@ -35,8 +35,8 @@ const LOADS: Record<string, MadeUpLoad> = {
 };
 
 async function writesOf(context: TestContext, run: string, loads = LOADS) {
-  const all = await measuredSummaries(await openDatasetOfLoads(context, loads));
-  return all.find(({ kind, rows }) => kind === 'write' && rows.some(({ run_id }) => run_id === run))!;
+  const summaries = await measuredSummaries(await openDatasetOfLoads(context, loads));
+  return summaries.find(({ kind, rows }) => kind === 'write' && rows.some(({ run_id }) => run_id === run))!;
 }
 
 /** Counts again, from the single requests. The benchmark has filled its store once every worker reads. */
@@ -61,7 +61,7 @@ async function assertAgreesWithRequests(data: Queryable, tolerance: number): Pro
   const table = await data.query<PerformanceRow>('FROM performance');
   const recounted = await data.query<PerformanceRow>(RECOUNT);
   for (const { run_id, kind, ...truth } of recounted) {
-    const row = table.find((one) => one.run_id === run_id && one.kind === kind)!;
+    const row = table.find((candidate) => candidate.run_id === run_id && candidate.kind === kind)!;
     for (const [column, expected] of Object.entries(truth)) {
       const actual = row[column as keyof PerformanceRow];
       const isNear = actual === expected || Math.abs(Number(actual) / Number(expected) - 1) < tolerance;
@@ -71,38 +71,48 @@ async function assertAgreesWithRequests(data: Queryable, tolerance: number): Pro
   return recounted.length;
 }
 
-test('each number is that of the requests while the fault lasted', async (context) => {
+test('every value matches a recount of the requests during the fault', async (context) => {
   assert.equal(await assertAgreesWithRequests(await openDatasetOfLoads(context, LOADS), 1e-9), 16);
 });
 
-test('real runs of the benchmark count without the writes that fill the store', () =>
+test('rows of the 2022 benchmark leave out the writes that fill the store', () =>
   withDataset(packagePath('data/shipped/2022'), async (data) => {
     // the percentiles of a closed loop also have the few requests that were under way when the time began
     assert.equal(await assertAgreesWithRequests(data, 0.005), 3);
     assert.deepEqual(await data.query('SELECT kind, count(*) AS n FROM performance GROUP BY kind'), [
       { kind: 'read', n: 252 },
     ]);
+  }));
+
+test('only faults on a follower are noted as hitting an idle node', () =>
+  withDataset(packagePath('data/shipped/2022'), async (data) => {
     const idle = await data.query(
       `SELECT DISTINCT target_role FROM performance WHERE contains(note, '${NOTES.idle}')`,
     );
     assert.deepEqual(idle, [{ target_role: 'follower' }]);
   }));
 
-test('a replaced run, and one whose fault took no effect, have no row', async (context) => {
+test('a replaced run has no row', async (context) => {
   assert.equal(await writesOf(context, 'replaced'), undefined);
+});
+
+test('a run whose fault had no effect has no row', async (context) => {
   assert.equal(await writesOf(context, 'missed'), undefined);
 });
 
-test('a limit counts with all its runs, against the baseline of its own session', async (context) => {
+test('the mean under a limit includes the runs that never reached it', async (context) => {
   const limit = await writesOf(context, 'reached');
   assert.equal(limit.setting, 'Memory limit, leader, 50 MB, seed=1');
   assert.equal(limit.means.throughput_per_s?.value, 25);
-  assert.equal(limit.ratios.throughput_per_s?.value.toFixed(3), '0.250');
   assert.deepEqual(limit.notes, [`${NOTES.belowLimit} in 1 of 2 trials`]);
+});
+
+test('a ratio uses the baseline of the same session', async (context) => {
+  assert.equal((await writesOf(context, 'reached')).ratios.throughput_per_s?.value.toFixed(3), '0.250');
   assert.equal((await writesOf(context, 'laterLimited')).ratios.throughput_per_s?.value.toFixed(3), '0.500');
 });
 
-test('sessions that measured the same count together', async (context) => {
+test('sessions with the same configurations are pooled', async (context) => {
   const { setting, rows } = await writesOf(context, 'a', {
     a: { run: { seed: 1 } },
     b: { run: { seed: 2 } },
@@ -110,10 +120,16 @@ test('sessions that measured the same count together', async (context) => {
   assert.deepEqual([setting, rows.length], ['No fault', 2]);
 });
 
-test('a trend, a disturbed run and an outage are noted', async (context) => {
+test('a note reports throughput that falls during the run', async (context) => {
   // writes fail in three of the last five seconds
   assert.deepEqual((await writesOf(context, 'fading')).notes, ['throughput falls by 60 % during the run']);
+});
+
+test('a note counts the trials that other processes disturbed', async (context) => {
   assert.deepEqual((await writesOf(context, 'healthy1')).notes, [`${NOTES.disturbed} in 1 of 2 trials`]);
+});
+
+test('a note reports an outage', async (context) => {
   assert.deepEqual((await writesOf(context, 'frozen')).notes, [NOTES.outage]);
 });
 
@@ -123,7 +139,7 @@ test('a percentile that falls on failed requests has no value', async (context) 
   assert.deepEqual([fading.means.p50_ms?.value, countUnbounded(fading, 'p50_ms')], [5, 0]);
 });
 
-test('a dataset of the first format has the table', async () => {
+test('a dataset in the oldest format has the performance table', async () => {
   const folder = packagePath('src/tools/testing/fixtures/dataset-1');
   const rows = await withDataset(folder, (data) =>
     data.query('SELECT kind FROM performance WHERE throughput_per_s > 0'),

@@ -1,51 +1,111 @@
+// Computes the table `performance`: each run's measurements, with its configuration, baseline and notes.
+
 import { naturalOrder } from '../../common/natural-order.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
-import { seriesByRun } from '../runs/series-summary.js';
-import { baselineAmong, measuredConfigurations } from './configurations.js';
+import type { Trial } from '../derived/trials.js';
+import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
+import { baselineAmong, type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
-import { measuredByRun } from './measured.js';
+import { type Measured, measuredByRun } from './measured.js';
 import { configurationNames } from './names.js';
 import { hasOutage, isTrueOf, notesOfRun, trendNote } from './notes.js';
 import type { PerformanceRow } from './table.js';
-import { trendFinder } from './trend.js';
+import { type TrendFinder, trendFinder } from './trend.js';
 
-/** Computes the table `performance`. The rows of a setting stand together, and those without a fault come first. */
+/** What is looked up once for the whole table. */
+interface TableInputs {
+  configurations: readonly MeasuredConfiguration[];
+  /** By run ID. A run has one measurement for each operation type. */
+  measurements: ReadonlyMap<string, Measured[]>;
+  /** By run ID, for runs that were imported as a time series. */
+  series: ReadonlyMap<string, SeriesSummary>;
+  blockIds: ReadonlyMap<string, number>;
+  namesOf: ReturnType<typeof configurationNames>;
+  trendOf: TrendFinder;
+}
+
+/** The rows of a configuration are adjacent. Within a session, those without a fault come first. */
 export async function makePerformance(data: Queryable): Promise<PerformanceRow[]> {
-  const measured = await measuredByRun(data);
+  const inputs = await readInputs(data);
+  return inputs.configurations.flatMap((configuration) => configurationRows(configuration, inputs));
+}
+
+async function readInputs(data: Queryable): Promise<TableInputs> {
+  const measurements = await measuredByRun(data);
   const trendOf = await trendFinder(data);
   const series = await seriesByRun(data);
-  const all = (await measuredConfigurations(data)).filter(({ trials }) =>
-    trials.some(({ run_id }) => measured.has(run_id)),
+  const candidates = await measuredConfigurations(data);
+  const configurations = candidates.filter(({ trials }) =>
+    trials.some((run) => measurements.has(run.run_id)),
   );
-  const namesOf = configurationNames(all);
-  const blocks = new Set(all.flatMap(({ trials }) => trials.map(({ in_block }) => in_block)));
-  const blockIds = new Map([...blocks].sort(naturalOrder).map((block, i) => [block, i + 1]));
-  return all.flatMap((setting) => {
-    const baseline = baselineAmong(setting, all);
-    const hasForeignBaseline = !baseline && setting.fault !== NO_FAULT && baselineOf(setting, all);
-    const names = { ...namesOf(setting), baseline: baseline ? namesOf(baseline).setting : null };
-    return setting.trials.flatMap((run) =>
-      (measured.get(run.run_id) ?? []).map((row): PerformanceRow => {
-        const notes = notesOfRun(run, row, series.get(run.run_id));
-        const trend = hasOutage(run) ? undefined : trendOf(setting.trials, row.kind);
-        if (trend !== undefined) notes.push(trendNote(trend));
-        if (baseline && baseline.session !== setting.session) notes.push(NOTES.otherSession);
-        if (hasForeignBaseline) notes.push(NOTES.otherMachine);
-        if (setting.machine === SEVERAL_MACHINES) notes.push(NOTES.severalMachines);
-        return {
-          ...run,
-          ...row,
-          ...names,
-          block_id: blockIds.get(run.in_block) ?? null,
-          note:
-            [...new Set([...(row.note?.split(NOTE_SEPARATOR) ?? []), ...notes])]
-              .filter((note) => isTrueOf(run, note))
-              .join(NOTE_SEPARATOR) || null,
-        };
-      }),
-    );
-  });
+  const namesOf = configurationNames(configurations);
+  const blockIds = numberBlocks(configurations);
+  return { configurations, measurements, series, blockIds, namesOf, trendOf };
+}
+
+/** Numbers the blocks of all sessions and machines, starting at 1. */
+function numberBlocks(configurations: readonly MeasuredConfiguration[]): Map<string, number> {
+  const runs = configurations.flatMap(({ trials }) => trials);
+  const blocks = [...new Set(runs.map((run) => run.in_block))].sort(naturalOrder);
+  return new Map(blocks.map((block, index) => [block, index + 1]));
+}
+
+function configurationRows(configuration: MeasuredConfiguration, inputs: TableInputs): PerformanceRow[] {
+  const baseline = baselineAmong(configuration, inputs.configurations);
+  const names = inputs.namesOf(configuration);
+  const baselineName = baseline ? inputs.namesOf(baseline).setting : null;
+  const sharedNotes = comparabilityNotes(configuration, baseline, inputs.configurations);
+
+  const rows: PerformanceRow[] = [];
+  for (const run of configuration.trials) {
+    for (const measurement of inputs.measurements.get(run.run_id) ?? []) {
+      const ownNotes = measurementNotes(measurement, run, configuration, inputs);
+      rows.push({
+        ...run,
+        ...measurement,
+        ...names,
+        baseline: baselineName,
+        block_id: inputs.blockIds.get(run.in_block) ?? null,
+        note: joinNotes(run, ownNotes.concat(sharedNotes)),
+      });
+    }
+  }
+  return rows;
+}
+
+/** Warns if a configuration and its baseline were not measured in one session, on one machine. */
+function comparabilityNotes(
+  configuration: MeasuredConfiguration,
+  baseline: MeasuredConfiguration | undefined,
+  configurations: readonly MeasuredConfiguration[],
+): string[] {
+  const notes: string[] = [];
+  if (baseline && baseline.session !== configuration.session) notes.push(NOTES.otherSession);
+  const lacksBaseline = !baseline && configuration.fault !== NO_FAULT;
+  // Unlike `baselineAmong`, `baselineOf` also searches other machines.
+  if (lacksBaseline && baselineOf(configuration, configurations)) notes.push(NOTES.otherMachine);
+  if (configuration.machine === SEVERAL_MACHINES) notes.push(NOTES.severalMachines);
+  return notes;
+}
+
+function measurementNotes(
+  measurement: Measured,
+  run: Trial,
+  configuration: MeasuredConfiguration,
+  { series, trendOf }: TableInputs,
+): string[] {
+  const storedNotes = measurement.note?.split(NOTE_SEPARATOR) ?? [];
+  const notes = storedNotes.concat(notesOfRun(run, measurement, series.get(run.run_id)));
+  const trend = hasOutage(run) ? undefined : trendOf(configuration.trials, measurement.kind);
+  if (trend !== undefined) notes.push(trendNote(trend));
+  return notes;
+}
+
+/** Drops duplicates, and notes that do not apply to the run's system. Null if no note is left. */
+function joinNotes(run: Trial, notes: readonly string[]): string | null {
+  const applicable = [...new Set(notes)].filter((note) => isTrueOf(run, note));
+  return applicable.join(NOTE_SEPARATOR) || null;
 }

@@ -1,22 +1,25 @@
-// The values of each run by which two datasets are compared: its row of `performance`, and its outage.
+// The values of each run that `compare` tests: its row of `performance`, and its outage.
 
-import { cached, orEmpty } from '../core/query.js';
+import { cached, orEmpty, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
-import { KINDS, type Kind, serviceLevelFinder } from '../derived/find-service-levels.js';
-import { impactByRun } from '../derived/impacts.js';
-import { leaderLosses, losesLeaderOrPeer } from '../derived/leader-losses.js';
+import { KINDS, type Kind, type ServiceLevel, serviceLevelFinder } from '../derived/find-service-levels.js';
+import { impactByRun, type RunImpact } from '../derived/impacts.js';
+import { leaderLosses, losesLeaderOrPeer, type TrialRecovery } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { hasOutage } from './notes.js';
 import { type ConfigurationSummary, configurationSummaries, countUnbounded } from './summaries.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
 
-type LatencyMeasure = 'mean_ms' | 'median_ms' | 'p99_ms';
-type OutageMeasure = 'disruption_s' | 'downtime_s' | 'longest_gap_s' | 'first_write_s' | 'back_s';
-type TimeMeasure = LatencyMeasure | OutageMeasure;
+const LATENCY_METRICS = ['mean_ms', 'median_ms', 'p99_ms'] as const;
+const OUTAGE_METRICS = ['disruption_s', 'downtime_s', 'longest_gap_s', 'first_write_s', 'back_s'] as const;
+const TIME_METRICS = [...LATENCY_METRICS, ...OUTAGE_METRICS] as const;
 
-/** The reads, or the writes, of a run. The measures of an outage stand with its writes, or with the last operation type of an own load. */
-export interface MeasuredValues extends Record<TimeMeasure, number | null> {
+type OutageMetric = (typeof OUTAGE_METRICS)[number];
+type TimeMetric = (typeof TIME_METRICS)[number];
+
+/** The values of one operation type of a run, such as its reads. */
+export interface MeasuredValues extends Record<TimeMetric, number | null> {
   configuration: ConfigurationSummary;
   run_id: string;
   block: string;
@@ -27,112 +30,188 @@ export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   onTime: number | null;
   lost_writes: number | null;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
-  censored: readonly TimeMeasure[];
+  censored: readonly TimeMetric[];
   /** For a time series: the precision of its gap. */
   step_s?: number | undefined;
   /** Set if the run failed. It then has no values. */
   failure?: 'system' | 'toolkit';
 }
 
-const NO_VALUES = {
-  served: null,
-  onTime: null,
-  lost_writes: null,
-  mean_ms: null,
-  median_ms: null,
-  p99_ms: null,
-  disruption_s: null,
-  downtime_s: null,
-  longest_gap_s: null,
-  first_write_s: null,
-  back_s: null,
-  censored: [],
-};
-
-type Time = { time: number | null; censored: boolean } | null | undefined;
-
-export const measures = cached(async (data): Promise<MeasuredValues[]> => {
-  const serviceLevelOf = await serviceLevelFinder(data);
-  const recoveries = (await orEmpty(leaderLosses(data))).flatMap((loss) => loss.recovered);
-  const recoveryByRun = new Map(recoveries.map((recovery) => [recovery.run, recovery]));
-  const impacts = await impactByRun(data);
-  const seriesOfRuns = await seriesByRun(data);
-
-  const measureRun = (
-    configuration: ConfigurationSummary,
-    trial: Trial,
-    row: PerformanceRow,
-  ): MeasuredValues | [] => {
-    const { kind, run_id } = row;
-    const [isOpen, isOwn] = [trial.arrivals === 'open', isOwnLoad(trial)];
-    const level = serviceLevelOf(trial, kind);
-    // a run says nothing about requests that were never due. But an own load may have stopped, which its downtime shows
-    if (level && isOpen && !level.offered && !isOwn) return [];
-    const { firstWrite, back } = (kind === 'write' ? recoveryByRun.get(run_id) : undefined) ?? {};
-    const impactKind = isOwn ? KINDS.findLast((other) => serviceLevelOf(trial, other)) : 'write';
-    const impact = kind === impactKind ? impacts.get(run_id) : undefined;
-    const outage = (time: number | null | undefined) =>
-      time == null ? null : { time, censored: impact?.recovered === false };
-    const mayHaveOutage = firstWrite || isOwn || losesLeaderOrPeer(configuration);
-    const series = seriesOfRuns.get(run_id);
-    const gapOfRequests = isOwn && !isOpen ? outage(impact?.longest_gap_s) : null;
-    const times: Record<TimeMeasure, Time> = {
-      mean_ms: latency(configuration, row, 'mean_ms'),
-      median_ms: latency(configuration, row, 'p50_ms'),
-      p99_ms: latency(configuration, row, 'p99_ms'),
-      disruption_s: mayHaveOutage ? outage(impact?.disruption_s) : null,
-      downtime_s: mayHaveOutage ? outage(impact?.downtime_s) : null,
-      longest_gap_s: gapOfSeries(series, kind) ?? gapOfRequests,
-      first_write_s: firstWrite,
-      back_s: back,
-    };
-    const names = Object.keys(times) as TimeMeasure[];
-    const values = Object.fromEntries(names.map((name) => [name, times[name]?.time ?? null]));
-    return {
-      configuration,
-      run_id,
-      block: trial.in_block,
-      kind,
-      ...(values as Record<TimeMeasure, number | null>),
-      step_s: series?.worst.step_s,
-      served: row.throughput_per_s,
-      onTime: level && isOpen ? (level.within_1s ?? 0) / (level.offered || 1) : null,
-      // that none was lost is not known of writes that could not be read
-      lost_writes:
-        impact?.lost_writes === 0 && impact.unreadable_writes ? null : (impact?.lost_writes ?? null),
-      censored: names.filter((name) => times[name]?.censored),
-    };
-  };
-  return (await configurationSummaries(data)).flatMap((mean) => [
-    ...mean.rows.flatMap((row, i) => measureRun(mean, mean.trials[i]!, row)),
-    ...failedRuns(mean),
-  ]);
-});
-
-function gapOfSeries(series: SeriesSummary | undefined, kind: Kind): Time {
-  if (!series || (kind === 'read' && series.kinds.at(-1)?.kind !== 'read')) return null;
-  const mayBeInMissingRows = series.kinds.some((row) => row.is_lower_bound && !row.ends_at_zero);
-  const censored = series.kinds.some((row) => row.ends_at_zero);
-  return mayBeInMissingRows ? null : { time: series.worst.longest_gap_s, censored };
+/** A latency, or the length of an outage. If it is censored, `time` is a lower bound. */
+interface Duration {
+  time: number | null;
+  censored: boolean;
 }
 
-function failedRuns(configuration: ConfigurationSummary): MeasuredValues[] {
-  return configuration.excluded.flatMap(({ run, kind, cause }) =>
-    cause === 'unconfirmed'
-      ? []
-      : { ...NO_VALUES, configuration, run_id: run.run_id, block: run.in_block, kind, failure: cause },
-  );
+/** The results that `performance` does not have. The keys of the maps are run IDs. */
+interface RunResults {
+  serviceLevelOf: (trial: Trial, kind: Kind) => ServiceLevel | undefined;
+  recoveries: ReadonlyMap<string, TrialRecovery>;
+  impacts: ReadonlyMap<string, RunImpact>;
+  series: ReadonlyMap<string, SeriesSummary>;
+}
+
+/** Returns an entry for each run and operation type, including the runs that failed. */
+export const measures = cached(async (data): Promise<MeasuredValues[]> => {
+  const results = await readRunResults(data);
+  const summaries = await configurationSummaries(data);
+  return summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);
+});
+
+async function readRunResults(data: Queryable): Promise<RunResults> {
+  const serviceLevelOf = await serviceLevelFinder(data);
+  const losses = await orEmpty(leaderLosses(data));
+  const recoveries = losses.flatMap((loss) => loss.recovered);
+  return {
+    serviceLevelOf,
+    recoveries: new Map(recoveries.map((recovery) => [recovery.run, recovery])),
+    impacts: await impactByRun(data),
+    series: await seriesByRun(data),
+  };
+}
+
+function completedRuns(summary: ConfigurationSummary, results: RunResults): MeasuredValues[] {
+  const runs: MeasuredValues[] = [];
+  for (const [index, row] of summary.rows.entries()) {
+    const trial = summary.trials[index];
+    if (!trial) throw new Error(`the run ${row.run_id} has a row in performance, but no trial`);
+    if (!wasNeverRequested(trial, row.kind, results)) runs.push(measureRun(summary, trial, row, results));
+  }
+  return runs;
+}
+
+/**
+ * An open loop says nothing about an operation type of which no request was due. A user's own load generator
+ * is the exception: it may have stopped sending, which its downtime shows.
+ */
+function wasNeverRequested(trial: Trial, kind: Kind, { serviceLevelOf }: RunResults): boolean {
+  if (trial.arrivals !== 'open' || isOwnLoad(trial)) return false;
+  const level = serviceLevelOf(trial, kind);
+  return level !== undefined && !level.offered;
+}
+
+function measureRun(
+  summary: ConfigurationSummary,
+  trial: Trial,
+  row: PerformanceRow,
+  results: RunResults,
+): MeasuredValues {
+  const { run_id, kind } = row;
+  const durations: Record<TimeMetric, Duration | null> = {
+    mean_ms: latency(summary, row, 'mean_ms'),
+    median_ms: latency(summary, row, 'p50_ms'),
+    p99_ms: latency(summary, row, 'p99_ms'),
+    ...outageDurations(summary, trial, kind, results),
+  };
+  return {
+    configuration: summary,
+    run_id,
+    block: trial.in_block,
+    kind,
+    ...eachTimeMetric((metric) => durations[metric]?.time ?? null),
+    step_s: results.series.get(run_id)?.worst.step_s,
+    served: row.throughput_per_s,
+    onTime: onTimeFraction(trial, kind, results),
+    lost_writes: lostWrites(impactOf(trial, kind, results)),
+    censored: TIME_METRICS.filter((metric) => durations[metric]?.censored),
+  };
 }
 
 function latency(
-  configuration: ConfigurationSummary,
+  summary: ConfigurationSummary,
   row: PerformanceRow,
   statistic: LatencyStatistic,
-): Time {
-  // a closed loop sends nothing during an outage, and a mean leaves out the requests that failed in it
-  if (hasOutage(configuration) && (configuration.arrivals !== 'open' || statistic === 'mean_ms')) return null;
+): Duration | null {
+  // A closed loop sends nothing during an outage, and a mean leaves out the requests that failed in it.
+  const hidesOutages = summary.arrivals !== 'open' || statistic === 'mean_ms';
+  if (hidesOutages && hasOutage(summary)) return null;
   if (row[statistic] !== null) return { time: row[statistic], censored: false };
-  if (countUnbounded(configuration, statistic) === 0) return null;
-  // requests that never succeeded count as if they had waited for the whole window
-  return { time: row.seconds && 1000 * row.seconds, censored: true };
+  if (countUnbounded(summary, statistic) === 0) return null;
+
+  // Requests that never succeeded count as if they had waited for the whole window.
+  const windowMs = row.seconds === null ? null : 1000 * row.seconds;
+  return { time: windowMs, censored: true };
+}
+
+function outageDurations(
+  summary: ConfigurationSummary,
+  trial: Trial,
+  kind: Kind,
+  results: RunResults,
+): Record<OutageMetric, Duration | null> {
+  const impact = impactOf(trial, kind, results);
+  const recovery = kind === 'write' ? results.recoveries.get(trial.run_id) : undefined;
+  const mayHaveOutage = recovery !== undefined || isOwnLoad(trial) || losesLeaderOrPeer(summary);
+  const isOwnClosedLoop = isOwnLoad(trial) && trial.arrivals !== 'open';
+  const gapInRequests = isOwnClosedLoop ? impactDuration(impact, 'longest_gap_s') : null;
+  return {
+    disruption_s: mayHaveOutage ? impactDuration(impact, 'disruption_s') : null,
+    downtime_s: mayHaveOutage ? impactDuration(impact, 'downtime_s') : null,
+    longest_gap_s: gapInSeries(results.series.get(trial.run_id), kind) ?? gapInRequests,
+    first_write_s: recovery?.firstWrite ?? null,
+    back_s: recovery?.back ?? null,
+  };
+}
+
+/**
+ * A run has one row in `impact`, which is reported with its writes. A user's own load generator may send no
+ * writes, so there the row goes with the last operation type that the run has.
+ */
+function impactOf(trial: Trial, kind: Kind, { impacts, serviceLevelOf }: RunResults): RunImpact | undefined {
+  const reportedWith = isOwnLoad(trial) ? KINDS.findLast((type) => serviceLevelOf(trial, type)) : 'write';
+  return kind === reportedWith ? impacts.get(trial.run_id) : undefined;
+}
+
+function impactDuration(
+  impact: RunImpact | undefined,
+  column: OutageMetric & keyof RunImpact,
+): Duration | null {
+  const time = impact?.[column] ?? null;
+  return time === null ? null : { time, censored: impact?.recovered === false };
+}
+
+/** The longest gap is per run, so it goes with the reads only if the series has nothing else. */
+function gapInSeries(series: SeriesSummary | undefined, kind: Kind): Duration | null {
+  if (!series) return null;
+  if (kind === 'read' && series.kinds.at(-1)?.kind !== 'read') return null;
+  const mayBeInMissingRows = series.kinds.some((row) => row.is_lower_bound && !row.ends_at_zero);
+  if (mayBeInMissingRows) return null;
+  return { time: series.worst.longest_gap_s, censored: series.kinds.some((row) => row.ends_at_zero) };
+}
+
+function onTimeFraction(trial: Trial, kind: Kind, { serviceLevelOf }: RunResults): number | null {
+  const level = serviceLevelOf(trial, kind);
+  if (!level || trial.arrivals !== 'open') return null;
+  return (level.within_1s ?? 0) / (level.offered || 1);
+}
+
+function lostWrites(impact: RunImpact | undefined): number | null {
+  // If some writes could not be read back, finding no loss does not show that there was none.
+  if (impact?.lost_writes === 0 && impact.unreadable_writes) return null;
+  return impact?.lost_writes ?? null;
+}
+
+function failedRuns(summary: ConfigurationSummary): MeasuredValues[] {
+  const runs: MeasuredValues[] = [];
+  for (const { run, kind, cause } of summary.excluded) {
+    if (cause === 'unconfirmed') continue;
+    runs.push({
+      served: null,
+      onTime: null,
+      lost_writes: null,
+      ...eachTimeMetric(() => null),
+      censored: [],
+      configuration: summary,
+      run_id: run.run_id,
+      block: run.in_block,
+      kind,
+      failure: cause,
+    });
+  }
+  return runs;
+}
+
+function eachTimeMetric<T>(compute: (metric: TimeMetric) => T): Record<TimeMetric, T> {
+  const entries = TIME_METRICS.map((metric) => [metric, compute(metric)]);
+  return Object.fromEntries(entries);
 }

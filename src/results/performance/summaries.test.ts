@@ -14,7 +14,7 @@ const trial = (failed: number, known: Partial<PerformanceRow> = {}) =>
     ...known,
   }) as PerformanceRow;
 
-test('a percentile that no trial has is unbounded where more requests failed than lie above it', () => {
+test('a percentile that no trial has is unbounded if failed requests fill its tail', () => {
   const rows = [0, 10, 11, 500, 501].map((failed) => trial(failed));
   assert.deepEqual(
     (['mean_ms', 'p50_ms', 'p99_ms'] as const).map((statistic) => countUnbounded({ rows }, statistic)),
@@ -27,17 +27,25 @@ test('if another trial has the percentile, any failure explains why it is missin
   assert.deepEqual([countUnbounded({ rows }, 'p99_ms'), countUnbounded({ rows }, 'mean_ms')], [1, 0]);
 });
 
-/** A setting whose trials have these latencies. */
-const setting = (mean: number | null, ...latencies: (number | null)[]) =>
+/** A configuration whose trials have these latencies. */
+const summary = (mean: number | null, ...latencies: (number | null)[]) =>
   ({
     means: { mean_ms: mean === null ? null : { value: mean } },
     rows: latencies.map((mean_ms, block_id) => trial(0, { mean_ms, block_id })),
   }) as ConfigurationSummary;
 
-test('a share leaves out the trials that lack the statistic, and needs both means', () => {
-  const [measured, unmeasured] = [setting(2, 2, 2), setting(null, null)];
-  assert.equal(ratioOf(setting(6, 4, null, 8), measured, 'mean_ms')?.value, 3);
+const measured = summary(2, 2, 2);
+
+test('a ratio leaves out the trials that lack the statistic', () => {
+  assert.equal(ratioOf(summary(6, 4, null, 8), measured, 'mean_ms')?.value, 3);
+});
+
+test('there is no ratio if either mean is missing', () => {
+  const unmeasured = summary(null, null);
   assert.equal(ratioOf(unmeasured, measured, 'mean_ms'), null);
   assert.equal(ratioOf(measured, unmeasured, 'mean_ms'), null);
-  assert.equal(ratioOf(measured, setting(0, 0), 'mean_ms'), null);
+});
+
+test('there is no ratio to a baseline of 0', () => {
+  assert.equal(ratioOf(measured, summary(0, 0), 'mean_ms'), null);
 });

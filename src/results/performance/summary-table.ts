@@ -1,3 +1,5 @@
+// The table `performance_summary`: its columns, and its rows. summaries.ts computes the numbers.
+
 import { boolean, double, integer, type RowOf, type TableDef, varchar } from '../../dataset/schema.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
@@ -6,7 +8,7 @@ import { METRICS, type Metric } from './table.js';
 
 const SAME = 'As in performance';
 
-/** Like `performance`, it is computed when a query names it, and is a file only in a package. */
+/** Like `performance`, it is computed when a query names it, and is a file only in a packed dataset. */
 export const PERFORMANCE_SUMMARY = {
   name: 'performance_summary',
   file: 'performance_summary.csv',
@@ -53,30 +55,36 @@ export const PERFORMANCE_SUMMARY = {
 export type PerformanceSummaryRow = RowOf<typeof PERFORMANCE_SUMMARY>;
 
 export async function makePerformanceSummary(data: Queryable): Promise<PerformanceSummaryRow[]> {
-  return (await measuredSummaries(data)).flatMap((mean) =>
-    METRICS.flatMap((metric) => summaryRow(mean, metric) ?? []),
-  );
+  const summaries = await measuredSummaries(data);
+  const rows = summaries.flatMap((summary) => METRICS.map((metric) => summaryRow(summary, metric)));
+  return rows.filter((row) => row !== undefined);
 }
 
-function summaryRow(mean: ConfigurationSummary, metric: Metric): PerformanceSummaryRow | undefined {
-  const [estimate, ratio] = [mean.means[metric], mean.ratios[metric]];
-  const [firstTrial] = mean.rows;
-  const unbounded = countUnbounded(mean, metric);
-  if (!firstTrial || (!estimate && unbounded === 0)) return undefined;
-  const notes = [...mean.notes];
-  if (unbounded > 0)
-    notes.push(`${metric} falls on failed requests in ${unbounded} of ${mean.rows.length} trials`);
+/** Undefined if the metric was not recorded. A percentile that falls on failed requests does get a row. */
+function summaryRow(summary: ConfigurationSummary, metric: Metric): PerformanceSummaryRow | undefined {
+  const [firstTrial] = summary.rows;
+  const mean = summary.means[metric];
+  const ratio = summary.ratios[metric];
+  const unboundedTrials = countUnbounded(summary, metric);
+  const wasRecorded = mean !== null || unboundedTrials > 0;
+  if (!firstTrial || !wasRecorded) return undefined;
+
+  const notes = [...summary.notes];
+  if (unboundedTrials > 0)
+    notes.push(`${metric} falls on failed requests in ${unboundedTrials} of ${summary.rows.length} trials`);
+
   return {
+    // The columns that name the configuration are the same in every trial.
     ...firstTrial,
-    source: mean.campaign,
-    machine: mean.machine || null,
-    severity: mean.severity,
-    severity_share: mean.severity_share ?? null,
+    source: summary.campaign,
+    machine: summary.machine || null,
+    severity: summary.severity,
+    severity_share: summary.severity_share ?? null,
     metric,
-    trials: estimate?.trials ?? mean.rows.length,
-    mean: estimate?.value ?? null,
-    ci_low: estimate?.low ?? null,
-    ci_high: estimate?.high ?? null,
+    trials: mean?.trials ?? summary.rows.length,
+    mean: mean?.value ?? null,
+    ci_low: mean?.low ?? null,
+    ci_high: mean?.high ?? null,
     ratio: ratio?.value ?? null,
     ratio_ci_low: ratio?.low ?? null,
     ratio_ci_high: ratio?.high ?? null,

@@ -1,9 +1,14 @@
+// The columns of the table `performance`. rows.ts computes its rows.
+
 import { amount, double, integer, type RowOf, runId, type TableDef, varchar } from '../../dataset/schema.js';
 import { kind } from '../core/result.js';
 
 const FAILURES_LAST = 'Requests that did not succeed count as the slowest; null if it falls on one of them';
 
-/** It is computed when a query names it, so datasets of every release have it. Only a package has it as a file. */
+/**
+ * The table is computed when a query names it, so datasets of every release have it. It is stored as a file
+ * only in a packed dataset.
+ */
 export const PERFORMANCE = {
   name: 'performance',
   file: 'performance.csv',
@@ -64,10 +69,12 @@ export const PERFORMANCE = {
 export type PerformanceRow = RowOf<typeof PERFORMANCE>;
 
 export const LATENCY_STATISTICS = ['mean_ms', 'p50_ms', 'p99_ms'] as const;
-export const STATISTICS = ['throughput_per_s', 'failed_per_s', ...LATENCY_STATISTICS] as const;
+export type LatencyStatistic = (typeof LATENCY_STATISTICS)[number];
 
-/** The statistics in `performance_summary`. */
+/** The columns that are averaged over trials. */
+export const STATISTICS = ['throughput_per_s', 'failed_per_s', ...LATENCY_STATISTICS] as const;
+export type Statistic = (typeof STATISTICS)[number];
+
+/** The statistics that have rows in `performance_summary`. */
 export const METRICS = ['throughput_per_s', ...LATENCY_STATISTICS] as const;
 export type Metric = (typeof METRICS)[number];
-export type LatencyStatistic = (typeof LATENCY_STATISTICS)[number];
-export type Statistic = (typeof STATISTICS)[number];

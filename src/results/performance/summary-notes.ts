@@ -1,0 +1,58 @@
+// The notes of a configuration's summary: those of its trials, and what its means and ratios leave out.
+
+import { counted } from '../../common/counted.js';
+import { groupBy } from '../../common/group.js';
+import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
+import type { Estimate } from '../core/interval.js';
+import type { AttemptedConfiguration } from './attempted.js';
+import { countExcluded } from './excluded-runs.js';
+import { type BlockValue, pairedBlocks } from './ratio.js';
+import { METRICS, type Metric, type PerformanceRow } from './table.js';
+
+type Means = Record<Metric, Estimate | null>;
+
+export function notesOnMeans(configuration: AttemptedConfiguration, means: Means): string[] {
+  const { rows } = configuration;
+  if (rows.length === 0) return [];
+  return [...trialNotes(rows), ...missingValueNotes(rows, means), ...failedRunNotes(configuration)];
+}
+
+/** Lists each note once. If only some trials have it, it says how many: `… in 2 of 6 trials`. */
+function trialNotes(rows: readonly PerformanceRow[]): string[] {
+  const notes = rows.flatMap((row) => row.note?.split(NOTE_SEPARATOR) ?? []);
+  const occurrencesByNote = groupBy(notes, (note) => note);
+  return [...occurrencesByNote].map(([note, occurrences]) => {
+    const needsCount = occurrences.length < rows.length || note === NOTES.leaderReplaced;
+    return needsCount ? `${note} in ${occurrences.length} of ${rows.length} trials` : note;
+  });
+}
+
+function missingValueNotes(rows: readonly PerformanceRow[], means: Means): string[] {
+  const notes: string[] = [];
+  for (const metric of METRICS) {
+    const mean = means[metric];
+    if (!mean) continue;
+    const missing = rows.length - mean.trials;
+    // A withdrawn value already has its own note.
+    const withdrawn = rows.filter((row) => row[metric] === null && row.note?.includes(NOTES.withdrawn));
+    if (missing > withdrawn.length) notes.push(`no ${metric} in ${missing} of ${rows.length} trials`);
+  }
+  return notes;
+}
+
+function failedRunNotes(configuration: AttemptedConfiguration): string[] {
+  const systemFailures = countExcluded(configuration, 'system');
+  const toolkitFailures = countExcluded(configuration, 'toolkit');
+  const notes: string[] = [];
+  if (systemFailures > 0) notes.push(`the mean leaves out ${counted(systemFailures, 'failed run')}`);
+  if (toolkitFailures > 0)
+    notes.push(`the mean leaves out ${counted(toolkitFailures, 'run')} that the toolkit could not measure`);
+  return notes;
+}
+
+/** Returns a note if a paired ratio leaves out trials, because the other side lacks their block. */
+export function notesOnPairing(own: readonly BlockValue[], baseline: readonly BlockValue[]): string[] {
+  const blocks = pairedBlocks(own, baseline);
+  const usesEveryTrial = own.concat(baseline).every(({ block }) => blocks.includes(block));
+  return usesEveryTrial ? [] : [`the ratio uses the ${blocks.length} blocks in common with the baseline`];
+}
