@@ -18,15 +18,21 @@ test('listDatasets names the shipped datasets as openDataset takes them', () => 
   assert.ok(!paths.includes('data/shipped'));
 });
 
-test('errors of a query name its columns and parameters', async () => {
+test('a query with only a comment is reported as empty', async () => {
   await assertUserError(data.sql(' -- runs'), /the query is empty/);
+});
+
+test('the error for a misspelled parameter suggests the name that works', async () => {
   const sql = 'select run_id from runs where run_id = $run';
   await assertUserError(data.sql(sql, { rnu: 'a' }), /unknown parameter: rnu \(did you mean run\?\)/);
-  await assertUserError(data.sql('select run_id from runs where run_id = ?', { run: 'a' }), /pass an array/);
   assert.deepEqual(await data.sql(sql, { run: 'a' }), []);
 });
 
-test('the table of requests has times in seconds beside nanoseconds, as a packed dataset', async () => {
+test('the error for named parameters with “?” placeholders asks for an array', async () => {
+  await assertUserError(data.sql('select run_id from runs where run_id = ?', { run: 'a' }), /pass an array/);
+});
+
+test('the requests table has times in seconds as well as nanoseconds', async () => {
   const rows = await data.sql(`
     select count(*) > 0 as some, max(abs(done_ns - due_ns - latency_ms * 1e6)) < 1 as alike,
       bool_and(due_s >= 0 and sent_s >= due_s) as timed

@@ -1,8 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { format } from 'node:util';
 import { type ConverterSet, createExecutor, type Executor } from 'tslab/dist/executor.js';
-import { openDatasets, runningQueries } from '../data/data.js';
+import { openDatasets } from '../data/data.js';
 import { declareQueries, mergeDeclarations, restoreUnassigned } from '../data/declarations.js';
+import { runningQueries } from '../data/queries.js';
 import { isFrame, isGroups } from '../data/rows.js';
 import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from '../display/show.js';
 import { completeInQuery, completeInString } from './completion.js';

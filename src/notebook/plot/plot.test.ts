@@ -18,19 +18,22 @@ const rows = [
   { node: 'raft2', role: 'follower', latency_ms: 5 },
 ];
 
-test('unnamed columns are drawn by the names that the frame has, and by those that are shown', async () => {
+test('unnamed columns can be selected by their index or their displayed name', async () => {
   const log = new DataFrame([['raft1', 5]]);
   const drawn = async (x: string, y: string) => svgOf(await plot(log, { mark: 'bar', x, y }));
   assert.ok((await drawn('0', '1')).includes('0: raft1; 1: 5'));
   assert.ok((await drawn('value', 'value 1')).includes('value: raft1; value 1: 5'));
 });
 
-test('counts values in ranges, and aggregates them', async () => {
+test('a histogram counts the rows in each bin', async () => {
   const histogram = svgOf(
     await plot(rows, { mark: 'bar', x: { field: 'latency_ms', bin: 4 }, y: { aggregate: 'count' } }),
   );
   assert.equal(bars(histogram), 3);
   assert.ok(histogram.includes('>Number of rows<'));
+});
+
+test('a bar can show the mean of its rows', async () => {
   const means = svgOf(
     await plot(rows, { mark: 'bar', x: { field: 'latency_ms', aggregate: 'mean' }, y: 'node' }),
   );
@@ -43,39 +46,52 @@ test('points keep their positions if the colour has bins of the same column', as
   assert.match(svg, /Latency \(ms\): 1\.25; node: raft1/);
 });
 
-test('draws a danfojs frame like rows, in the given width', async () => {
+test('draws a danfojs frame at the given width', async () => {
   const frame = new DataFrame(rows).groupby(['node']).col(['latency_ms']).mean();
   const svg = svgOf(await plot(frame, { mark: 'bar', x: 'latency_ms_mean', y: 'node', width: 400 }));
   assert.equal(bars(svg), 2);
-  const spans = frame['resample'](1, { on: 'latency_ms_mean' }).col(['latency_ms_mean']).max();
-  const latest = { mark: 'bar', x: 'latency_ms_mean', y: 'latency_ms_mean_max' } as const;
-  assert.ok('svg' in (await plot(spans, latest)));
   assert.ok(Math.abs(svgSize(svg)[0] - 400) <= 1);
 });
 
-test('a facet makes a row or a table of small plots', async () => {
+test('draws a resampled frame', async () => {
+  const frame = new DataFrame(rows).groupby(['node']).col(['latency_ms']).mean();
+  const spans = frame['resample'](1, { on: 'latency_ms_mean' }).col(['latency_ms_mean']).max();
+  const latest = { mark: 'bar', x: 'latency_ms_mean', y: 'latency_ms_mean_max' } as const;
+  assert.ok('svg' in (await plot(spans, latest)));
+});
+
+test('facets split a plot into rows or a grid of panels', async () => {
   const facets = async (facet: object) =>
     svgOf(await plot(rows, { mark: 'point', x: 'latency_ms', y: 'node', facet }));
   assert.ok(/>leader<.*>follower</s.test(await facets({ row: 'role' })), 'in the order of the rows');
   assert.ok(/>raft1<.*>leader</s.test(await facets({ row: 'role', column: 'node' })));
 });
 
-test('texts of small plots do not overlap, and a logarithmic axis has ticks at powers of ten', async () => {
+async function layoutOfLogFacets() {
   const many = ['cpu-limit-follower', 'crash-leader', 'pause'].flatMap((scenario) =>
     [0.3, 4, 9000].map((ms, i) => ({ scenario, ms, share: i / 2 })),
   );
   const drawn = await plot(many, {
-    ...{ mark: 'line', x: { field: 'ms', scale: 'log' }, facet: 'scenario' },
+    mark: 'line',
+    x: { field: 'ms', scale: 'log' },
+    facet: 'scenario',
     y: { field: 'share', title: 'Share of all writes' },
   });
   assert.ok('svg' in drawn);
-  const scene = await textLayoutOf(drawn.spec);
-  assert.deepEqual(textProblems(scene), []);
+  return textLayoutOf(drawn.spec);
+}
+
+test('the labels of facets do not overlap', async () => {
+  assert.deepEqual(textProblems(await layoutOfLogFacets()), []);
+});
+
+test('a logarithmic axis has ticks at powers of ten', async () => {
+  const scene = await layoutOfLogFacets();
   const labels = scene.texts.map(({ text }) => text).filter((text) => /^[\d,]+$|^0\.1$/.test(text));
   assert.deepEqual([...new Set(labels)], ['1', '10', '100', '1,000', '10,000']);
 });
 
-test('ranges of whole numbers all have the same width', async () => {
+test('bins of integers all have the same width', async () => {
   const seconds = Array.from({ length: 30 }, (_, second) => ({ second }));
   const counts = await plot(seconds, {
     mark: 'bar',
@@ -85,7 +101,7 @@ test('ranges of whole numbers all have the same width', async () => {
   assert.equal(bars(svgOf(counts)), 30);
 });
 
-test('instants have an axis of time, and labels without room are left out', async () => {
+test('an axis with hundreds of timestamps or names labels only some of them', async () => {
   const many = Array.from({ length: 300 }, (_, i) => ({
     run: `crash-leader-${i}`,
     at: new Date(Date.UTC(2026, 10, 23, i)).toISOString(),
@@ -97,7 +113,7 @@ test('instants have an axis of time, and labels without room are left out', asyn
   assert.ok((await labels('run')) < 100);
 });
 
-test('instants are drawn in UTC in every time zone', async (context) => {
+test('timestamps are drawn in UTC in every time zone', async (context) => {
   const { TZ } = process.env;
   context.onTestFinished(() => {
     if (TZ === undefined) delete process.env['TZ'];
@@ -122,7 +138,7 @@ test('instants are drawn in UTC in every time zone', async (context) => {
   assert.match(here[3]!, />20:00<.*>22:00</s);
 });
 
-test('draws a box plot without outliers', async () => {
+test('draws a box plot with or without outliers', async () => {
   const waits = [1, 2, 3, 4, 5].map((ms) => ({ node: 'raft1', ms }));
   const boxes = async (table: typeof waits) =>
     svgOf(await plot(table, { mark: 'boxplot', x: 'node', y: 'ms' })).match(/aria-roledescription="box"/g)
@@ -141,24 +157,30 @@ test('columns may have any name', async () => {
   }
 });
 
-test('if there are more values than colours, shapes differ, or a note says that some look alike', async () => {
+async function plotThirteenSeries(mark: 'point' | 'line' | 'bar') {
   const many = Array.from({ length: 13 }, (_, i) => ({ name: `n${i}`, n: i }));
-  const drawn = async (mark: 'point' | 'line' | 'bar') => {
-    const drawing = await plot(many, { mark, x: 'n', y: 'n', color: 'name' });
-    assert.ok('svg' in drawing);
-    return drawing;
-  };
-  const points = await drawn('point');
+  const drawing = await plot(many, { mark, x: 'n', y: 'n', color: 'name' });
+  assert.ok('svg' in drawing);
+  return drawing;
+}
+
+test('points and lines stay distinct when there are more series than colours', async () => {
+  const points = await plotThirteenSeries('point');
   assert.equal(points.caption, undefined);
   assert.equal(symbols(points.svg).size, 13);
-  assert.equal((await drawn('line')).caption, undefined);
-  assert.match((await drawn('bar')).caption!, /^13 values have only 6 different colours/);
+  assert.equal((await plotThirteenSeries('line')).caption, undefined);
 });
 
-test('errors suggest the nearest name', async () => {
+test('a caption warns when bars have more series than colours', async () => {
+  assert.match((await plotThirteenSeries('bar')).caption!, /^13 values have only 6 different colours/);
+});
+
+function fails(options: object, message: RegExp): Promise<void> {
   const frame = new DataFrame(rows);
-  const fails = (options: object, message: RegExp) =>
-    assert.rejects(plot(frame, { mark: 'bar', x: 'latency_ms', y: 'node', ...options }), message);
+  return assert.rejects(plot(frame, { mark: 'bar', x: 'latency_ms', y: 'node', ...options }), message);
+}
+
+test('errors suggest the nearest name', async () => {
   await fails(
     { x: 'latency' },
     /unknown column: latency \(did you mean latency_ms\?\)\nThere are: node, role/,
@@ -166,15 +188,24 @@ test('errors suggest the nearest name', async () => {
   await fails({ facet: 'rol' }, /did you mean role/);
   await fails({ mark: 'bars' }, /unknown mark: bars \(did you mean bar\?\)/);
   await fails({ x: { field: 'latency_ms', aggregate: 'meen' } }, /did you mean mean/);
+});
+
+test('refuses an axis without a column', async () => {
   await fails({ x: {} }, /x has no column/);
   await fails({ y: undefined }, /y is missing/);
+});
+
+test('refuses zeros on a logarithmic scale', async () => {
   const zeros = rows.map((row) => ({ ...row, waited_ms: 0 }));
   const ranges = { field: 'waited_ms', scale: 'log', bin: true } as const;
   await assert.rejects(plot(zeros, { mark: 'point', x: 'node', y: 'role', color: ranges }), /waited_ms/);
+});
+
+test('refuses a value that is not a table', async () => {
   await assert.rejects(plot(42 as never, { mark: 'bar', x: 'a', y: 'b' }), /expected a table, received 42/);
 });
 
-test('without values there is no picture, but a sentence', async () => {
+test('a plot without values says what is missing', async () => {
   assert.deepEqual(await plot([] as typeof rows, { mark: 'bar', x: 'node', y: 'role' }), {
     name: 'plot',
     title: 'This plot',
@@ -209,7 +240,7 @@ test('a spec has the width of a page if the option width is undefined', async ()
   assert.deepEqual(await sizeWith(undefined), await sizeWith('full'));
 });
 
-test('draws an interactive spec in its first state', async () => {
+test('draws an interactive spec in its initial state', async () => {
   const x = { field: 'latency_ms', type: 'quantitative' };
   const brushed = { params: [{ name: 'brush', select: 'interval' }], mark: 'bar', encoding: { x } };
   const chosen = { transform: [{ filter: { param: 'brush' } }], mark: 'bar', encoding: { x } };

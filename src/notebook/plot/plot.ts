@@ -1,4 +1,5 @@
-import { UserError } from '../../common/errors.js';
+// The notebook's `plot`: from a table and options to the rows to draw, a Vega-Lite spec, and a drawing.
+
 import type { Spec } from '../../figures/parts/figure.js';
 import { noteBelow } from '../../figures/parts/layout/axis.js';
 import type { Theme } from '../../figures/render/theme.js';
@@ -19,10 +20,11 @@ import { checkColumns, checkOptions } from './checks.js';
 import { plotCsv } from './csv.js';
 import { cumulativeRows } from './cumulative.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
-import { numberOf, vegaName } from './encoding.js';
+import { vegaName } from './encoding.js';
 import { withFacets, withIndependentAxes } from './facets.js';
 import { impliedIntervals, intervalNotes, withIntervalColumns } from './intervals.js';
 import { widthForCellLabels } from './labels.js';
+import { requireLogAggregates, requireLogValues } from './log-scale.js';
 import { impliedMean, meanNotes, withSpread } from './means.js';
 import { renamed, sorted } from './names.js';
 import { cutOffNotes, missingNotes } from './notes.js';
@@ -33,9 +35,19 @@ import { withShadeEnds } from './shade.js';
 import { withPairedSources } from './sources.js';
 import { withTrialsAsCategories } from './trials.js';
 
+type Options = PlotOptions<DataRow>;
+
+/** The user's table and options, checked and with the defaults that depend on the data. */
+interface PlotInput {
+  columns: Columns;
+  options: Options;
+  /** Says how many rows were dropped because they lie beyond an axis with bins. */
+  droppedRowNotes: string[];
+}
+
 /** What `panels` needs to draw a plot again. */
 export interface PlotSource {
-  options: PlotOptions<DataRow>;
+  options: Options;
   /** The spec has neither the title nor the notes. */
   specFor(theme?: Theme): object;
   notes: string[];
@@ -45,8 +57,8 @@ export interface PlotSource {
 export const plotSources = new WeakMap<Drawing, PlotSource>();
 
 /**
- * Draws rows, or a danfojs DataFrame or Series, in the style of the figures. `show` displays the drawing, or says that there are no values.
- * A note in the picture tells of values that cannot be seen.
+ * Draws rows, or a danfojs DataFrame or Series, in the style of the figures. `show` displays the drawing, or
+ * says that there are no values. A note in the picture reports values that cannot be seen.
  *
  * @throws UserError if a column or an option does not exist, or if `table` is not a table
  * @example plot(runs, { mark: 'bar', x: { aggregate: 'count' }, y: 'scenario' })
@@ -55,78 +67,120 @@ export function plot<T extends TableLike>(
   table: T | Promise<T>,
   options: PlotOptions<RowOfTable<T>>,
 ): PendingDrawing {
-  return pendingDrawing(drawPlot(table, options));
+  return pendingDrawing(drawPlot(table, options as Options));
 }
 
-async function drawPlot<T extends TableLike>(
-  table: T | Promise<T>,
-  options: PlotOptions<RowOfTable<T>>,
-): Promise<Drawing> {
-  const given = columnsByAnyName(await table);
-  const asked = options as PlotOptions<DataRow>;
-  checkOptions(asked);
-  const { title = '' } = options;
-  if ([...given.values()].every(({ length }) => length === 0)) return emptyPlot(title);
-  const paired = withPairedSources(given, asked);
-  checkColumns(asked, paired);
-  const within = withinBinnedDomains(paired, asked);
-  const { columns, options: named } = renamed(within.columns, withTrialsAsCategories(paired, asked));
-  const implied = await impliedMean(columns, impliedIntervals(columns, named));
-  for (const name of ['x', 'y', 'color'] as const) {
-    const { field, scale, aggregate } = channelOptions(implied[name]);
-    const column = field === undefined ? undefined : columns.get(field);
-    if (field === undefined || !column) continue;
-    if (name !== 'color' && column.every(isMissing)) return emptyPlot(title, `no value in ${field}`);
-    if (scale === 'log' && (!aggregate || implied.points)) requireLogValues(field, column);
-  }
-  const { rows, options: untyped } = withRoleColours(await rowsToDraw(columns, implied), implied);
-  const shaded = withShadeEnds(rows, columns, untyped);
-  const inColour = panelOf(untyped, shaded, false);
-  const specFor = (theme?: Theme) => {
-    const { panel, values } = theme === 'grey' ? panelOf(untyped, shaded, true) : inColour;
-    const vegaRows = values.map((row) =>
-      Object.fromEntries(Object.entries(row).map(([name, value]) => [vegaName(name), value])),
-    );
-    return { ...withFacets(panel, untyped, { ...rows, values }), data: { values: vegaRows } };
-  };
-  const allNotes = [
-    ...missingNotes(columns, untyped, rows),
-    ...meanNotes(rows, columns, untyped),
-    ...intervalNotes(rows),
-    ...within.notes,
-    ...cutOffNotes(rows, untyped),
-    ...inColour.notes,
-  ];
-  const notes = options.withoutNotes ? [] : allNotes;
-  const tooltips = plotTooltips(rows, untyped);
-  const drawing = await drawPlotSpec(
-    (theme) => ({ ...specFor(theme), ...(notes.length > 0 && { title: noteBelow(notes) }) }) as Spec,
-    { width: plotWidth(asked) ?? widthForCellLabels(untyped, rows), title },
-    { tooltips, zooms: !rows.x.isIndependent },
-    () => plotCsv(rows),
-  );
-  plotSources.set(drawing, { options: untyped, specFor, notes, tooltips });
+async function drawPlot(table: TableLike | Promise<TableLike>, userOptions: Options): Promise<Drawing> {
+  const columns = columnsByAnyName(await table);
+  checkOptions(userOptions);
+  const { title = '' } = userOptions;
+  if (!hasRows(columns)) return emptyPlot(title);
+
+  const input = await prepareInput(columns, userOptions);
+  const { emptyField } = checkValues(input);
+  if (emptyField !== undefined) return emptyPlot(title, `no value in ${emptyField}`);
+
+  const uncolouredRows = await rowsToDraw(input);
+  const { rows, options } = withRoleColours(uncolouredRows, input.options);
+  const source = buildSource(rows, { ...input, options });
+  const drawing = await render(source, rows, title);
+  plotSources.set(drawing, source);
   return drawing;
 }
 
-async function rowsToDraw(columns: Columns, options: PlotOptions<DataRow>): Promise<DrawnRows> {
-  const combined =
-    options.mark === 'ecdf' ? cumulativeRows(columns, options) : await drawnRows(columns, options);
-  const withIntervals = withIntervalColumns(withSpread(combined, columns, options), columns, options);
-  const rows = sorted(withIntervals, options);
-  for (const channel of [rows.x, rows.y, rows.color]) {
-    if (channel?.scale !== 'log' || !channel.aggregate) continue;
-    const aggregates = rows.values.map((row) => row[channel.field]);
-    requireLogValues(channel.field, aggregates);
+function hasRows(columns: Columns): boolean {
+  return [...columns.values()].some((column) => column.length > 0);
+}
+
+async function prepareInput(userColumns: Columns, userOptions: Options): Promise<PlotInput> {
+  const pairedColumns = withPairedSources(userColumns, userOptions);
+  checkColumns(userOptions, pairedColumns);
+  const withinAxes = withinBinnedDomains(pairedColumns, userOptions);
+  const optionsWithCategories = withTrialsAsCategories(pairedColumns, userOptions);
+  const { columns, options: renamedOptions } = renamed(withinAxes.columns, optionsWithCategories);
+  const optionsWithIntervals = impliedIntervals(columns, renamedOptions);
+  const options = await impliedMean(columns, optionsWithIntervals);
+  return { columns, options, droppedRowNotes: withinAxes.notes };
+}
+
+/**
+ * Checks the column of each channel. It stops at the first axis that has no values, and returns its field.
+ * @throws UserError if a logarithmic scale cannot show a value
+ */
+function checkValues({ columns, options }: PlotInput): { emptyField?: string } {
+  for (const channel of ['x', 'y', 'color'] as const) {
+    const { field, scale, aggregate } = channelOptions(options[channel]);
+    if (field === undefined) continue;
+    const column = columns.get(field);
+    if (!column) continue;
+
+    if (channel !== 'color' && column.every(isMissing)) return { emptyField: field };
+    const drawsSingleValues = !aggregate || options.points;
+    if (scale === 'log' && drawsSingleValues) requireLogValues(field, column);
   }
+  return {};
+}
+
+/** Aggregates the table, adds the error bars, and sorts the result. */
+async function rowsToDraw({ columns, options }: PlotInput): Promise<DrawnRows> {
+  let rows: DrawnRows =
+    options.mark === 'ecdf' ? cumulativeRows(columns, options) : await drawnRows(columns, options);
+  rows = withSpread(rows, columns, options);
+  rows = withIntervalColumns(rows, columns, options);
+  rows = sorted(rows, options);
+  requireLogAggregates(rows);
   return withIndependentAxes(rows, options, valueAxisOf(rows));
 }
 
-function requireLogValues(field: string, column: readonly unknown[]): void {
-  const isInvalid = (value: unknown) => numberOf(value ?? null) <= 0 || value === Infinity;
-  const invalidCount = column.filter(isInvalid).length;
-  if (invalidCount === 0) return;
-  throw new UserError(
-    `${field} is 0, negative or infinite in ${invalidCount} of ${column.length} rows\nA logarithmic scale cannot show these rows: leave them out, or use scale: 'linear'`,
+function buildSource(rows: DrawnRows, input: PlotInput): PlotSource {
+  const { columns, options } = input;
+  const shadedRows = withShadeEnds(rows, columns, options);
+  const colourPanel = panelOf(options, shadedRows, false);
+  const notes = notesOnData(rows, input).concat(colourPanel.notes);
+
+  function specFor(theme?: Theme): object {
+    const isGrey = theme === 'grey';
+    const { panel, values } = isGrey ? panelOf(options, shadedRows, isGrey) : colourPanel;
+    const layout = withFacets(panel, options, { ...rows, values });
+    return { ...layout, data: { values: values.map(withVegaNames) } };
+  }
+
+  return {
+    options,
+    specFor,
+    notes: options.withoutNotes ? [] : notes,
+    tooltips: plotTooltips(rows, options),
+  };
+}
+
+function notesOnData(rows: DrawnRows, { columns, options, droppedRowNotes }: PlotInput): string[] {
+  return [
+    ...missingNotes(columns, options, rows),
+    ...meanNotes(rows, columns, options),
+    ...intervalNotes(rows),
+    ...droppedRowNotes,
+    ...cutOffNotes(rows, options),
+  ];
+}
+
+function withVegaNames(row: DataRow): DataRow {
+  const entries = Object.entries(row).map(([name, value]) => [vegaName(name), value]);
+  return Object.fromEntries(entries);
+}
+
+function render(source: PlotSource, rows: DrawnRows, title: string): Promise<Drawing> {
+  const width = plotWidth(source.options) ?? widthForCellLabels(source.options, rows);
+  return drawPlotSpec(
+    (theme) => specWithNotes(source, theme),
+    { width, title },
+    { tooltips: source.tooltips, zooms: !rows.x.isIndependent },
+    () => plotCsv(rows),
   );
+}
+
+/** Vega-Lite has no footnotes, so the notes are a title that is placed below the plot. */
+function specWithNotes({ specFor, notes }: PlotSource, theme?: Theme): Spec {
+  const spec = specFor(theme);
+  if (notes.length === 0) return spec as Spec;
+  return { ...spec, title: noteBelow(notes) } as Spec;
 }

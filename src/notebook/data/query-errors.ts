@@ -1,0 +1,62 @@
+// Turns DuckDB's errors into short messages for a notebook.
+
+import { UserError, unknownName } from '../../common/errors.js';
+import { QUERY_TABLES } from '../../open/tables.js';
+import { nearestColumn } from './nearest-column.js';
+
+const SQL_COMMENT = /--.*/g;
+const PARAMETER_NAME = /(?<=\$)\w+/g;
+const UNKNOWN_COLUMN = /(?:Referenced column|a column named) "(\w+)".*(?:\nCandidate bindings: (.*))?/;
+/** Where DuckDB starts to quote the query, or to list candidates. */
+const START_OF_DETAILS = /\n+(LINE \d+:|\t)/;
+
+/** Waits for a query. If it fails, throws a short `UserError` that does not repeat the query. */
+export async function explainErrors<T>(result: Promise<T>, sql: string, parameters: object = {}): Promise<T> {
+  try {
+    return await result;
+  } catch (error) {
+    if (error instanceof UserError || !(error instanceof Error)) throw error;
+    throw toUserError(error, sql, parameters);
+  }
+}
+
+function toUserError(cause: Error, sql: string, parameters: object): UserError {
+  const isEmpty = sql.replace(SQL_COMMENT, '').trim() === '';
+  if (isEmpty) {
+    const message = 'the query is empty\nExpected: SQL, or the name of a table, such as runs';
+    return new UserError(message, { cause });
+  }
+  if (cause.message.includes('bind parameter index')) return unknownParameter(sql, Object.keys(parameters));
+  return new UserError(describeUnknownColumn(cause.message) ?? withoutDetails(cause.message));
+}
+
+function unknownParameter(sql: string, passedNames: readonly string[]): UserError {
+  const namesInQuery: string[] = sql.match(PARAMETER_NAME) ?? [];
+  const name = passedNames.find((passedName) => !namesInQuery.includes(passedName)) ?? '';
+  if (namesInQuery.length > 0) return unknownName('parameter', name, namesInQuery);
+  return new UserError(
+    `unknown parameter: ${name}\nThe query has no $${name}. For “?” placeholders, pass an array, such as ['raft1']`,
+  );
+}
+
+/** Undefined if the message is about something else. */
+function describeUnknownColumn(message: string): string | undefined {
+  const [, column, candidateList = ''] = UNKNOWN_COLUMN.exec(message) ?? [];
+  if (!column) return undefined;
+  const candidates = candidateList.match(/\w+/g) ?? [];
+  return `no such column: ${column}${columnHint(column, candidates)}`;
+}
+
+/** Names the tables that have the column, or else a column with a similar name. */
+function columnHint(column: string, candidates: readonly string[]): string {
+  const tables = QUERY_TABLES.filter(({ columns }) => columns.some(({ name }) => name === column));
+  if (tables.length > 0) return ` (it is in ${tables.map(({ name }) => name).join(', ')})`;
+  const suggestion = nearestColumn(column, candidates);
+  return suggestion ? ` (did you mean ${suggestion}?)` : '';
+}
+
+function withoutDetails(message: string): string {
+  const withoutPrefix = message.replace(/^Failed to extract statements: /, '');
+  const [summary = ''] = withoutPrefix.split(START_OF_DETAILS);
+  return summary.replace(/\s+/g, ' ').trim();
+}
