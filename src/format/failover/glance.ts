@@ -2,7 +2,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { MissingData, type Queryable } from '../../results/core/query.js';
 import { isStated } from '../../results/core/run-filters.js';
 import { hasOutage } from '../../results/derived/impacts.js';
-import { runsBySystem, type SystemRuns } from '../../results/derived/system-runs.js';
+import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
 import { faultDurationS } from '../../results/derived/trials.js';
 import { type ExcludedTrials, excludedTrials } from '../../results/performance/excluded-trials.js';
 import { faultDescription } from '../../vocabulary/faults.js';
@@ -56,13 +56,15 @@ const MAX_WITH_VARIANTS = 8;
 /** @throws MissingData unless the dataset has faults of `failover`, each with one configuration for a system */
 export async function glanceOf(data: Queryable): Promise<Glance> {
   const all = (await runsBySystem(data)).filter(({ runs }) => faultRowsOf(runs).size > 0);
-  const labelOf = shortDatabaseLabels(all.map(({ runs }) => runs[0]!));
-  // releases of one database only differ in their versions
-  const label = ({ runs: [run] }: SystemRuns) =>
-    all.filter(({ runs }) => labelOf(runs[0]!) === labelOf(run!)).length > 1
-      ? formatSystem(run!)
-      : labelOf(run!);
-  const nameOf = ({ runs }: SystemRuns) => runs[0]!.database;
+  const firstRuns = all.map(({ runs }) => firstRun(runs));
+  const labelOf = shortDatabaseLabels(firstRuns);
+  const label = ({ runs }: SystemRuns) => {
+    const run = firstRun(runs);
+    // releases of one database only differ in their versions
+    const isAmbiguous = firstRuns.filter((other) => labelOf(other) === labelOf(run)).length > 1;
+    return isAmbiguous ? formatSystem(run) : labelOf(run);
+  };
+  const nameOf = ({ runs }: SystemRuns) => firstRun(runs).database;
   const variants = all.filter(
     (one) =>
       all.length > MAX_WITH_VARIANTS && all.some((usual) => nameOf(one)?.startsWith(`${nameOf(usual)}-`)),
@@ -111,7 +113,8 @@ function cellsOf(
     const allDownS = target === 'all' ? faultDurationS(one) : null;
     // the owner of a cluster names its faults, and may mean something else by them
     const meaning = one.runtime === 'attached' ? undefined : MEANINGS[scenario as Loss];
-    const what = { system, setup: formatSetup(own[0]!), fault: capitalize(fault), meaning, target, allDownS };
+    const setup = formatSetup(firstRun(own));
+    const what = { system, setup, fault: capitalize(fault), meaning, target, allDownS };
     const flags = (Object.keys(FLAGS) as Flag[]).filter((flag) => own.some((run) => hasFlag(run, flag)));
     const outage = summarizeOutage(one, [
       formatSystemFailures({ rows: one.trials, excluded: excludedFrom(one) }),
@@ -128,4 +131,10 @@ function gapsOf({ runs }: SystemRuns, system: string, { unmeasured }: ExcludedTr
     if (!fault || !runs.some(({ run_id }) => run_id === run.run_id)) return [];
     return { system, fault: capitalize(fault), reason: formatNoTrials({ rows: [], excluded }) };
   });
+}
+
+/** Systems and configurations are groups of runs, so each has at least one. */
+function firstRun([run]: readonly SystemRun[]): SystemRun {
+  if (!run) throw new Error('expected at least one run');
+  return run;
 }

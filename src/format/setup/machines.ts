@@ -42,7 +42,7 @@ export function hostOf(run: Run): string {
   const machines = recordedMachines(run);
   if (machines.length > 0) {
     const groups = [...groupBy(machines, hardwareOf)];
-    return groups.map(([hardware, equal]) => describeEqualMachines(equal, hardware)).join(', and ');
+    return groups.map(([description, equal]) => describeEqualMachines(equal, description)).join(', and ');
   }
   const hardware = hardwareOf(run);
   return hardware && describesController(run)

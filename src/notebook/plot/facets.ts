@@ -41,7 +41,7 @@ export function withFacets(panel: object, options: Options, rows: DrawnRows): ob
 
 /** Vega-Lite cannot compile the `flatten` of `points` inside a facet. So it comes first, and other layers draw one copy of each row. */
 function hoistFlatten(panel: { layer?: Layer[] }): { spec: object; transform?: object[] } {
-  const flattenedBy = ({ transform = [] }: Layer) => transform.flatMap(({ flatten = [] }) => flatten);
+  const flattenedBy = ({ transform: steps = [] }: Layer) => steps.flatMap(({ flatten = [] }) => flatten);
   const fields = panel.layer?.flatMap(flattenedBy) ?? [];
   if (fields.length === 0) return { spec: panel };
   const layer = panel.layer?.map((original) => {

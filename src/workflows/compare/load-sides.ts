@@ -32,8 +32,8 @@ export async function loadSides(
   if (first && second) {
     // if the folders have the same name, the paths tell them apart
     const isAmbiguous = basename(resolve(first)) === basename(resolve(second));
-    const nameOf = (arg: string, folder: string) =>
-      isAmbiguous ? relative('.', arg) || '.' : basename(resolve(folder));
+    const nameOf = (arg: string, dataset: string) =>
+      isAmbiguous ? relative('.', arg) || '.' : basename(resolve(dataset));
     return [await loadDataset(nameOf(a, first), first), await loadDataset(nameOf(b, second), second)];
   }
   if (!first) refuseLeftOutOfPackage(a);

@@ -40,7 +40,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
       fault.baseline ? labelOnRole(labelOf(fault), roleOf(fault)) : labelOf(fault),
       systemOf(fault),
     );
-  const hasTrials = drawn.some(({ trials }) => trials.length > 1);
+  const hasTrials = drawn.some((distribution) => distribution.trials.length > 1);
   const trials = hasTrials ? `Geometric means of ${trialCount(drawn)}.` : 'One trial each.';
   const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
   return {

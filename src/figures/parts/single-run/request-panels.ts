@@ -182,8 +182,8 @@ function legendEntries(all: readonly RequestPanel[]): LegendEntry[] {
   if (all.some(({ lost }) => lost.length > 0))
     entries.push({ label: MEASURES.lost_writes.label, style: LOST });
   const shaded = all.flatMap(({ run }) => (run.window ? run : []));
-  const label = shaded.some(isStated) ? 'the fault, as stated' : WINDOW_MARK.name;
+  const windowLabel = shaded.some(isStated) ? 'the fault, as stated' : WINDOW_MARK.name;
   if (shaded.length > 0)
-    entries.push({ label, style: { shape: 'square', color: WINDOW_MARK.fill, size: 60 } });
+    entries.push({ label: windowLabel, style: { shape: 'square', color: WINDOW_MARK.fill, size: 60 } });
   return entries;
 }

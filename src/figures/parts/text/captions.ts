@@ -141,21 +141,32 @@ export function caveats(
       };
     }),
   );
-  return [...groupBy(each, ({ text }) => text)].flatMap(([text, same]) => {
-    const words = capitalize(formatCaveat(text));
-    if (text === NOTES.idle) return isComplete ? `${words}.` : [];
-    // the picture shows it at its mark
-    if (text === NOTES.leaderReplaced && !isComplete) return [];
-    if (text === NOTES.queued) {
-      const databases = new Set(same.map(({ database }) => database));
-      const isOfAll = means.every(({ database }) => databases.has(database));
-      return isOfAll ? `${words}.` : `With ${[...databases].join(' and ')}, ${text}.`;
-    }
-    const places = [...new Set(same.map(({ where }) => where))];
-    if (text === NOTES.disturbed && places.length > MAX_NAMED)
-      return `${words} in ${countRuns(means, text)} of ${countRuns(means)} runs.`;
-    return `${words} (${isComplete || places.length <= MAX_NAMED ? places.join('; ') : `${places.length} configurations`}).`;
-  });
+  return [...groupBy(each, ({ text }) => text)].flatMap(
+    ([text, occurrences]) => caveatSentence(text, occurrences, means, isComplete) ?? [],
+  );
+}
+
+/** States a note, and where it applies. Undefined if the caption leaves the note out. */
+function caveatSentence(
+  text: string,
+  occurrences: readonly { database: ConfigurationSummary['database']; where: string }[],
+  means: readonly ConfigurationSummary[],
+  isComplete: boolean,
+): string | undefined {
+  const words = capitalize(formatCaveat(text));
+  if (text === NOTES.idle) return isComplete ? `${words}.` : undefined;
+  // the picture shows it at its mark
+  if (text === NOTES.leaderReplaced && !isComplete) return undefined;
+  if (text === NOTES.queued) {
+    const databases = new Set(occurrences.map(({ database }) => database));
+    const isOfAll = means.every(({ database }) => databases.has(database));
+    return isOfAll ? `${words}.` : `With ${[...databases].join(' and ')}, ${text}.`;
+  }
+  const places = [...new Set(occurrences.map(({ where }) => where))];
+  if (text === NOTES.disturbed && places.length > MAX_NAMED)
+    return `${words} in ${countRuns(means, text)} of ${countRuns(means)} runs.`;
+  const namesPlaces = isComplete || places.length <= MAX_NAMED;
+  return `${words} (${namesPlaces ? places.join('; ') : `${places.length} configurations`}).`;
 }
 
 /** Runs from different sources can have the same ID. */
