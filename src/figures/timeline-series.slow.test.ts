@@ -97,3 +97,13 @@ test('all of many series without a stated fault are drawn legibly, in the order 
   );
   for (const page of pagesOfSpec(spec)) assert.deepEqual(textProblems(await layoutAt(page, 672)), []);
 });
+
+test('the runs of a request log are named by their parameters, as series are', async (t) => {
+  const lines = [
+    'sent_s,latency_ms,lease,cache',
+    ...linesOf(() => [4, 'on', 1]),
+    ...linesOf(() => [4, 'off', 1]),
+  ];
+  const { spec } = await draw(t, lines, { ...CRASH, columns: 'run=lease+cache' });
+  assertTells(JSON.stringify(spec), 'lease=off', 'lease=on');
+});

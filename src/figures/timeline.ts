@@ -4,6 +4,7 @@ import { formatMeanTrials } from '../format/impact.js';
 import { faultLabels } from '../format/labels.js';
 import { capitalize, faultLabel, joinWithCommas } from '../format/phrases.js';
 import { MissingData, orEmpty, type Queryable } from '../results/core/query.js';
+import { isOwnLoad } from '../results/core/run-filters.js';
 import { type Impact, worstFirst } from '../results/derived/impacts.js';
 import { bySystem, systemKey } from '../results/derived/systems.js';
 import { configurationSummaries } from '../results/performance/summaries.js';
@@ -208,12 +209,15 @@ function commonFault(plot: TimelinePlot): string {
 function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean): string {
   const drawn = configurationsOf(plot);
   const hasSystems = bySystem(drawn).length > 1;
-  const series = plot.rows.filter(isSeries).map((row) => row.configuration);
+  const imported = plot.rows
+    .filter((row) => isSeries(row) || isOwnLoad(row.configuration))
+    .map((row) => row.configuration);
   const nameOf = (row: Impact) =>
     joinWithCommas(
       withFault && faultHeading(row, plot.choices),
       hasSystems && systemLabel(row, drawn, plot.choices),
-      series.includes(row) ? formatParameter(row, series) : !withFault && row.leaderless && 'no leader',
+      imported.includes(row) && formatParameter(row, imported),
+      !withFault && row.leaderless && 'no leader',
     );
   const tied = drawn.filter((other) => nameOf(other) === nameOf(configuration));
   const settingsOf = faultLabels(tied, () => '');
