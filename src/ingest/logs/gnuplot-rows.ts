@@ -130,7 +130,7 @@ const SENTENCE_WORD = /^(vs\.?|versus|of|for|the|and|with|by|over|under|per|in|o
 
 /** Undefined unless the line has exactly `width` names. */
 export function headingsIn(line: string, width: number): string[] | undefined {
-  const text = line.replace(/^\s*#+\s*((columns?|fields|format):)?/i, '').trim();
+  const text = line.replace(/^\s*#+\s*((columns?|fields|format|legend|header):)?/i, '').trim();
   const words = text.includes('\t') ? [] : (text.match(WORD_WITH_UNIT) ?? []);
   const names = [text.split(/\s*[,|]\s*/), text.split(/\s*\t\s*/), text.split(WIDE_GAP), words]
     .find(({ length }) => length === width)

@@ -28,7 +28,7 @@ export function gnuplotTable(head: Head, hasHeader: boolean): Table | undefined 
     const body = bodyOf(head.lines, gap);
     if (!body) continue;
     const above = head.lines.slice(0, body.start);
-    const header = headerAmong(above, body.width);
+    const header = headerAmong(above, body.width) ?? shortHeaderAmong(above, body);
     if (header || (!hasHeader && !above.some(isContent))) return tableOf(head, body, header, hasHeader);
     if (gap === 'tab' && hasUnnamedColumn(above.at(-1) ?? '', body)) return undefined;
   }
@@ -70,6 +70,15 @@ function headerAmong(above: readonly string[], width: number): Header | undefine
       (name) => measureIn(name) ?? descriptionIn(name) ?? unitIn(name) ?? findVagueTime([name]) === 0,
     ).length;
   return headers.sort((a, b) => countKnown(a) - countKnown(b)).at(-1);
+}
+
+/** A comment may name only the numbers, and not a date or remark at the end of each row. That column keeps its number. */
+function shortHeaderAmong(above: readonly string[], { width, gap, rows }: Body): Header | undefined {
+  const endsInText = rows.every((row) => Number.isNaN(Number(cellsOf(row, gap).at(-1)?.replace(',', '.'))));
+  const hasSpacedCell = rows.some((row) => cellsOf(row, 'wide').length === width - 1);
+  const header = endsInText && !hasSpacedCell && width > 2 ? headerAmong(above, width - 1) : undefined;
+  if (!header || !isComment(above[header.index] ?? '')) return undefined;
+  return { ...header, names: [...header.names, String(width)] };
 }
 
 /** Such as the index that pandas writes. */

@@ -119,3 +119,9 @@ test('named attacks of vegeta are runs, unless they ran at the same time', async
   assert.equal((await readLog(context, mixed)).runs.length, 1);
   assert.equal((await readLog(context, mixed, { columns: 'run=attack' })).runs.length, 2);
 });
+
+test('one question names all the columns at which the clock restarts', async (context) => {
+  const log = logOf('cache,lease', ['off,off', 'on,off', 'off,on']);
+  await assertUserError(readLog(context, log), /run=lease\+cache/);
+  assert.equal((await readLog(context, log, { columns: 'run=lease+cache' })).runs.length, 3);
+});

@@ -41,7 +41,8 @@ export async function runsInLog([file, second]: readonly LogFile[], options: Log
   const groupsBy = await grouperOf(duck, plain, columns, join(scratch.path, 'lenient'));
   const { keys, verdicts } = await findKeys(columns, groupsBy);
   const having = (verdict: Verdict) => columns.filter((column) => verdicts.get(column) === verdict);
-  if (having('ambiguous').length > 0) throw askForRuns(file, keys, having('ambiguous'));
+  if (having('ambiguous').length > 0)
+    throw askForRuns(file, keys, await ambiguousColumns(columns, keys, groupsBy));
   layout.notes.push(...having('doubtful').map((column) => doubtNote(keys, column)));
   if (keys.length === known.length) return [];
 
@@ -62,6 +63,19 @@ async function findKeys(columns: readonly OtherColumn[], groupsBy: Grouper) {
     if (!next) return { keys, verdicts };
     keys.push(next);
   }
+}
+
+/** Includes those that only restart the clock within the parts of others, so that one answer is enough. */
+async function ambiguousColumns(
+  columns: readonly OtherColumn[],
+  keys: readonly OtherColumn[],
+  groupsBy: Grouper,
+): Promise<OtherColumn[]> {
+  const found: OtherColumn[] = [];
+  for (const column of columns.filter((other) => !keys.includes(other)))
+    if (verdictOn(column, await groupsBy([...keys, column])) === 'ambiguous') found.push(column);
+  if (found.length === 0) return [];
+  return [...found, ...(await ambiguousColumns(columns, [...keys, ...found], groupsBy))];
 }
 
 function divide(file: LogFile, columns: readonly OtherColumn[], groups: readonly RowGroup[]): Log[] {

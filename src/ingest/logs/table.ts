@@ -81,7 +81,7 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   }
   if (isProbe ? !(chosen.due ?? chosen.start) : instants + (chosen.latency ? 1 : 0) < 2)
     return {
-      refusal: `is no table of requests: expected a column with a time, such as sent_s or due_s, and one with a latency, such as latency_ms. ${has}\nName other columns like this: --columns start=NAME:ms,latency=NAME:us. Without latencies: --columns start=NAME:ms,latency=none`,
+      refusal: `is no table of requests: expected a column with a time, such as sent_s or due_s, and one with a latency, such as latency_ms. ${has}\nName other columns like this: --columns start=NAME:ms,latency=NAME:us. Without latencies: --columns start=NAME:ms,latency=none\nIf the file has several runs, add the columns that tell them apart: run=NAME+NAME`,
     };
   if (table.columns.every(({ examples }) => examples.length === 0))
     return { refusal: 'has no request, only a header: expected a row for each request' };

@@ -58,8 +58,9 @@ export async function askAboutSeries(
   for (const { path, isOfTool } of refused) {
     const table = isOfTool ? undefined : await possibleSeriesIn(readHead(path), told);
     if (!table) continue;
-    const { heading } = table.clock;
-    const reason = /^\d+$/.test(heading) ? 'it has no header' : 'its headings do not confirm that';
+    const { heading, times } = table.clock;
+    const lacksHeader = /^\d+$/.test(heading) && !Number.isNaN(times[0]);
+    const reason = lacksHeader ? 'it has no header' : 'its headings do not confirm that';
     const problem = `${path} may be a time series, as its column ${heading} rises evenly, but ${reason}.
 If each row is a request instead, name its columns like this: --columns start=COLUMN:s,latency=COLUMN:ms. If it is a run: --columns workers=COLUMN,throughput=COLUMN`;
     const question = askForThroughput(table, problem);

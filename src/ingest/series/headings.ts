@@ -5,6 +5,7 @@ import { plainName } from '../logs/column-names.js';
 import type { Unit } from '../logs/layout.js';
 import { measureIn } from '../totals/headings.js';
 import { kindNamed, type TotalKind } from '../totals/run.js';
+import { dataRateUnit } from './data-rate.js';
 import type { OptionalMeasure } from './run.js';
 
 /** How a column gives requests: per second, in each interval, or since the start. These are its roles in `--columns`. */
@@ -105,7 +106,8 @@ function requestsMeaning(words: readonly string[]): Meaning | undefined {
 
 /** The label stands before or after the measure, and is as short as possible. */
 function labelledMeaning(heading: string): Meaning | undefined {
-  if (wordsOf(heading).some((word) => OTHER_QUANTITY.test(word))) return undefined;
+  if (dataRateUnit([{ heading }]) || wordsOf(heading).some((word) => OTHER_QUANTITY.test(word)))
+    return undefined;
   const words = heading.split(/[^\p{L}\p{N}]+/u).filter(Boolean);
   for (let length = 1; length < words.length; length++) {
     const splits = [

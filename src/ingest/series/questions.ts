@@ -7,6 +7,7 @@ import { UNIT_NS } from '../logs/layout.js';
 import { descriptionIn } from '../totals/headings.js';
 import type { Column } from './cells.js';
 import { isThroughput, type MeasureColumn, type SeriesTable } from './columns.js';
+import { axisLabel, dataRateUnit } from './data-rate.js';
 import { FORMS, type Form } from './headings.js';
 import { differencesOf, fractionOf, isNumeric } from './numbers.js';
 
@@ -63,7 +64,11 @@ export function askForThroughput(table: SeriesTable, problem: string): Ambiguous
       !/^(workers|trial|run_id|severity)$/.test(descriptionIn(column.heading)?.role ?? ''),
   );
   if (numeric.length === 0) return undefined;
-  const alone = numeric.slice(0, MAX_SUGGESTIONS).map((column) => [column]);
+  const isSum = ({ heading }: Column) => Number(/total|overall/i.test(heading));
+  const alone = numeric
+    .toSorted((a, b) => isSum(b) - isSum(a))
+    .slice(0, MAX_SUGGESTIONS)
+    .map((column) => [column]);
   const together = numeric.length > 1 ? [numeric] : [];
   const hasHeader = /\D/.test(table.clock.heading);
   const choices = hasHeader ? [...together, ...alone] : [...alone, ...together];
@@ -96,6 +101,13 @@ export function keepsRising({ series }: SeriesTable, { cells }: Column): boolean
 function readingsOf(table: SeriesTable, columns: readonly Column[]): ColumnReading[] {
   const names = columns.map(({ heading }) => optionName(heading));
   const subject = names.length > 1 ? `each of the columns ${names.join(', ')}` : `the column ${names[0]}`;
+  const unit = dataRateUnit(columns);
+  if (unit)
+    return clockReadings(table).map(({ words, pair }) => ({
+      when: `For a time series in which ${subject} has a throughput in ${unit}${words && `, and times are in ${words}`}`,
+      pairs: [pair, `throughput=${names.join('+')}`],
+      label: axisLabel(unit),
+    }));
   const isRising = columns.some((column) => keepsRising(table, column));
   const forms = isRising ? FORMS.toReversed() : FORMS.filter((form) => form !== 'cumulative');
   return clockReadings(table).flatMap(({ words, pair, stepS }) =>

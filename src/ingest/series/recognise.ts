@@ -48,7 +48,8 @@ export async function possibleSeriesIn(head: Head, told: Told): Promise<SeriesTa
   if (!head.lines.some((line) => line.trim())) return undefined;
   for (const syntax of [await syntaxOf(head, told), headerlessTable(head)]) {
     const sample = syntax && (await clockedSample(syntax, head, told, risesEvenly));
-    if (sample) return sample;
+    // without a header, a heading such as `trial` is the first cell of the supposed clock
+    if (sample && !descriptionIn(sample.clock.cells[0] ?? '')) return sample;
   }
   return undefined;
 }

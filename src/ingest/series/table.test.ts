@@ -290,3 +290,43 @@ test('a summary keeps its numbers, and a run without one beside it stays failed'
     ],
   );
 });
+
+test.for([
+  ['sent_GBps', 'GB/s'],
+  ['Throughput (MiB/s)', 'MiB/s'],
+  ['bytes_per_sec', 'bytes/s'],
+])('the command that is offered for %s puts %s on the axis', async ([heading, unit], context) => {
+  const table = `time_ms,${heading}\n${rows((i, rate) => `${i * 100},${rate}`)}`;
+  const error = await read(context, table).catch((thrown) => thrown);
+  assert.ok(error instanceof AmbiguousColumns);
+  const option = `--labels 'Throughput (requests/s)=Throughput (${unit})'`;
+  assert.ok(error.withCommands(['figures']).message.endsWith(option));
+  assert.doesNotMatch(error.withCommands(['summary']).message, /--labels/);
+  const { rates, notes } = await read(context, table, { columns: error.readings[0]?.pairs.join() });
+  assert.deepEqual(rates, [RATES]);
+  assert.ok(notes.includes(option));
+});
+
+test('the total of many columns is offered before its parts', async (context) => {
+  const table = `time_s,a,b,c,d,total_MBps\n${rows((i, rate) => `${i},${rate},0,0,0,${rate}`)}`;
+  assert.equal((await offers(context, table))[1], 'time=time_s,throughput=total_MBps');
+});
+
+test.for(['2027/01/15 09:00:00', 'steady'])(
+  'a legend need not name a last column with %s',
+  async (last, context) => {
+    const table = `My test\n#legend: time|tps\n${rows((i, rate) => `${i}\t${rate}\t${last}`)}`;
+    assert.deepEqual((await read(context, table)).rates, [RATES]);
+  },
+);
+
+test('numbered trials are no clock, and their requests are offered as a count', async (context) => {
+  const table = `trial,threads,duration_s,requests\n${rows((i) => `${i},4,20,${2000 + 7 * i}`)}`;
+  assert.deepEqual(await offers(context, table), ['count=requests']);
+  const { runs } = await read(context, table, { columns: 'count=requests' });
+  assert.equal(runs[0]?.totals?.[0]?.throughput_per_s, 100);
+});
+
+test('a list of numbers is refused with a command that adds a clock', async (context) => {
+  await assertUserError(read(context, RATES.join('\n')), /no times.*awk -v step=1/s);
+});

@@ -18,6 +18,7 @@ import {
   type SeriesTable,
   withRoles,
 } from './columns.js';
+import { axisLabel, dataRateUnit } from './data-rate.js';
 import { stepsIn, usualStep } from './groups.js';
 import { intervalsOf, type Stamp, toMicroseconds } from './intervals.js';
 import { readingsIn, usedMeasures } from './measures.js';
@@ -45,7 +46,12 @@ export async function readSeriesTable(
     const run = { totals: [], settings, ...(described.length > 1 && { runName: name || 'trial-1' }) };
     return series.kinds.length > 0 ? { ...run, series } : { ...run, failure: 'its rows have no throughput' };
   });
-  const notes = [readingNote(table, used, stamp), ...caveatNotes(table), ...subtractFailures(runs, used)];
+  const notes = [
+    readingNote(table, used, stamp),
+    ...caveatNotes(table),
+    ...dataRateNotes(used),
+    ...subtractFailures(runs, used),
+  ];
   return { runs, notes };
 }
 
@@ -150,6 +156,14 @@ function readingNote(table: SeriesTable, used: readonly MeasureColumn[], stamp: 
   ]
     .filter(Boolean)
     .join('. ');
+}
+
+function dataRateNotes(used: readonly MeasureColumn[]): string[] {
+  const units = new Set(used.filter(isThroughput).flatMap((column) => dataRateUnit([column]) ?? []));
+  return [...units].map(
+    (unit) =>
+      `its throughput is in ${unit}, not requests/s. Figures need --labels ${shellWord(axisLabel(unit))}`,
+  );
 }
 
 function caveatNotes({ clock, lines, measures, series }: SeriesTable): string[] {

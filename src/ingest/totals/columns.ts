@@ -8,6 +8,7 @@ import { NO_COLUMN } from '../logs/table.js';
 import { meansNoFault, roleNamed, withoutTrial } from './fault-words.js';
 import type { Grid } from './grid.js';
 import {
+  countsSuccesses,
   type Description,
   descriptionIn,
   headingNamed,
@@ -113,7 +114,8 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     const heading = [...free].find((one) => fits(valuesIn(one), one));
     if (heading !== undefined) described[role] ??= take(heading);
   };
-  takeByValues('kind', (values) => values.every(kindNamed));
+  // `all` alone may be a consistency level
+  takeByValues('kind', (values) => values.every(kindNamed) && !values.every((value) => /^all$/i.test(value)));
   takeByValues(
     'target_role',
     (values) => values.some(roleNamed) && values.every((one) => roleNamed(one) || meansNoFault(one)),
@@ -136,8 +138,10 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     free.add(severity);
     delete described.severity;
   }
-  const firstResult = grid.headings.findIndex((heading) =>
-    measures.some((column) => column.heading === heading && isResult(column.name)),
+  const firstResult = grid.headings.findIndex(
+    (heading) =>
+      countsSuccesses(heading) ||
+      measures.some((column) => column.heading === heading && isResult(column.name)),
   );
   const isAmongResults = (heading: string) => grid.headings.indexOf(heading) > firstResult;
   // `failures` may count failed nodes, and `request_count` may have been chosen
@@ -148,7 +152,9 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   );
   const candidates =
     toldParameters ??
-    [...free, ...counters.map(({ heading }) => heading)].filter((heading) => !isStatisticOrTime(heading));
+    [...free, ...counters.map(({ heading }) => heading)].filter(
+      (heading) => !isStatisticOrTime(heading) && !countsSuccesses(heading),
+    );
   return {
     measures: measures.filter(({ heading, constant }) => constant ?? grid.headings.includes(heading)),
     described,

@@ -68,3 +68,20 @@ test('an unused column with a word for failure is named', async (context) => {
   const { notes } = await read(context, 'threads,tps,state 1,50,fine 2,90,fine 4,3,timeout');
   assert.match(notes, /column state says "timeout" in line 4/);
 });
+
+test.for(['success_ops', 'completed_requests', 'num_acked'])(
+  '%s does not split trials',
+  async (heading, context) => {
+    const { runs } = await read(context, `${heading},tps 500,50 500,49 20,2`);
+    assert.equal(new Set(runs.map(({ row }) => row.client_settings)).size, 1);
+  },
+);
+
+test('a column after the number of successes does not split trials without a question', async (context) => {
+  const table = 'success_ops,failure_rate,tps 500,0,50 500,0,49 20,0.96,2';
+  await assertUserError(read(context, table), /differ only in failure_rate/);
+});
+
+test('the consistency level ALL is no operation type', async (context) => {
+  assert.doesNotMatch((await read(context, 'consistency,tps ALL,50 ALL,49')).notes, /kind=/);
+});

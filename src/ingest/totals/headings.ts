@@ -76,6 +76,16 @@ const THROUGHPUT = whole(
 const COUNT = whole(`count|successes|(${REQUESTS}_)?(ok|succeeded)|(ok|successful)_${REQUESTS}`);
 const ERROR_COUNT = whole(`((${REQUESTS}|n|num)_)?${ERRORS}(_(count|${REQUESTS}))?`);
 
+const SUCCEEDED = '(success(ful)?|succeeded|completed|acked|committed)';
+const SUCCESS_COUNT = whole(`${SUCCEEDED}_(${REQUESTS}|count)|(${REQUESTS}|n|num)_${SUCCEEDED}`);
+const REQUEST_COUNT = whole(`((total|n|num)_)?${REQUESTS}(_total)?`);
+
+/** Nobody chooses how many requests succeed, so this is never a parameter. */
+export const countsSuccesses = (heading: string): boolean => SUCCESS_COUNT.test(plainName(heading));
+
+export const countsRequests = (heading: string): boolean =>
+  [COUNT, SUCCESS_COUNT, REQUEST_COUNT].some((pattern) => pattern.test(plainName(heading)));
+
 /** Spells `p99Ms` as `p99_ms`, and `99%` as `99th`. */
 function wordsOf(heading: string): string {
   const name = plainName(heading.replace(/(\d) ?%(ile)?/, '$1th').replace('%', ' percent'));

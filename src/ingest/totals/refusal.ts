@@ -1,12 +1,13 @@
 // Says why a file has neither requests nor totals, and what to do.
 
 import { UserError } from '../../common/errors.js';
-import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
+import { AmbiguousColumns, type ColumnReading, optionName } from '../ambiguous-columns.js';
 import { unitIn } from '../logs/column-names.js';
 import { readHead } from '../logs/head.js';
 import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
-import { descriptionIn, isStatisticOrTime } from './headings.js';
+import { shellWord } from '../logs/shell-word.js';
+import { countsRequests, descriptionIn, isStatisticOrTime, measureIn } from './headings.js';
 import { mayHaveRequests, widestTable } from './recognise.js';
 import { readSummaries } from './summaries/index.js';
 
@@ -27,6 +28,7 @@ export function unreadableFile(path: string, { refusal, isOfTool }: Refusal, tol
     );
   if (refusal.includes('only totals'))
     return new UserError(`${path} ${refusal}\n${EXAMPLE_TABLE.replace('Save', 'Or save')}`);
+  if (isListOfNumbers(head.lines)) return missingClock(path);
   const asLog = new UserError(`${path} ${refusal}`);
   if (isOfTool || !/--columns|JSON|no log of requests/.test(refusal)) return asLog;
   const isProse = head.lines.slice(0, 3).some((line) => /\p{L}: /u.test(line) && !/[,;\t]/.test(line));
@@ -48,12 +50,35 @@ export function unreadableFile(path: string, { refusal, isOfTool }: Refusal, tol
   const names = numeric.map(({ name }) => name);
   return new AmbiguousColumns(
     `${path}: no heading names a throughput or a latency. These columns have numbers: ${names.join(', ')}.\nIn --columns, a latency is mean=COLUMN:ms, and single requests have start=COLUMN:s,latency=COLUMN:ms.\n${EXAMPLE_TABLE.replace('Save', 'If the columns are systems or loads, save')}`,
-    names
-      .slice(0, MAX_SUGGESTIONS)
-      .map((name) =>
-        unitIn(name) && unitIn(name) !== 's'
-          ? { when: `If ${name} is the mean latency of a run`, pairs: [`mean=${optionName(name)}`] }
-          : { when: `If ${name} is the throughput of a run`, pairs: [`throughput=${optionName(name)}`] },
-      ),
+    readingsOf(names).slice(0, MAX_SUGGESTIONS),
+  );
+}
+
+function readingsOf(names: readonly string[]): ColumnReading[] {
+  const duration = names.find((name) => measureIn(name)?.name === 'seconds');
+  const counts = duration ? names.filter(countsRequests) : [];
+  const others = names.filter((name) => !counts.includes(name) && (name !== duration || counts.length === 0));
+  return [
+    ...counts.map((name) => ({
+      when: `If ${name} is the number of requests that succeeded in ${duration}`,
+      pairs: [`count=${optionName(name)}`],
+    })),
+    ...others.map((name) =>
+      unitIn(name) && unitIn(name) !== 's'
+        ? { when: `If ${name} is the mean latency of a run`, pairs: [`mean=${optionName(name)}`] }
+        : { when: `If ${name} is the throughput of a run`, pairs: [`throughput=${optionName(name)}`] },
+    ),
+  ];
+}
+
+function isListOfNumbers(lines: readonly string[]): boolean {
+  const filled = lines.filter((line) => line.trim());
+  return filled.length > 1 && filled.every((line) => Number.isFinite(Number(line)));
+}
+
+function missingClock(path: string): UserError {
+  return new UserError(
+    `${path} has one number on each line, but no times. If these are requests per second, add a clock with their step in seconds, and import the new file:
+  awk -v step=1 'BEGIN { print "time_s,throughput" } { print (NR - 1) * step "," $1 }' ${shellWord(path)} > series.csv`,
   );
 }
