@@ -5,53 +5,64 @@ import { join } from 'node:path';
 import { hasStamp, root } from './checkout.mjs';
 import { discardPendingInstall, NPM_STAMP, replacePackages } from './staged-install.mjs';
 
-const STAMP = 'node_modules/.dqlite-reliability';
-const DRAWING_STAMP = `${STAMP}-for-drawing`;
+// A stamp is a file that marks a finished installation. It contains the hash of package-lock.json.
+const FULL_STAMP = 'node_modules/.dqlite-reliability';
+const DRAWING_STAMP = `${FULL_STAMP}-for-drawing`;
 
-/** Whether the installed packages are those of the lock file. */
-export function isInstalled() {
-  return hasStamp(STAMP, hashOfLock());
-}
+/** Drawing needs these too. They are development dependencies because the build bundles them. */
+const BUNDLED_PACKAGES = ['fonteditor-core', 'zod'];
 
+/** Installs all packages, unless they are up to date. */
 export function installPackages() {
   if (isInstalled()) return;
-  // the script `prepare` would look for the sources in the staging folder
-  replacePackages({ ...readManifest(), scripts: {} }, { path: STAMP, text: hashOfLock() });
+  const manifest = readManifest();
+  manifest.scripts = {}; // the script `prepare` would look for the sources in the staging folder
+  replacePackages(manifest, { path: FULL_STAMP, text: lockFileHash() });
+}
+
+/**
+ * Installs only the packages that draw figures. npm has no option for a part of a project, but with a shorter
+ * package.json, it takes only the listed packages from the lock file.
+ */
+export function installForDrawing() {
+  if (isInstalledForDrawing()) return;
+  const { dependencies, devDependencies } = readManifest();
+  delete dependencies.tslab; // the notebook kernel
+  for (const name of BUNDLED_PACKAGES) dependencies[name] = devDependencies[name];
+  const stamp = { path: DRAWING_STAMP, text: lockFileHash() };
+  replacePackages({ dependencies }, stamp, ['--ignore-scripts']);
 }
 
 /** Accepts the packages that the user has installed with npm. */
 export function markInstalled() {
   discardPendingInstall();
   rmSync(join(root, DRAWING_STAMP), { force: true });
-  writeFileSync(join(root, STAMP), hashOfLock());
+  writeFileSync(join(root, FULL_STAMP), lockFileHash());
 }
 
-/** Whether the checkout has no packages, or only those for drawing. A full installation is never replaced by a smaller one. */
-export function lacksDevelopmentTools() {
-  const hasPackages = [STAMP, NPM_STAMP].some((stamp) => existsSync(join(root, stamp)));
-  return !hasPackages || existsSync(join(root, DRAWING_STAMP));
+/** Whether the installed packages are those of the lock file. */
+export function isInstalled() {
+  return hasStamp(FULL_STAMP, lockFileHash());
 }
 
 export function isInstalledForDrawing() {
-  return hasStamp(DRAWING_STAMP, hashOfLock());
+  return hasStamp(DRAWING_STAMP, lockFileHash());
 }
 
-/** npm cannot install a chosen part of a project. But beside a shorter package.json, it takes only those packages from the lock file. */
-export function installForDrawing() {
-  if (isInstalledForDrawing()) return;
-  const { dependencies, devDependencies } = readManifest();
-  const { tslab: _kernel, ...needed } = dependencies;
-  for (const bundled of ['fonteditor-core', 'zod']) needed[bundled] = devDependencies[bundled];
-  replacePackages({ dependencies: needed }, { path: DRAWING_STAMP, text: hashOfLock() }, [
-    '--ignore-scripts',
-  ]);
+/**
+ * Whether the checkout has no packages, or only those for drawing. It is false even for an outdated full
+ * installation, which must never be replaced by a smaller one.
+ */
+export function lacksDevelopmentTools() {
+  const hasPackages = [FULL_STAMP, NPM_STAMP].some((stamp) => existsSync(join(root, stamp)));
+  return !hasPackages || existsSync(join(root, DRAWING_STAMP));
 }
 
 function readManifest() {
   return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 }
 
-function hashOfLock() {
+function lockFileHash() {
   const lock = readFileSync(join(root, 'package-lock.json'));
   return createHash('sha256').update(lock).digest('hex');
 }

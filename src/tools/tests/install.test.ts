@@ -37,7 +37,7 @@ require('node:module').syncBuiltinESMExports();`;
 
 const FAKE_BUILD = `
 const done = () => true;
-export const addedFigures = () => [];
+export const hasAddedFigures = () => false;
 export { done as build, done as buildForDrawing, done as isBuilt, done as isBuiltForDrawing };`;
 
 type Trouble =
