@@ -1,4 +1,6 @@
-import type { Command } from 'commander';
+// The option --data, which names either a dataset or a user's results, such as a request log or a table.
+
+import type { Command, Option } from 'commander';
 import { UserError } from '../common/errors.js';
 import { isLog } from '../dataset/places.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
@@ -10,20 +12,6 @@ export { isLog };
 
 export const FILE_HEADING = 'If --data is a results file:';
 
-/** Adds `--data`, which takes a dataset or a log of requests, and the options that go with each. */
-export function addDataOptions(command: Command, defaultHelp = DEFAULT_DATA_HELP): Command {
-  return addLogOptions(addDataOption(command, defaultHelp), FILE_HEADING);
-}
-
-export function addDataOption(command: Command, defaultHelp: string): Command {
-  return command
-    .option(
-      '--data <dir>',
-      `folder of the dataset, or what ingest takes: a file with a row for each request, interval or run, or a folder of results; ${defaultHelp}`,
-    )
-    .option(DATABASE_OPTION[0], `${DATABASE_OPTION[1]}. For a file: the name of the system`);
-}
-
 export interface DataOptions {
   data?: string;
   database?: string;
@@ -34,40 +22,68 @@ export interface ChosenData extends Disposable {
   data: string;
   /** The database to keep, if not all. */
   database: string | undefined;
-  /** Only for a log: how long its clients were without service, as text for the terminal. */
-  answers?: string;
+  /** Only if --data names a results file: the main results of its runs, formatted for the terminal. */
+  resultsText?: string;
 }
 
-/** Returns the dataset that `--data` names. Of a log, it makes one that lasts until it is disposed of, and has the name of the file. */
+/**
+ * Returns the dataset that `--data` names. A results file is ingested into a temporary dataset of the same
+ * name, which is removed when the returned value is disposed of.
+ */
 export async function chooseData(options: DataOptions): Promise<ChosenData> {
-  const given = logOptions().filter((option) => Reflect.get(options, option.attributeName()) !== undefined);
-  if (!isLog(options.data)) {
-    const misplaced = given.find(({ long }) => long !== '--database');
-    if (!misplaced)
-      return { data: dataOrExample(options.data), database: options.database, [Symbol.dispose]() {} };
-    throw new UserError(
-      `${misplaced.long} describes a file of requests, but --data names no such file. Give a file, or make a dataset of several first: npm run ingest -- FOLDER --mapping mapping.csv --out DATASET`,
-    );
-  }
+  if (isLog(options.data)) return ingestTemporarily(options.data, options);
+  rejectFileOptions(options);
+  return { data: dataOrExample(options.data), database: options.database, [Symbol.dispose]() {} };
+}
+
+async function ingestTemporarily(path: string, options: DataOptions): Promise<ChosenData> {
+  // These modules are imported on demand, so that other commands start faster.
   const { interruptible } = await import('../common/interrupt.js');
   const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
   const { withDataset } = await import('../open/dataset.js');
   const { formatRunResults } = await import('../format/run-results.js');
-  const path = options.data;
-  const told = Object.fromEntries(
-    given.map((one) => [one.attributeName(), Reflect.get(options, one.attributeName())]),
+
+  const names = givenFileOptions(options).map((option) => option.attributeName());
+  const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
+  const { folder, notes, remove } = await interruptible((signal) =>
+    temporaryDataset(path, ingestOptions, signal),
   );
-  const { folder, notes, remove } = await interruptible((signal) => temporaryDataset(path, told, signal));
   for (const note of notes) printAside(`note: ${note}\n`);
   try {
-    return {
-      data: folder,
-      database: undefined,
-      answers: await withDataset(folder, formatRunResults),
-      [Symbol.dispose]: remove,
-    };
+    const resultsText = await withDataset(folder, formatRunResults);
+    return { data: folder, database: undefined, resultsText, [Symbol.dispose]: remove };
   } catch (error) {
     remove();
     throw error;
   }
+}
+
+/** Of the options for a results file, only --database also applies to a dataset. */
+function rejectFileOptions(options: DataOptions): void {
+  const misplaced = givenFileOptions(options).find(({ long }) => long !== '--database');
+  if (!misplaced) return;
+  throw new UserError(
+    `${misplaced.long} describes a file of requests, but --data names no such file. Give a file, or make a dataset of several first: npm run ingest -- FOLDER --mapping mapping.csv --out DATASET`,
+  );
+}
+
+function givenFileOptions(options: DataOptions): Option[] {
+  return logOptions().filter((option) => Reflect.get(options, option.attributeName()) !== undefined);
+}
+
+/** Adds --data and --database, and the options that describe a results file. */
+export function addDataOptions(command: Command, defaultHelp = DEFAULT_DATA_HELP): Command {
+  addDataOption(command, defaultHelp);
+  return addLogOptions(command, FILE_HEADING);
+}
+
+/** Adds only --data and --database. */
+export function addDataOption(command: Command, defaultHelp: string): Command {
+  const [databaseFlags, databaseHelp] = DATABASE_OPTION;
+  return command
+    .option(
+      '--data <dir>',
+      `folder of the dataset, or what ingest takes: a file with a row for each request, interval or run, or a folder of results; ${defaultHelp}`,
+    )
+    .option(databaseFlags, `${databaseHelp}. For a file: the name of the system`);
 }

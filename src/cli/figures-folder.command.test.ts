@@ -25,7 +25,7 @@ function drawer(t: TestContext) {
   return { out, draw };
 }
 
-test('a former name is a link, and one that stands in for a plot without bars is told', async (t) => {
+test('an alias or a plot without bars links to the figure that replaces it', async (t) => {
   const { out, draw } = drawer(t);
   assertTells(await draw(5, ...CRASH), 'leader-latency', 'link', 'outage-anatomy');
   const fileOf = (name: string) => lstatSync(join(out, name)).ino;
@@ -34,7 +34,7 @@ test('a former name is a link, and one that stands in for a plot without bars is
   assertTells(readFileSync(join(out, 'index.html'), 'utf8'), 'Data:', 'results.csv');
 });
 
-test('figures of earlier data are named, also if only others are drawn', async (t) => {
+test('outdated figures are reported even if only other figures are drawn', async (t) => {
   const { out, draw } = drawer(t);
   assert.doesNotMatch(await draw(5, ...CRASH), /earlier/);
   assert.doesNotMatch(await draw(5, ...CRASH, '--only', 'every-request'), /earlier/);
@@ -49,7 +49,7 @@ test('figures of earlier data are named, also if only others are drawn', async (
   assert.ok(existsSync(join(out, 'outage-anatomy.pdf')));
 });
 
-test('letters of a caption that pdflatex cannot set are told', async (t) => {
+test('a caption with characters that pdflatex cannot typeset gets a warning', async (t) => {
   const { draw } = drawer(t);
   const named = (name: string) => draw(5, ...CRASH, '--only', 'every-request', '--database', name);
   assertTells(await named('Кэш α'), 'pdflatex', 'К э ш α', 'LuaLaTeX');
@@ -71,7 +71,7 @@ test.for([
   assertTells(all, ...facts);
 });
 
-test('captions of the five plots are filed under their dataset, and keep their former names', async (t) => {
+test('a caption is available under its dataset’s name and its aliases', async (t) => {
   const out = temporaryFolder(t);
   for (const name of ['baseline', 'databases']) await runCli(['figures', '--only', name, '--out', out]);
   assertTells(

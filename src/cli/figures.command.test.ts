@@ -31,7 +31,7 @@ test('every figure is drawn, without an error, if the reader of the output leave
 const runFigures = (...args: string[]) =>
   runCli(['figures', '--data', packagePath('data/shipped/example'), ...args]);
 
-test('a new folder has the former names of figures, in every format', async (context) => {
+test('a new folder has the aliases of figures in every format', async (context) => {
   const out = temporaryFolder(context);
   assert.equal((await runFigures('--out', out)).exitCode, 0);
   for (const [former, current] of [
@@ -57,7 +57,7 @@ test('a plot that would have no bar keeps its files, which show the outages', as
   assert.equal((await runFigures(...options, '--check')).exitCode, 0);
 });
 
-test('if a figure throws, the others are drawn, and the command says so and fails', async (context) => {
+test('a figure that throws fails the command only after the others are drawn', async (context) => {
   const out = temporaryFolder(context);
   const file = join(out, 'broken.mjs');
   await writeFile(

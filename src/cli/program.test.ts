@@ -11,7 +11,7 @@ function firstGroup(help: string, heading: string): string[] {
   return [...group.matchAll(/^ {2}([a-z-]+) /gm)].map(([, name]) => name!);
 }
 
-test('the help leads with what most people need', () => {
+test('the help lists the most used commands and options first', () => {
   assert.deepEqual(firstGroup(program.helpInformation(), 'Commands:'), [
     ...['jupyter', 'figures', 'dataset', 'reproduce', 'failover', 'collect', 'ingest'],
   ]);
@@ -29,7 +29,7 @@ test('the help leads with what most people need', () => {
   assert.deepEqual(firstGroup(helpOf('dataset'), 'Commands:'), ['info', 'describe', 'pack', 'unpack']);
 });
 
-test('programs find every command in the indented lines below “Commands:”', () => {
+test('the help lists every command in the indented lines below “Commands:”', () => {
   for (const command of [program, program.commands.find((one) => one.name() === 'dataset')!]) {
     const listed = command.helpInformation().split('\nCommands:\n')[1]!.split(/^\S/m)[0]!;
     for (const one of command.commands) assert.match(listed, new RegExp(`^ {2}${one.name()} `, 'm'));

@@ -6,7 +6,7 @@ import { packagePath } from '../common/paths.js';
 const npmRun = (words: string, env: Record<string, string> = {}) =>
   execa('npm', ['run', '--silent', ...words.split(' ')], { cwd: packagePath(), env, reject: false });
 
-test('an option that npm kept for itself is refused, with what to type', async () => {
+test('a forgotten -- gives an error with the corrected command line', async () => {
   const refused: Record<string, string> = {
     'collect no-such.yml --dry-run': 'collect -- no-such.yml --dry-run',
     'collect no-such.yml --out x --trials 3': 'collect -- … --trials <n> --out <dir>',
@@ -21,7 +21,7 @@ test('an option that npm kept for itself is refused, with what to type', async (
   }
 });
 
-test('options after -- and settings of npm’s own are not refused', async () => {
+test('npm’s own settings are not mistaken for a forgotten --', async () => {
   const own = { CI: 'true', npm_config_force: 'true', npm_config_only: 'prod', npm_config_dry_run: 'false' };
   const { exitCode, stdout, stderr } = await npmRun('collect -- --list', own);
   assert.equal(exitCode, 0, stderr);

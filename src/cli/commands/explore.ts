@@ -14,8 +14,8 @@ export const explore: DefineCommand = (program) => {
     .configureHelp(examples('npm run explore -- --data data/quick'))
     .action(async (options: DataOptions & { port?: number; open: boolean }) => {
       using chosen = await chooseData(options);
-      const { data, database, answers = '' } = chosen;
-      printAside(answers);
+      const { data, database, resultsText = '' } = chosen;
+      printAside(resultsText);
       const { interruptible } = await import('../../common/interrupt.js');
       const { explore: run } = await import('../../pages/explore/explore.js');
       const { changesWarning } = await import('../../sharing/verify/checksums.js');

@@ -5,7 +5,7 @@ import { CHOICE_OPTIONS, FIGURE_OPTIONS, flagOf } from '../../figures/parts/opti
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { addDataOption, FILE_HEADING } from '../data-or-log.js';
 import { examples } from '../examples.js';
-import type { FiguresOptions } from '../figures.js';
+import type { FiguresOptions } from '../figures-options.js';
 import { addLogOptions } from '../log-options.js';
 import { type DefineCommand, parseCommaList } from '../options.js';
 

@@ -12,12 +12,12 @@ export const report: DefineCommand = (program) => {
     .configureHelp(examples('npm run report -- --data data/reference --out report.html'))
     .action(async (options: DataOptions & { out: string }) => {
       using chosen = await chooseData(options);
-      const { data: folder, database, answers = '' } = chosen;
+      const { data: folder, database, resultsText = '' } = chosen;
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { writeReport } = await import('../../pages/report/write.js');
       await printChangesWarning(folder);
       const { bytes, isWhole } = await writeReport(folder, options.out, database);
-      print(`${answers}${options.out}  ${(bytes / 1e6).toFixed(1)} MB\n`);
+      print(`${resultsText}${options.out}  ${(bytes / 1e6).toFixed(1)} MB\n`);
       if (!isWhole) throw new Exit(1);
     });
 };

@@ -1,0 +1,115 @@
+// Draws or checks the figures of one output folder, and prints the progress and a summary.
+
+import { join } from 'node:path';
+import { counted } from '../common/counted.js';
+import { MAIN_FIGURES } from '../figures/index.js';
+import { checkFigures } from '../figures/output/check.js';
+import { checkChoices } from '../figures/output/check-choices.js';
+import { type FigureJob, renderFigures } from '../figures/output/figures.js';
+import type { FigureOutcome } from '../figures/output/pages.js';
+import { added } from '../figures/parts/added.js';
+import {
+  describeFolder,
+  describeLeftOut,
+  describeOthers,
+  describeOutcome,
+  describePictures,
+  describeUnchanged,
+  hasOwnLine,
+  refuseDifferences,
+} from './figure-outcomes.js';
+import { reportBroken } from './figures-broken.js';
+import { createFigureJob, datasetFolderOf, datasetFolders, type FolderPlan } from './figures-job.js';
+import { type FiguresOptions, wantsAllFigures } from './figures-options.js';
+import { print, printAside } from './terminal.js';
+
+export async function drawFolder(plan: FolderPlan, options: FiguresOptions): Promise<void> {
+  const outcomes: FigureOutcome[] = [];
+  const job = await createFigureJob(plan, options);
+  job.onOutcome = (outcome) => {
+    outcomes.push(outcome);
+    if (isDrawn(outcome)) printProgress(outcome, plan, options);
+  };
+  await checkChoices(plan.chosen, job.open, options, options.only !== undefined);
+
+  // The datasets are verified in the background, while the figures are drawn.
+  const pendingWarnings = modifiedDataWarnings(datasetFolders(plan, options));
+  try {
+    if (options.check) refuseDifferences(await checkFigures(job));
+    else await renderFigures(job);
+    printSummary(outcomes, job, plan, options);
+    reportBroken(outcomes);
+  } finally {
+    printAside(await pendingWarnings);
+  }
+}
+
+async function modifiedDataWarnings(folders: readonly string[]): Promise<string> {
+  const { changesWarning } = await import('../sharing/verify/checksums.js');
+  const warnings = await Promise.all(folders.map((folder) => changesWarning(folder)));
+  return warnings.join('');
+}
+
+function printProgress(outcome: FigureOutcome, plan: FolderPlan, options: FiguresOptions): void {
+  const getsOwnLine = !wantsAllFigures(plan.files, options) || hasOwnLine(outcome);
+  if (getsOwnLine && !plan.isBrief) {
+    const hasSeveralDatasets = datasetFolders(plan, options).length > 1;
+    const dataset = hasSeveralDatasets ? datasetFolderOf(outcome.figure, plan, options) : undefined;
+    print(describeOutcome(outcome, dataset));
+  }
+  if (isQuickStart(plan, options) && outcome.figure.name === MAIN_FIGURES.at(-1))
+    print(`${join(plan.out, 'overview.pdf')} is ready; the other figures follow\n`);
+}
+
+function printSummary(
+  outcomes: readonly FigureOutcome[],
+  job: FigureJob,
+  plan: FolderPlan,
+  options: FiguresOptions,
+): void {
+  const { out, isBrief, resultsText } = plan;
+  const drawn = outcomes.filter(isDrawn);
+  if (job.hasAllFigures && !isBrief) print(describeOthers(drawn));
+  printAside(describeUnchanged(drawn));
+  printLeftOut(outcomes.filter(isLeftOut), plan, options);
+
+  if (options.check) {
+    if (!outcomes.some(({ threw }) => threw)) print('all figures match the dataset\n');
+  } else {
+    print(describeFolder(job, outcomes));
+    if (!isBrief) print(`figures are in ${out}\n`);
+  }
+  if (isQuickStart(plan, options)) {
+    const overview = join(out, 'overview.pdf');
+    print(`The five plots, in one picture: ${overview}. All figures: ${join(out, 'index.html')}\n`);
+  }
+  if (resultsText !== undefined) print(`\n${resultsText}${describePictures(drawn, out)}`);
+}
+
+function printLeftOut(leftOut: readonly FigureOutcome[], plan: FolderPlan, options: FiguresOptions): void {
+  const isResultsFile = plan.resultsText !== undefined;
+  if (isResultsFile) {
+    // A single file lacks the runs for most figures. A list of all the reasons would bury its results.
+    if (leftOut.length === 0) return;
+    print(describeLeftOut([], plan.loadErrors));
+    print(`${counted(leftOut.length, 'figure')} left out: ${join(plan.out, 'index.html')} explains why\n`);
+    return;
+  }
+  // A user who has added no figure does not need to know which runs the shipped data lacks.
+  const hidesMissingData = isQuickStart(plan, options) || plan.isBrief;
+  const listed = hidesMissingData ? leftOut.filter(({ lacksData }) => !lacksData) : leftOut;
+  print(describeLeftOut(listed, plan.loadErrors));
+}
+
+/** Whether this is a plain `npm run figures`, which draws just the built-in figures from the shipped data. */
+function isQuickStart({ study, files }: FolderPlan, options: FiguresOptions): boolean {
+  return study !== undefined && wantsAllFigures(files, options) && added.length === 0 && !options.check;
+}
+
+function isDrawn({ threw, missing }: FigureOutcome): boolean {
+  return !threw && missing === undefined;
+}
+
+function isLeftOut({ threw, missing }: FigureOutcome): boolean {
+  return !threw && missing !== undefined;
+}
