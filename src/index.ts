@@ -1,35 +1,30 @@
-/** What a notebook or another program imports as `dqlite-reliability`. */
+// The public API: what a notebook or another program imports as `dqlite-reliability`.
 
-export type {
-  ClusterStack,
-  Connection,
-  Operator,
-  OwnFault,
-  Reader,
-  Stack,
-  Writer,
-} from '../collect/model/stack.js';
-export { counted } from './common/counted.js';
-export { UserError } from './common/errors.js';
+// Opening and querying a dataset
+
 export { RESULTS, type Row, TABLES, type TableName } from './compat/old-names.js';
-export { type OutageGroup, outages } from './compat/outages.js';
-export { pointToClients } from './compat/point-to-clients.js';
-export { ratioToBaseline } from './compat/ratio-to-baseline.js';
 export type { Dataset, Parameter } from './dataset/open.js';
 export { listDatasets } from './dataset/places.js';
-export { type FigureName, figures } from './figures/index.js';
-export { type Figure, figure } from './figures/parts/figure.js';
-export { severityWords, waitWords } from './format/phrases.js';
-export { type IngestOptions, type IngestReport, ingest } from './ingest/ingest.js';
-export { restoredText } from './ingest/restore.js';
 export { type Data, defaultDataset, openDataset } from './notebook/data/data.js';
 export { type Frame, frame } from './notebook/data/frame.js';
+export { OPS, OUTCOMES } from './vocabulary/outcomes.js';
+
+// Plots and notebook output
+
 export type { AnyDrawing as Drawing, PendingDrawing } from './notebook/display/drawing.js';
 export { say, show, span } from './notebook/display/show.js';
 export { vegaLite } from './notebook/display/vega-lite.js';
 export type { Channel, PlotOptions } from './notebook/plot/options.js';
 export { panels } from './notebook/plot/panels.js';
 export { plot } from './notebook/plot/plot.js';
+
+// The built-in figures, and defining your own
+
+export { type FigureName, figures } from './figures/index.js';
+export { type Figure, figure } from './figures/parts/figure.js';
+
+// Results as typed rows
+
 export { baselineOf } from './results/derived/baseline.js';
 export {
   type Configuration,
@@ -45,4 +40,32 @@ export {
   type Comparison,
   comparePublishedOrNone as comparePublished,
 } from './results/performance/beside-2022.js';
-export { OPS, OUTCOMES } from './vocabulary/outcomes.js';
+
+// Making a dataset
+
+export { type IngestOptions, type IngestReport, ingest } from './ingest/ingest.js';
+export { restoredText } from './ingest/restore.js';
+
+// Writing a driver for your own system
+
+export type {
+  ClusterStack,
+  Connection,
+  Operator,
+  OwnFault,
+  Reader,
+  Stack,
+  Writer,
+} from '../collect/model/stack.js';
+
+// Formatting and errors
+
+export { counted } from './common/counted.js';
+export { UserError } from './common/errors.js';
+export { severityWords, waitWords } from './format/phrases.js';
+
+// Functions from earlier releases
+
+export { type OutageGroup, outages } from './compat/outages.js';
+export { pointToClients } from './compat/point-to-clients.js';
+export { ratioToBaseline } from './compat/ratio-to-baseline.js';

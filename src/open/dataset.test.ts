@@ -1,17 +1,23 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
+import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
 import { verify } from '../sharing/verify/verify.js';
 import { ingestInto, madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { openDataset, withDataset } from './dataset.js';
 
-test('whole numbers are numbers, nanoseconds are bigint, and queries take parameters', async (context) => {
+async function openMadeUp(context: TestContext): Promise<Dataset> {
   const { data } = await madeUpDataset(context);
   const dataset = await openDataset(data);
   context.onTestFinished(() => dataset.close());
+  return dataset;
+}
+
+test('a query returns integers as numbers, except for nanoseconds', async (context) => {
+  const dataset = await openMadeUp(context);
   const [row] = await dataset.query(
     `select count(*) as n, sum(latency_ns) as total_ns, sum(seq) as big, max(latency_ns) / 1e6 as most_ms, [1, 2] as list, null as nothing
      from operations where run_id = $run and op = 'exec'`,
@@ -25,14 +31,22 @@ test('whole numbers are numbers, nanoseconds are bigint, and queries take parame
     list: [1, 2],
     nothing: null,
   });
+});
+
+test('query parameters are passed as values, not as SQL', async (context) => {
+  const dataset = await openMadeUp(context);
   assert.deepEqual(await dataset.query('select ?::integer as a', [7]), [{ a: 7 }]);
   const none = await dataset.query('select * from runs where run_id = $run', { run: "x' or true --" });
   assert.deepEqual(none, []);
+});
+
+test('stored text keeps its quotes and commas', async (context) => {
+  const dataset = await openMadeUp(context);
   const [run] = await dataset.query<Row<'runs'>>(`select * from runs where run_id = 'large-1'`);
   assert.equal(run?.status_reason, 'a "doubt", or two');
 });
 
-test('a closed dataset answers the running query, and refuses others', async (context) => {
+test('closing a dataset only refuses queries that start afterwards', async (context) => {
   const { data } = await madeUpDataset(context);
   const dataset = await openDataset(data);
   const answers = Promise.all(

@@ -1,3 +1,5 @@
+// Opens a dataset of any format version, with today's tables and results.
+
 import { defineTables1 } from '../compat/dataset-1.js';
 import { defineOldNames } from '../compat/old-names.js';
 import { createCatalog } from '../dataset/catalog.js';
@@ -13,18 +15,24 @@ import { hideInternalTables } from '../results/store/table-list.js';
 import { declareStoredResults } from './stored-results.js';
 
 /**
- * Opens a dataset with its tables and results. Stored results are used if they have the current version. Outdated results are recomputed
- * for all runs, so that no two versions are compared. If the requests of some runs are missing, outdated results are used as they are.
+ * Opens a dataset with its tables and results. Stored results are used if they have the current version.
+ * Outdated results are recomputed for all runs, so that no two versions are compared. If the requests of some
+ * runs are missing, outdated results are used as they are.
  * @param database keeps only the runs of this database
  */
 export function openDataset(
   folder: string,
-  settings?: Readonly<Record<string, string>>,
+  duckSettings?: Readonly<Record<string, string>>,
   database?: string,
 ): Promise<Dataset> {
-  return openTables(folder, (duck, path, format) => defineDataset(duck, path, format, database), settings);
+  return openTables(
+    folder,
+    (duck, path, format) => defineDataset(duck, path, format, database),
+    duckSettings,
+  );
 }
 
+/** Opens a dataset, passes it to `use`, and closes it afterwards. */
 export async function withDataset<T>(
   folder: string,
   use: (data: Dataset) => Promise<T>,
@@ -34,11 +42,15 @@ export async function withDataset<T>(
   return use(data).finally(() => data.close());
 }
 
-/** Opens a dataset whose `seconds`, `impact` and `estimates` count by this lateness. Runs without stored requests then have no such numbers. */
+/**
+ * Opens a dataset whose `seconds`, `impact` and `estimates` use the given thresholds for slow requests.
+ * Unless those are the defaults, runs without stored requests have no such results.
+ */
 export function openWithLateness(folder: string, lateness: Lateness): Promise<Dataset> {
   return openTables(folder, (duck, path, format) => defineDataset(duck, path, format, undefined, lateness));
 }
 
+/** Like `withDataset`, with the thresholds of `openWithLateness`. */
 export async function withLateness<T>(
   folder: string,
   lateness: Lateness,
@@ -48,7 +60,7 @@ export async function withLateness<T>(
   return use(data).finally(() => data.close());
 }
 
-/** Presents a dataset of any format as the current tables and results, and also under their former names. @internal */
+/** Declares all tables and results in DuckDB, also under the names of earlier releases. @internal */
 export async function defineDataset(
   duck: Duck,
   folder: string,
@@ -56,13 +68,18 @@ export async function defineDataset(
   database?: string,
   lateness = DEFAULT_LATENESS,
 ): Promise<Definitions> {
-  await (format === 1 ? defineTables1 : defineTables)(duck, folder);
+  if (format === 1) await defineTables1(duck, folder);
+  else await defineTables(duck, folder);
+
+  // The order matters: each declaration can only use the earlier ones.
   const catalog = createCatalog(duck);
   declareRequests(catalog);
   declareFaultLabels(catalog);
   declareDigests(catalog, lateness);
-  declareStoredResults(catalog, folder, format, !isDefaultLateness(lateness));
+  const hasCustomThresholds = !isDefaultLateness(lateness);
+  declareStoredResults(catalog, folder, format, hasCustomThresholds);
   await defineOldNames(catalog);
+
   const rewrite = await hideInternalTables(catalog);
   if (database !== undefined) await restrictToDatabase(duck, database);
   return { catalog, rewrite };
