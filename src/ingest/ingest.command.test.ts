@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
 import { readDataPackage } from '../dataset/datapackage.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../open/dataset.js';
@@ -17,7 +17,7 @@ import {
 } from '../tools/testing/made-up-runs.js';
 import { formatOutputFile } from '../tools/testing/output-file.js';
 import { assertUserError } from '../tools/testing/rejects.js';
-import { ingest } from './ingest.js';
+import { type IngestOptions, ingest } from './ingest.js';
 import { describeIngest } from './report.js';
 
 test('a capture becomes a dataset: its row, operations, events and samples', async (context) => {
@@ -48,7 +48,7 @@ test('a capture becomes a dataset: its row, operations, events and samples', asy
   assertTells(describeIngest(report, out), '55 lines', '4 files', '19 operations', '36 lines of layout');
 });
 
-test('with sampleEvery, a dataset keeps fewer samples, and is sound', async (context) => {
+test('sampleEvery gives a valid dataset with fewer samples', async (context) => {
   const folder = temporaryFolder(context);
   const samples = [0n, 1n, 2n, 3n, 4n].map((s) => ({
     node: 'raft1',
@@ -68,7 +68,7 @@ test('with sampleEvery, a dataset keeps fewer samples, and is sound', async (con
   assert.deepEqual(await verify(out), []);
 });
 
-test('contributors may be texts, as after --by', async (context) => {
+test('contributors can be given as text, as with --by', async (context) => {
   const folder = temporaryFolder(context);
   writeCapture(join(folder, 'in/run'));
   const out = join(folder, 'data');
@@ -114,7 +114,7 @@ test('a failed run has a row, but no operations', async (context) => {
   assert.deepEqual(await verify(join(folder, 'data')), []);
 });
 
-test('a run with a missing or cut file needs --partial', async (context) => {
+test('a run with a missing or truncated file needs --partial', async (context) => {
   const folder = temporaryFolder(context);
   const { '1-exec-1700000060': _, ...rest } = TWO_WORKERS;
   const whole = formatOutputFile(TWO_WORKERS['0-query-1700000060']!);
@@ -149,27 +149,30 @@ test('a folder with other files is not replaced', async (context) => {
   );
 });
 
-test('a clock set back by milliseconds is flagged; by more than a second, the run is partial', async (context) => {
+function runWithClockSetBack(context: TestContext, byNs: bigint): IngestOptions {
   const folder = temporaryFolder(context);
-  const back = (by: bigint) => ({
+  const measurements = [
+    [START_NS + byNs, 5n],
+    [START_NS, 6n],
+  ] as const;
+  writeOutputFiles(join(folder, 'run'), {
     ...TWO_WORKERS,
-    '1-query-1700000060': {
-      measurements: [
-        [START_NS + by, 5n],
-        [START_NS, 6n],
-      ] as const,
-      errors: [],
-    },
+    '1-query-1700000060': { measurements, errors: [] },
   });
-  writeOutputFiles(join(folder, 'little'), back(30_000_000n));
-  writeOutputFiles(join(folder, 'much'), back(2_000_000_000n));
-  const little = await ingest({ paths: [join(folder, 'little')], out: join(folder, 'data') });
-  assert.equal(little.runs[0]?.run_flags, 'not_mapped;clock_stepped_back');
-  const much = { paths: [join(folder, 'much')], out: join(folder, 'data') };
-  await assertUserError(ingest(much), /1-query-1700000060: the clock was set back by 2 s/);
+  return { paths: [join(folder, 'run')], out: join(folder, 'data') };
+}
+
+test('a clock that was set back by milliseconds is flagged', async (context) => {
+  const { runs } = await ingest(runWithClockSetBack(context, 30_000_000n));
+  assert.equal(runs[0]?.run_flags, 'not_mapped;clock_stepped_back');
 });
 
-test('names may have quotes, spaces, dots and other signs', async (context) => {
+test('a clock that was set back by over a second makes the run incomplete', async (context) => {
+  const options = runWithClockSetBack(context, 2_000_000_000n);
+  await assertUserError(ingest(options), /1-query-1700000060: the clock was set back by 2 s/);
+});
+
+test('names may have quotes, spaces, dots and other punctuation', async (context) => {
   const folder = temporaryFolder(context);
   const any = fc
     .string({ unit: 'grapheme', minLength: 1, maxLength: 20 })

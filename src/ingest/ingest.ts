@@ -1,9 +1,10 @@
+// Makes a dataset: finds the runs, reads their measurements, and writes the tables, results and metadata.
+
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
-import { UserError } from '../common/errors.js';
+import { join } from 'node:path';
 import { removeAbandonedScratch } from '../common/files.js';
-import { groupBy } from '../common/group.js';
+import { addTo, groupBy } from '../common/group.js';
 import { refuseOverwrite, registerInputs } from '../common/inputs.js';
 import { createEstimates } from '../compat/estimates/create.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
@@ -13,47 +14,40 @@ import { copyUserFiles, createDataset, generatedFiles } from '../dataset/create.
 import { toCsv } from '../dataset/csv.js';
 import { type StudyEntry, writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns, descriptionWithTotals } from '../dataset/describe-runs.js';
-import { openDuck, settingsFor } from '../dataset/duck.js';
+import { type Duck, openDuck, settingsFor } from '../dataset/duck.js';
 import { parseLicences } from '../dataset/licence.js';
 import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
-import { NOT_KNOWN, type Row, TABLES, type TableName } from '../dataset/schema.js';
+import { type Row, TABLES, type TableName } from '../dataset/schema.js';
 import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
 import { ALL_TABLES } from '../open/tables.js';
 import { storeResults } from '../results/store/store.js';
-import { readCapture } from './capture.js';
-import { filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
-import { findStudies } from './find-studies.js';
-import { describeImportedRun, numberTrials } from './imported.js';
+import { type Discovery, type DiscoveryOptions, discoverRuns, type IngestNote } from './discover-runs.js';
+import { numberTrials } from './imported.js';
+import { markIncomplete } from './incomplete-runs.js';
 import { keptLicence } from './kept-licence.js';
-import type { LogOptions } from './logs/index.js';
-import { parseLogOptions } from './logs/options.js';
-import { findSettings, type Mapping, pathSuffixes, readMapping } from './mapping.js';
-import { checkParts } from './parts.js';
 import { readRequests } from './read-requests.js';
 import type { RunToIngest } from './run.js';
 import { completeSeriesRuns } from './series/write.js';
-import { readSlices } from './slices.js';
-import { type RunOptions, settingsOfOptions } from './stated-run.js';
+import { readSlices, type SliceRows } from './slices.js';
 import { thinSamples } from './thin-samples.js';
-import { describeTotals, totalsRows, totalsSources } from './totals/describe.js';
+import { totalsRows, totalsSources } from './totals/describe.js';
 
-export interface IngestOptions extends LogOptions, RunOptions {
-  /** Folders with runs, logs of requests, tables with a row for each run, time series, summaries of load tools, and Jepsen histories. */
-  paths: readonly string[];
+export { discoverRuns };
+
+export interface IngestOptions extends DiscoveryOptions {
   out: string;
-  /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder or file. */
-  mapping?: string;
-  /** Whether to accept incomplete runs, and mark them as partial. Default: false, so that such a run is an error. */
-  partial?: boolean;
   /** Keeps only one sample of a node's resources in so many seconds. Default: all samples. */
   sampleEvery?: number;
   /** The title of the dataset. Default: a title with the names of the systems and campaigns. */
   title?: string;
-  /** The people who made the dataset. Each is a `Contributor`, or a text: "Name" or "Name <ORCID iD or https address>". */
+  /** The people who made the dataset. A text is "Name" or "Name <ORCID iD or https address>". */
   contributors?: readonly (Contributor | string)[];
-  /** The licence of the data: a name such as CC-BY-4.0, a web address, your own terms, or `none`. Default: none, unless the same data has one at `out`. */
+  /**
+   * The licence of the data: a name such as CC-BY-4.0, a web address, your own terms, or `none`.
+   * Default: none, unless the same data has one at `out`.
+   */
   license?: string;
   /** Aborts the ingest. An existing dataset at `out` stays unchanged. */
   signal?: AbortSignal;
@@ -69,218 +63,179 @@ export interface IngestReport {
   /** Files that belong to no run. */
   ignored: string[];
   /** Remarks, each with the run, campaign, folder or file that it is about. */
-  notes: { about: string; note: string }[];
+  notes: IngestNote[];
 }
 
-/** Makes a dataset from captures, logs of requests, and output files of the 2022 benchmark. After an error, whatever was at `out` is unchanged. */
+/** What the user gave for `datapackage.json`. */
+interface Metadata {
+  contributors: Contributor[] | undefined;
+  title: string | undefined;
+  licenses: ReturnType<typeof parseLicences> | undefined;
+}
+
+/** What the steps of an ingest share. They complete the rows of `runs`, and add to `notes`. */
+interface Ingestion extends Discovery {
+  options: IngestOptions;
+  duck: Duck;
+  /** The temporary folder of the new dataset. It replaces `options.out` after the last step. */
+  folder: string;
+  /** The files in `options.out` that may be replaced. All others belong to the user. */
+  replaceableFiles: readonly string[];
+}
+
+interface Measurements extends SliceRows {
+  totals: Row<'run_totals'>[];
+}
+
+/**
+ * Makes a dataset from captures, imported results, and output files of the 2022 benchmark. After an error,
+ * whatever was at `out` is unchanged.
+ */
 export async function ingest(options: IngestOptions): Promise<IngestReport> {
-  const contributors = options.contributors?.map((one) =>
-    typeof one === 'string' ? parseContributor(one) : one,
-  );
-  const title = parseTitle(options.title);
-  const licenses = options.license === undefined ? undefined : parseLicences(options.license);
+  const metadata = parseMetadata(options);
   await removeAbandonedScratch();
-  const { runs, files, studyFiles, ignored, notes } = await discoverRuns(options);
-  registerInputs(files);
-  const replaced = [
-    ...(await generatedFiles(options.out, ALL_TABLES)),
-    ...ALL_TABLES.map(({ file }) => file),
-  ];
-  refuseOverwrite(
-    replaced.map((file) => join(options.out, file)),
-    files,
-  );
-  const wouldReplaceUserFile = (study: StudyEntry) =>
-    existsSync(join(options.out, study.path)) &&
-    !replaced.includes(study.path) &&
-    !hasStudyFile(options.out, study);
+  const discovery = await discoverRuns(options);
+  registerInputs(discovery.files);
+  const replaceableFiles = await findReplaceableFiles(options.out);
+  const outputPaths = replaceableFiles.map((file) => join(options.out, file));
+  refuseOverwrite(outputPaths, discovery.files);
+
   return createDataset(options.out, async (folder) => {
-    using duck = await openDuck({ ...settingsFor(files), temp_directory: join(folder, 'spilled') });
-    const { sources, notes: requestNotes } = await readRequests(duck, runs, folder, options.signal);
-    notes.push(...requestNotes, ...(await completeSeriesRuns(duck, runs, folder)));
-    const withSeries = runs.flatMap(({ series, row }) => (series ? row.run_id : []));
-    const { slices, sources: ofSlices, quantiles } = await readSlices(duck, runs, options.signal);
-    numberTrials(runs);
-    // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
-    markIncomplete(runs, options.partial);
-    notes.push(...duplicateRunNotes(sources));
-    sources.push(...ofSlices, ...(await totalsSources(runs.filter(({ isSliced }) => !isSliced))));
-    const rows = runs.map(({ row }) => row);
-    const events = runs.flatMap((run) => run.events);
-    const evidence = runs.flatMap((run) => run.evidence);
-    const write = <N extends TableName>(name: N, rowsOfTable: readonly Row<N>[]) =>
-      writeFile(join(folder, TABLES[name].file), toCsv(name, rowsOfTable));
-    await write('runs', rows);
-    await write('sources', sources);
-    const totals = totalsRows(runs);
-    if (totals.length > 0) await write('run_totals', totals);
-    if (slices.length > 0) await write('slices', slices);
-    await write('events', events);
-    await write('evidence', evidence);
-    const { sampleEvery } = options;
-    const samples = runs.flatMap((run) =>
-      sampleEvery ? thinSamples(run.samples, sampleEvery) : run.samples,
-    );
-    await writeRows(duck, TABLES.samples, folder, samples);
-    options.signal?.throwIfAborted();
-    const writeCounts = await storeResults(duck, folder, createEstimates, { quantiles });
-    options.signal?.throwIfAborted();
-    await judgeRuns(duck, rows, writeCounts);
-    // the runs have verdicts now, so their table is written again
-    await write('runs', rows);
-    if (!isShipped(options.out)) await writeFormerResults(duck, folder);
-    options.signal?.throwIfAborted();
-    const { kept, note } = licenses ? {} : await keptLicence(options.out, sources);
-    if (note) notes.push({ about: options.out, note });
-    await writeDataPackage(
-      folder,
-      {
-        ...describeRuns(rows, { title, contributors }),
-        ...descriptionWithTotals(rows, totals, withSeries.length),
-        licenses,
-        ...kept,
-        studies: await writeStudyFiles(folder, studyFiles, wouldReplaceUserFile),
-      },
-      ALL_TABLES,
-    );
-    await copyUserFiles(options.out, folder, ALL_TABLES);
-    if (!kept) await removeLicenceFromReadme(folder);
-    const onlyTotals = runs.flatMap((run) => (run.totals && !run.isSliced ? run.row.run_id : []));
-    return {
-      runs: rows,
-      sources,
-      ignored,
-      notes,
-      ...(onlyTotals.length > 0 && { onlyTotals }),
-      ...(withSeries.length > 0 && { withSeries }),
-    };
+    using duck = await openDuck({ ...settingsFor(discovery.files), temp_directory: join(folder, 'spilled') });
+    const ingestion: Ingestion = { ...discovery, options, duck, folder, replaceableFiles };
+    const measurements = await readMeasurements(ingestion);
+    await writeTables(ingestion, measurements);
+    await writeResults(ingestion, measurements);
+    await writeMetadata(ingestion, measurements, metadata);
+    return createReport(ingestion, measurements);
   });
 }
 
-/** Finds the runs and describes them, but does not read their requests yet. */
-export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
-  const told = settingsOfOptions(options);
-  const { locations, ignored, notes } = await findRuns(options.paths, options);
-  const ofTotals = locations.filter((one) => one.kind === 'totals');
-  const { mapping = new Map() as Mapping, notes: warnings = [] } = options.mapping
-    ? readMapping(options.mapping, ofTotals.length > 0)
-    : {};
-  notes.push(...warnings.map((note) => ({ about: options.mapping!, note })));
-  requireUseOfOptions(options, locations, mapping);
-  const named = new Set(mapping.size > 0 ? locations.flatMap(mappingPathsOf).flatMap(pathSuffixes) : []);
-  for (const folder of mapping.keys()) {
-    if (!named.has(folder))
-      notes.push({ about: options.mapping!, note: `no folder matches the row for ${folder}` });
-  }
-  const runs: RunToIngest[] = [];
-  for (const run of locations) {
-    if (run.kind === 'capture') runs.push(await readCapture(run.folder));
-    else if (run.kind !== 'totals') runs.push(describeImportedRun(run, mapping, told));
-  }
-  const ignoredFacts = parseLogOptions(options).totalsColumns?.['ignore']?.name.split('+') ?? [];
-  const totals = describeTotals(ofTotals, mapping, told, ignoredFacts);
-  runs.push(...totals.runs);
-  notes.push(...totals.notes.map((note) => ({ about: 'totals', note })));
-  for (const [folder, folderRuns] of groupBy(
-    locations.filter(({ kind }) => kind === 'benchmark'),
-    (run) => run.folder,
-  )) {
-    if (folderRuns.length > 1)
-      notes.push({
-        about: folder,
-        note: `holds ${folderRuns.length} runs. The time at the end of a file’s name tells which run it belongs to`,
-      });
-  }
-  runs.sort((a, b) => (a.row.run_id < b.row.run_id ? -1 : 1));
-  const clash = runs.findIndex(({ row }, i) => row.run_id === runs[i + 1]?.row.run_id);
-  if (clash >= 0)
-    throw new UserError(
-      `two runs are named ${runs[clash]!.row.run_id}: ${runs[clash]!.folder} and ${runs[clash + 1]!.folder}. Runs of the 2022 benchmark are named after their paths, so ingest a common parent folder to give them different names. For captures, make two datasets, and merge them: npm run dataset -- merge`,
-    );
-  markIncomplete(runs, options.partial);
-  notes.push(...checkParts(runs));
-  for (const run of runs) notes.push(...run.notes.map((note) => ({ about: run.row.run_id, note })));
-  const mappingPath = options.mapping && resolve(options.mapping);
-  const studies = findStudies(runs);
+function parseMetadata({ contributors, title, license }: IngestOptions): Metadata {
   return {
-    runs,
-    studyFiles: [...studies.values()],
-    files: [...new Set(locations.flatMap(filesOf)), ...studies.keys(), ...(mappingPath ? [mappingPath] : [])],
-    ignored: ignored.filter((path) => path !== mappingPath && !studies.has(path)),
-    notes: notes.filter(({ about, note }) => about !== mappingPath || !note.startsWith('left out')),
+    contributors: contributors?.map((person) =>
+      typeof person === 'string' ? parseContributor(person) : person,
+    ),
+    title: parseTitle(title),
+    licenses: license === undefined ? undefined : parseLicences(license),
   };
 }
 
-/** @throws UserError if an option describes no run, because it would be dropped without a word */
-function requireUseOfOptions(
-  options: LogOptions & RunOptions,
-  locations: readonly RunLocation[],
-  mapping: Mapping,
-): void {
-  const imported = locations.filter(({ kind }) => kind !== 'capture');
-  const [ofTotals] = Object.keys(parseLogOptions(options).totalsColumns ?? {});
-  if (ofTotals && !locations.some(({ kind }) => kind === 'totals'))
-    throw new UserError(
-      `--columns: ${ofTotals} is for a table with a row for each run, but there is none: leave it out`,
-    );
-  const uses = [
-    [
-      ['columns', 'values'],
-      locations.some(({ kind }) => kind === 'log' || kind === 'totals'),
-      'logs of requests',
-    ],
-    [['oneRun', 'split'], locations.some(({ kind }) => kind === 'log'), 'logs of requests'],
-    [['timeZone'], locations.some(hasClock), 'logs of requests'],
-    [['database', 'duration', 'workers'], imported.length > 0, 'runs without a capture'],
-    [
-      ['scenario', 'fault', 'role', 'injectAt', 'liftAt'],
-      imported.some((one) => !findSettings(one, mapping)),
-      'runs that neither a capture nor a mapping describes',
-    ],
-  ] as const;
-  for (const [names, isUsed, what] of uses) {
-    const name = names.find((one) => options[one])?.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`);
-    if (name && !isUsed) throw new UserError(`--${name} is for ${what}, but there are none: leave it out`);
-  }
+async function findReplaceableFiles(out: string): Promise<string[]> {
+  const generated = await generatedFiles(out, ALL_TABLES);
+  const tableFiles = ALL_TABLES.map(({ file }) => file);
+  return [...generated, ...tableFiles];
 }
 
-function hasClock(location: RunLocation): boolean {
-  return location.kind === 'log' || (location.kind === 'totals' && 'series' in location.run);
+/** Requests and time series are written straight into the dataset. The smaller tables are returned. */
+async function readMeasurements({ duck, runs, folder, notes, options }: Ingestion): Promise<Measurements> {
+  const requests = await readRequests(duck, runs, folder, options.signal);
+  const seriesNotes = await completeSeriesRuns(duck, runs, folder);
+  const { slices, quantiles, sources: sliceSources } = await readSlices(duck, runs, options.signal);
+  numberTrials(runs);
+  // Reading the requests may have revealed more problems, such as a truncated file.
+  markIncomplete(runs, options.partial);
+  notes.push(...requests.notes, ...seriesNotes, ...duplicateRunNotes(requests.sources));
+
+  const importedSources = await totalsSources(runs.filter((run) => !run.isSliced));
+  const sources = [...requests.sources, ...sliceSources, ...importedSources];
+  return { sources, slices, quantiles, totals: totalsRows(runs) };
 }
 
-/** Marks runs with problems as partial, unless they failed. @throws UserError if a run is partial and `allowsPartial` is false */
-function markIncomplete(runs: readonly RunToIngest[], allowsPartial = false): void {
-  for (const run of runs) {
-    if (run.problems.length === 0 || run.row.status === 'failed') continue;
-    run.row.status = 'partial';
-    run.row.status_reason = run.problems.join('; ');
-  }
-  const incomplete = runs.filter(({ row }) => row.status === 'partial');
-  if (incomplete.length === 0 || allowsPartial) return;
-  const lines = incomplete.map(({ folder, problems }) => `  ${folder}: ${problems.join('; ')}`);
-  const looksWriteOnly = incomplete.some(
-    ({ row, benchmarkFiles }) =>
-      row.workload === NOT_KNOWN && benchmarkFiles.every(({ op }) => op === 'exec'),
-  );
-  if (looksWriteOnly) {
-    lines.push(
-      'By default, dqlite-benchmark only writes, and leaves no query files. For such runs, add a column workload with the value kvwrite to the file of --mapping',
-    );
-  }
-  throw new UserError(
-    `${incomplete.length} of ${runs.length} runs are incomplete:\n${lines.join('\n')}\n--partial also ingests these runs, and marks them as partial`,
-  );
+async function writeTables(
+  { duck, runs, folder, options }: Ingestion,
+  { sources, totals, slices }: Measurements,
+): Promise<void> {
+  const { sampleEvery } = options;
+  const events = runs.flatMap((run) => run.events);
+  const evidence = runs.flatMap((run) => run.evidence);
+  const samples = runs.flatMap((run) => (sampleEvery ? thinSamples(run.samples, sampleEvery) : run.samples));
+
+  await writeCsvTable(folder, 'runs', rowsOf(runs));
+  await writeCsvTable(folder, 'sources', sources);
+  if (totals.length > 0) await writeCsvTable(folder, 'run_totals', totals);
+  if (slices.length > 0) await writeCsvTable(folder, 'slices', slices);
+  await writeCsvTable(folder, 'events', events);
+  await writeCsvTable(folder, 'evidence', evidence);
+  await writeRows(duck, TABLES.samples, folder, samples);
 }
 
-function duplicateRunNotes(sources: readonly Row<'sources'>[]): IngestReport['notes'] {
-  const filesByRun = [...groupBy(sources, ({ run_id }) => run_id)];
-  const byContent = groupBy(filesByRun, ([, runFiles]) =>
-    runFiles.map(({ file, sha256 }) => `${file} ${sha256}`).join('\n'),
-  );
-  return [...byContent.values()].flatMap(([first, ...others]) =>
-    others.map(([other]) => ({
-      about: other,
-      note: `has the same content as ${first![0]}; both are kept, but a copy is no second trial`,
-    })),
-  );
+/** Computes and stores the results of each run, and checks the consistency of its history. */
+async function writeResults(
+  { duck, runs, folder, options }: Ingestion,
+  { quantiles }: Measurements,
+): Promise<void> {
+  options.signal?.throwIfAborted();
+  const writeCounts = await storeResults(duck, folder, createEstimates, { quantiles });
+  options.signal?.throwIfAborted();
+  await judgeRuns(duck, rowsOf(runs), writeCounts);
+  // The runs now have their consistency verdicts, so their table is written again.
+  await writeCsvTable(folder, 'runs', rowsOf(runs));
+  if (!isShipped(options.out)) await writeFormerResults(duck, folder);
+  options.signal?.throwIfAborted();
+}
+
+/** Writes the study files and `datapackage.json`, and copies the user's files from the previous dataset. */
+async function writeMetadata(
+  ingestion: Ingestion,
+  { sources, totals }: Measurements,
+  { title, contributors, licenses }: Metadata,
+): Promise<void> {
+  const { runs, studyFiles, folder, notes } = ingestion;
+  const { out } = ingestion.options;
+  const previousLicence = licenses ? {} : await keptLicence(out, sources);
+  if (previousLicence.note) notes.push({ about: out, note: previousLicence.note });
+
+  const seriesCount = runs.filter((run) => run.series).length;
+  const description = {
+    ...describeRuns(rowsOf(runs), { title, contributors }),
+    ...descriptionWithTotals(rowsOf(runs), totals, seriesCount),
+    licenses,
+    ...previousLicence.kept,
+    studies: await writeStudyFiles(folder, studyFiles, (study) => wouldReplaceUserFile(ingestion, study)),
+  };
+  await writeDataPackage(folder, description, ALL_TABLES);
+  await copyUserFiles(out, folder, ALL_TABLES);
+  if (!previousLicence.kept) await removeLicenceFromReadme(folder);
+}
+
+function wouldReplaceUserFile({ options, replaceableFiles }: Ingestion, study: StudyEntry): boolean {
+  const isUserFile = existsSync(join(options.out, study.path)) && !replaceableFiles.includes(study.path);
+  return isUserFile && !hasStudyFile(options.out, study);
+}
+
+function createReport({ runs, ignored, notes }: Ingestion, { sources }: Measurements): IngestReport {
+  const report: IngestReport = { runs: rowsOf(runs), sources, ignored, notes };
+  const onlyTotals = runs.filter((run) => run.totals && !run.isSliced);
+  if (onlyTotals.length > 0) report.onlyTotals = onlyTotals.map(({ row }) => row.run_id);
+  const withSeries = runs.filter((run) => run.series);
+  if (withSeries.length > 0) report.withSeries = withSeries.map(({ row }) => row.run_id);
+  return report;
+}
+
+/** Returns a note for each run whose files are copies of an earlier run's files. */
+function duplicateRunNotes(sources: readonly Row<'sources'>[]): IngestNote[] {
+  const runIdsByContent = new Map<string, string[]>();
+  for (const [runId, files] of groupBy(sources, (source) => source.run_id)) {
+    const content = files.map(({ file, sha256 }) => `${file} ${sha256}`).join('\n');
+    addTo(runIdsByContent, content, runId);
+  }
+  const notes: IngestNote[] = [];
+  for (const [original, ...copies] of runIdsByContent.values()) {
+    const note = `has the same content as ${original}; both are kept, but a copy is no second trial`;
+    for (const copy of copies) notes.push({ about: copy, note });
+  }
+  return notes;
+}
+
+function writeCsvTable<Name extends TableName>(
+  folder: string,
+  table: Name,
+  rows: readonly Row<Name>[],
+): Promise<void> {
+  return writeFile(join(folder, TABLES[table].file), toCsv(table, rows));
+}
+
+function rowsOf(runs: readonly RunToIngest[]): Row<'runs'>[] {
+  return runs.map((run) => run.row);
 }

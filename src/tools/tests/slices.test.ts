@@ -43,29 +43,38 @@ async function open(columnsOfSystems: readonly ({ memoryMB: number } & Record<st
 }
 
 const data = await open([{ memoryMB: 24 }]);
-const means = await measuredSummaries(data);
-const meanOf = (fault: string, kind = 'read', workers = 9) =>
-  means.find((one) => one.fault === fault && one.kind === kind && one.workers === workers)!;
+const summaries = await measuredSummaries(data);
+const summaryOf = (fault: string, kind = 'read', workers = 9) =>
+  summaries.find(
+    (summary) => summary.fault === fault && summary.kind === kind && summary.workers === workers,
+  )!;
 const assertNear = (actual: number, expected: number) =>
   assert.ok(Math.abs(actual / expected - 1) < 1e-4, `${actual}, expected ${expected}`);
 
-test('a store that is slowed by 10 % is measured so, without the start of its slices', () => {
-  assertNear(meanOf('none').means.throughput_per_s!.value, 1000);
-  assertNear(meanOf('none').means.mean_ms!.value, 9);
-  assertNear(meanOf('crash').ratios.throughput_per_s!.value, 0.9);
-  assert.equal(meanOf('crash').rows.length, 2);
+test('the warm-up of a slice is not measured', () => {
+  assertNear(summaryOf('none').means.throughput_per_s!.value, 1000);
+  assertNear(summaryOf('none').means.mean_ms!.value, 9);
 });
 
-test('a stall that outlasts its slice counts whole', () => {
+test('a system that is slowed by 10% has a throughput ratio of 0.9', () => {
+  assertNear(summaryOf('crash').ratios.throughput_per_s!.value, 0.9);
+  assert.equal(summaryOf('crash').rows.length, 2);
+});
+
+test('a stall that outlasts its slice is counted in full', () => {
   // each worker has 24 requests that count: 23 of 10 ms, and one of 770 ms
-  assertNear(meanOf('memory-limit').means.throughput_per_s!.value, 9 * 24);
-  assertNear(meanOf('memory-limit').means.p99_ms!.value, 770);
+  assertNear(summaryOf('memory-limit').means.throughput_per_s!.value, 9 * 24);
+  assertNear(summaryOf('memory-limit').means.p99_ms!.value, 770);
 });
 
-test('a request without an answer costs its time, and counts as the slowest', () => {
-  const { throughput_per_s, failed_per_s, p50_ms, p99_ms } = meanOf('cpu-limit', 'write').means;
+test('the time spent on a request that times out lowers the throughput', () => {
+  const { throughput_per_s, failed_per_s } = summaryOf('cpu-limit', 'write').means;
   assertNear(throughput_per_s!.value, (9 * 4) / 1.04);
   assertNear(failed_per_s!.value, 9 / 1.04);
+});
+
+test('a request that times out counts as the slowest', () => {
+  const { p50_ms, p99_ms } = summaryOf('cpu-limit', 'write').means;
   assert.deepEqual([p50_ms!.value, p99_ms], [10, null]);
 });
 
@@ -89,16 +98,22 @@ test.for([
   assert.deepEqual(writes?.notes, [NOTES.longRequests, NOTES.fewRequests]);
 });
 
-test('notes tell of a busy load, and of a follower without work', () => {
-  assert.match(meanOf('none', 'read', 1).notes.join(), /load’s own process/);
-  assert.match(meanOf('crash').notes.join(), /nothing to replicate/);
+test('a saturated load generator gets a note', () => {
+  assert.match(summaryOf('none', 'read', 1).notes.join(), /load’s own process/);
+});
+
+test('a fault on an idle follower gets a note', () => {
+  assert.match(summaryOf('crash').notes.join(), /nothing to replicate/);
+});
+
+test('an ordinary short run only gets the note about its few requests', () => {
   assert.deepEqual(
-    [meanOf('none').notes, meanOf('crash', 'write').notes],
+    [summaryOf('none').notes, summaryOf('crash', 'write').notes],
     [[NOTES.fewRequests], [NOTES.fewRequests]],
   );
 });
 
-test('slices keep their true times, and the pauses between them are no outage', async () => {
+test('slices keep their exact start times', async () => {
   const starts = await data.query(
     `SELECT start_ns FROM slices WHERE run_id = 'no-fault-w1-dqlite-t1' ORDER BY 1 LIMIT 2`,
   );
@@ -106,6 +121,9 @@ test('slices keep their true times, and the pauses between them are no outage', 
     { start_ns: 1_800_001_000_000_000_001n },
     { start_ns: 1_800_001_025_000_000_001n },
   ]);
+});
+
+test('the gaps between slices are not outages', async () => {
   for (const table of ['impact', 'seconds', 'requests'])
     assert.deepEqual(await data.query(`FROM ${table}`), []);
   assert.doesNotMatch(await summarise(data), /down|not recovered/);
@@ -136,7 +154,7 @@ test('systems share the row of a limit, whatever its amounts', async () => {
   assert.match(await summarise(both), /\(24 MB\), leader, etcd[\s\S]*\(110 MB\), leader, postgres/);
 });
 
-test('a part of a study keeps its slices, and is a valid dataset', async (context) => {
+test('a subset of a study is a valid dataset with slices', async (context) => {
   const out = join(temporaryFolder(context), 'part');
   await runCli(['dataset', 'subset', data.folder, '--scenario', 'memory-leader', '--out', out]);
   const { exitCode, all } = await runCli(['dataset', 'verify', out]);

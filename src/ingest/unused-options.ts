@@ -1,0 +1,69 @@
+// Rejects options that apply to none of the runs, because they would otherwise be ignored silently.
+
+import { UserError } from '../common/errors.js';
+import type { RunLocation } from './find-runs.js';
+import type { LogOptions } from './logs/index.js';
+import { parseLogOptions } from './logs/options.js';
+import { findSettings, type Mapping } from './mapping.js';
+import type { RunOptions } from './stated-run.js';
+
+type ImportOptions = LogOptions & RunOptions;
+
+interface OptionScope {
+  names: readonly (keyof ImportOptions)[];
+  /** The runs that these options are for, as the error message calls them. */
+  description: string;
+  appliesTo(location: RunLocation, mapping: Mapping): boolean;
+}
+
+const OPTION_SCOPES: readonly OptionScope[] = [
+  {
+    names: ['columns', 'values'],
+    description: 'logs of requests',
+    appliesTo: ({ kind }) => kind === 'log' || kind === 'totals',
+  },
+  { names: ['oneRun', 'split'], description: 'logs of requests', appliesTo: ({ kind }) => kind === 'log' },
+  { names: ['timeZone'], description: 'logs of requests', appliesTo: hasTimestamps },
+  {
+    names: ['database', 'duration', 'workers'],
+    description: 'runs without a capture',
+    appliesTo: ({ kind }) => kind !== 'capture',
+  },
+  {
+    names: ['scenario', 'fault', 'role', 'injectAt', 'liftAt'],
+    description: 'runs that neither a capture nor a mapping describes',
+    appliesTo: (location, mapping) => location.kind !== 'capture' && !findSettings(location, mapping),
+  },
+];
+
+export function rejectUnusedOptions(
+  options: ImportOptions,
+  locations: readonly RunLocation[],
+  mapping: Mapping,
+): void {
+  rejectUnusedTotalsColumns(options, locations);
+  for (const { names, description, appliesTo } of OPTION_SCOPES) {
+    const isUsed = locations.some((location) => appliesTo(location, mapping));
+    const givenName = names.find((name) => options[name]);
+    if (givenName && !isUsed)
+      throw new UserError(`${flagOf(givenName)} is for ${description}, but there are none: leave it out`);
+  }
+}
+
+function rejectUnusedTotalsColumns(options: LogOptions, locations: readonly RunLocation[]): void {
+  const [column] = Object.keys(parseLogOptions(options).totalsColumns ?? {});
+  if (column && !locations.some(({ kind }) => kind === 'totals'))
+    throw new UserError(
+      `--columns: ${column} is for a table with a row for each run, but there is none: leave it out`,
+    );
+}
+
+function hasTimestamps(location: RunLocation): boolean {
+  return location.kind === 'log' || (location.kind === 'totals' && 'series' in location.run);
+}
+
+/** Turns `injectAt` into `--inject-at`. */
+function flagOf(optionName: string): string {
+  const dashedName = optionName.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  return `--${dashedName}`;
+}
