@@ -1,3 +1,5 @@
+// Runs the queries of figures, and produces the contents of their files: SVG, PDF, PNG, spec and tables.
+
 import { createHash } from 'node:crypto';
 import { UserError } from '../../common/errors.js';
 import { setupParagraph } from '../../format/setup/paragraph.js';
@@ -11,19 +13,15 @@ import {
   MissingData,
   type Queryable,
 } from '../parts/figure.js';
-import { withNote } from '../parts/text/notes.js';
 import { type TextOptions, withTextOptions } from '../parts/text/text-options.js';
-import { refuseUnknownFields } from '../render/fields.js';
-import { PAGE_HEIGHT_PX, pagesOfSpec } from '../render/fixed-layout.js';
 import type { Fonts } from '../render/fonts.js';
-import { type Rendered, type RenderOptions, renderAtWidth, TooNarrow } from '../render/render.js';
-import { svgSize } from '../render/svg.js';
+import { type Rendered, type RenderOptions, TooNarrow } from '../render/render.js';
 import { fixTextWidths } from '../render/text-widths.js';
 import { loadVega } from '../render/view.js';
 import type { Width } from '../render/width.js';
-import { widthInPx } from '../render/width.js';
 import type { PaperTexts } from './latex-numbers.js';
 import { latexTabular } from './latex-table.js';
+import { formatWarnings, partStem, renderParts } from './page-breaks.js';
 
 export interface FigureNotes {
   captions?: Captions;
@@ -32,7 +30,7 @@ export interface FigureNotes {
   missing?: string;
   /** Set if the figure is missing because the dataset has no runs for it. */
   lacksData?: true;
-  /** Set if the figure is missing because it threw an error. That is a bug in the figure, not a lack of data. */
+  /** Set if the figure is missing because it threw an error, which is a bug in the figure. */
   threw?: true;
   /** A warning about a figure that was drawn. */
   note?: string;
@@ -41,46 +39,82 @@ export interface FigureNotes {
 }
 
 export interface Drawing extends FigureNotes {
+  /** The contents by file name. Empty if the figure was left out. */
   files: Record<string, string | Uint8Array>;
 }
 
 export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions, TextOptions {
+  /** Leaves out the SVG, PDF and PNG. */
   skipPictures?: boolean;
 }
 
-/** Draws figures one after another, as SVG, PDF, PNG and spec. The queries of later figures run while earlier figures are drawn. */
+interface FigureSource {
+  figure: Figure;
+  data: Queryable;
+}
+
+interface StartedQuery extends FigureSource {
+  result: Promise<unknown>;
+}
+
+interface StartedDrawing {
+  figure: Figure;
+  drawing: Promise<Drawing>;
+}
+
+/**
+ * Yields the drawings in order. To save time, the work overlaps: while a figure is laid out, the queries of
+ * later figures run, and another thread compresses the PNG of the previous one.
+ */
 export async function* drawFigures(
   open: (figure: Figure) => Promise<Queryable>,
   figures: readonly Figure[],
   optionsOf: (figure: Figure) => DrawOptions,
 ): AsyncGenerator<{ figure: Figure; drawn: Drawing }> {
   const vegaLoading = loadVega();
-  vegaLoading.catch(() => {}); // avoids an unhandled rejection: `await vegaLoading` below throws the error
-  const datasets = await Promise.all(figures.map(open));
-  // the queries run one after another, so that the first figure can be drawn early
-  let queue: Promise<unknown> = Promise.resolve();
-  const answers = figures.map((figure, i) => {
-    const answer = queue.then(() => figure.query(datasets[i]!, optionsOf(figure)));
-    queue = answer.catch(() => {}); // `drawFigure` reports the error
-    return answer;
-  });
+  vegaLoading.catch(() => {}); // Avoids an unhandled rejection. The `await` below throws the error.
+  const sources = await Promise.all(figures.map(async (figure) => ({ figure, data: await open(figure) })));
+  const queries = startQueries(sources, optionsOf);
   await vegaLoading;
-  // a figure is laid out while another thread compresses the PNG of the one before. Layouts take turns, as they share Vega's random numbers
-  let previous: { figure: Figure; drawing: Promise<Drawing> } | undefined;
-  for (const [i, figure] of figures.entries()) {
-    let onLaidOut = () => {};
-    const laidOut = new Promise<void>((resolve) => {
-      onLaidOut = resolve;
-    });
-    const drawing = drawFigure(figure, answers[i]!, optionsOf(figure), onLaidOut, datasets[i]);
-    drawing.then(onLaidOut, onLaidOut); // its error is thrown when its turn comes
-    await laidOut;
+
+  let previous: StartedDrawing | undefined;
+  for (const query of queries) {
+    const current = await drawUntilLaidOut(query, optionsOf(query.figure));
     if (previous) yield { figure: previous.figure, drawn: await previous.drawing };
-    previous = { figure, drawing };
+    previous = current;
   }
   if (previous) yield { figure: previous.figure, drawn: await previous.drawing };
 }
 
+/** The queries run one after another, so that the first figure can be drawn early. */
+function startQueries(
+  sources: readonly FigureSource[],
+  optionsOf: (figure: Figure) => DrawOptions,
+): StartedQuery[] {
+  const queries: StartedQuery[] = [];
+  let queue: Promise<unknown> = Promise.resolve();
+  for (const { figure, data } of sources) {
+    const result = queue.then(() => figure.query(data, optionsOf(figure)));
+    queue = result.catch(() => {}); // `drawFigure` reports the error.
+    queries.push({ figure, data, result });
+  }
+  return queries;
+}
+
+/** Resolves when the next figure may start. Layouts must not overlap, as they share Vega's random numbers. */
+function drawUntilLaidOut(
+  { figure, data, result }: StartedQuery,
+  options: DrawOptions,
+): Promise<StartedDrawing> {
+  return new Promise((resolve) => {
+    const proceed = (): void => resolve({ figure, drawing });
+    const drawing = drawFigure(figure, result, options, proceed, data);
+    // A figure may fail before its layout. The caller gets the error when it awaits the drawing.
+    drawing.then(proceed, proceed);
+  });
+}
+
+/** A figure that cannot be drawn gives a drawing without files, with the reason in `missing`. */
 export async function drawFigure(
   original: Figure,
   query: Promise<unknown>,
@@ -89,50 +123,92 @@ export async function drawFigure(
   data?: Queryable,
 ): Promise<Drawing> {
   const figure = withTextOptions(original, options);
-  let isQueryDone = false;
+  let result: unknown;
   try {
-    const answer = await query;
-    isQueryDone = true;
-    const fullTitle = [figure.title, databaseToName(answer)].filter(Boolean).join(': ');
-    const title = options.width === 'slide' && !options.withoutTitle ? fullTitle : undefined;
-    const width = options.width ?? (figure.isWide?.(answer) ? 'full' : 'column');
-    const parts = await renderParts(figure, answer, { ...options, width, title });
-    if (onLaidOut) setImmediate(onLaidOut); // by then, the compression below has begun
-    const stem = fileStem(figure, options);
-    const stems = parts.map((_, i) => (i === 0 ? stem : `${stem}-part${i + 1}`));
-    const files: Drawing['files'] = {};
-    for (const [i, part] of parts.entries()) {
-      const contents = {
-        ...(options.skipPictures ? {} : await renderPictures(part, figure.title, options.fonts)),
-        'vl.json': `${JSON.stringify(part.spec, null, 1)}\n`,
-        ...(i === 0 && figure.tables?.(answer)),
-      };
-      for (const [suffix, content] of Object.entries(contents)) files[`${stems[i]}.${suffix}`] = content;
-    }
-    const notes = new Set(parts.flatMap((part) => part.note ?? heightWarning(part.svg, width) ?? []));
-    if (parts.length > 1)
-      notes.add(
-        `too high for a page, so it continues in ${stems.slice(1).join(', ')}; ${figure.offer ? '--faults, --kind or ' : ''}--database narrows it`,
-      );
+    result = await query;
+  } catch (error) {
+    if (isInvalidOption(error)) throw error;
+    return failedDrawing(error);
+  }
+
+  try {
+    const title = slideTitle(figure, result, options);
+    const width = options.width ?? defaultWidth(figure, result);
+    const parts = await renderParts(figure, result, { ...options, width, title });
+    if (onLaidOut) setImmediate(onLaidOut); // By then, `fileContents` has started to compress the PNG.
+    const files = await fileContents(figure, result, parts, options);
     return {
-      note: [...notes].join('; ') || undefined,
-      captions: captionsOf(figure, answer),
-      paperTexts: await paperTextsOf(figure, answer, data),
+      note: formatWarnings(figure, parts, fileStem(figure, options), width),
+      captions: captionsOf(figure, result),
+      paperTexts: await paperTextsOf(figure, result, data),
       files,
     };
   } catch (error) {
-    if (error instanceof MissingData) return { missing: error.message, lacksData: true, files: {} };
-    if (error instanceof TooNarrow || error instanceof UnmetChoice)
-      return { missing: error.message, files: {} };
-    // a UserError from the query is about an option, such as an unknown name in --run, so it stops all figures
-    if (error instanceof UserError && !isQueryDone) throw error;
-    const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;
-    return { missing, threw: true, files: {} };
+    return failedDrawing(error);
   }
 }
 
-async function paperTextsOf(figure: Figure, answer: unknown, data?: Queryable): Promise<PaperTexts> {
-  const numbers = figure.numbers?.(answer);
+/** Such an error from a query, for example about an unknown name in `--run`, stops all figures. */
+function isInvalidOption(error: unknown): boolean {
+  return error instanceof UserError && !isReasonToSkip(error);
+}
+
+function isReasonToSkip(error: unknown): boolean {
+  return error instanceof MissingData || error instanceof TooNarrow || error instanceof UnmetChoice;
+}
+
+function failedDrawing(error: unknown): Drawing {
+  const message = error instanceof Error ? error.message : String(error);
+  if (error instanceof MissingData) return { missing: message, lacksData: true, files: {} };
+  if (isReasonToSkip(error)) return { missing: message, files: {} };
+  return { missing: `could not be drawn: ${message}`, threw: true, files: {} };
+}
+
+/** Only a slide gets the figure's title. In a paper, the caption does that job. */
+function slideTitle(figure: Figure, result: unknown, options: DrawOptions): string | undefined {
+  if (options.width !== 'slide' || options.withoutTitle) return undefined;
+  return [figure.title, databaseToName(result)].filter(Boolean).join(': ');
+}
+
+function defaultWidth(figure: Figure, result: unknown): Width {
+  return figure.isWide?.(result) ? 'full' : 'column';
+}
+
+async function fileContents(
+  figure: Figure,
+  result: unknown,
+  parts: readonly Rendered[],
+  options: DrawOptions,
+): Promise<Drawing['files']> {
+  const files: Drawing['files'] = {};
+  for (const [index, part] of parts.entries()) {
+    const pictures = options.skipPictures
+      ? undefined
+      : await renderPictures(part, figure.title, options.fonts);
+    const spec = `${JSON.stringify(part.spec, null, 1)}\n`;
+    const tables = index === 0 ? figure.tables?.(result) : undefined;
+    const byExtension = { ...pictures, 'vl.json': spec, ...tables };
+
+    const stem = partStem(fileStem(figure, options), index);
+    for (const [extension, content] of Object.entries(byExtension)) files[`${stem}.${extension}`] = content;
+  }
+  return files;
+}
+
+type Pictures = { svg: string; pdf: Uint8Array; png: Uint8Array };
+
+export async function renderPictures(rendered: Rendered, title: string, fonts?: Fonts): Promise<Pictures> {
+  // The PNG starts first, because it is compressed on another thread.
+  const [png, pdf, svg] = await Promise.all([
+    rendered.png(),
+    rendered.pdf(title),
+    fixTextWidths(rendered.svg, fonts),
+  ]);
+  return { svg, pdf, png };
+}
+
+async function paperTextsOf(figure: Figure, result: unknown, data?: Queryable): Promise<PaperTexts> {
+  const numbers = figure.numbers?.(result);
   return {
     tabular: numbers && latexTabular(numbers.table),
     values: numbers?.values,
@@ -140,45 +216,16 @@ async function paperTextsOf(figure: Figure, answer: unknown, data?: Queryable): 
   };
 }
 
-/** Returns a picture for each page that the figure needs. */
-async function renderParts(
-  figure: Figure,
-  answer: unknown,
-  options: DrawOptions & RenderOptions,
-): Promise<Rendered[]> {
-  const { width = 'column', withoutNotes } = options;
-  const parts: Rendered[] = [];
-  let count = 1;
-  // a larger font lays the figure out for fewer px, so only the last layout tells the number of pages
-  const nextPartAt = (px: number) => {
-    const spec = figure.spec(answer, px);
-    refuseUnknownFields(spec, figure.name);
-    const pages = pagesOfSpec(spec, width === 'slide' ? Infinity : (PAGE_HEIGHT_PX * px) / widthInPx(width));
-    count = pages.length;
-    const note = count > 1 && !withoutNotes ? `Part: ${parts.length + 1} of ${count}` : undefined;
-    return withNote(pages[parts.length] ?? spec, note, px);
-  };
-  while (parts.length < count) parts.push(await renderAtWidth(nextPartAt, options));
-  return parts;
-}
+/** The option `run` can list many runs, but a file name has at most 255 bytes. */
+const MAX_SUFFIX_LENGTH = 160;
+const SHORTENED_SUFFIX_LENGTH = 150;
 
-export async function renderPictures({ svg, pdf, png }: Rendered, title: string, fonts?: Fonts) {
-  // `Promise.all` saves time, because the PNG is compressed on another thread
-  const [image, page, text] = await Promise.all([png(), pdf(title), fixTextWidths(svg, fonts)]);
-  return { svg: text, pdf: page, png: image };
-}
-
-function heightWarning(svg: string, width: Width | number): string | undefined {
-  const [, height] = svgSize(svg);
-  if (height <= PAGE_HEIGHT_PX || widthInPx(width) > widthInPx('full')) return undefined;
-  return `${Math.round(height)} px high, but a page has room for ${PAGE_HEIGHT_PX} px. Try ${width === 'full' ? '--database' : '--width full'}, or draw a dataset with fewer runs: npm run dataset -- subset`;
-}
-
-/** Returns the name of a figure's files without extension, such as `every-request-a-t1` if the user chose the run `a-t1`. */
+/** Returns a figure's file name without extension, such as `every-request-a-t1` for the run `a-t1`. */
 export function fileStem(figure: Figure, { run }: FigureOptions): string {
   if (!run || !figure.ofRun) return figure.name;
-  const runs = run.replace(/[^\w.-]/g, '_');
-  // `run` can list many runs, but a file name has at most 255 bytes. So a long name is cut, and gets a checksum
+  const suffix = run.replace(/[^\w.-]/g, '_');
+  if (suffix.length <= MAX_SUFFIX_LENGTH) return `${figure.name}-${suffix}`;
+
   const checksum = createHash('sha256').update(run).digest('hex').slice(0, 8);
-  return `${figure.name}-${runs.length > 160 ? `${runs.slice(0, 150)}-${checksum}` : runs}`;
+  return `${figure.name}-${suffix.slice(0, SHORTENED_SUFFIX_LENGTH)}-${checksum}`;
 }

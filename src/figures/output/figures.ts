@@ -1,3 +1,5 @@
+// Writes a folder of figures, with their aliases, captions and index page. draw.ts produces the contents.
+
 import { join } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
 import { containsInput, refuseOverwrite } from '../../common/inputs.js';
@@ -19,104 +21,134 @@ import {
 } from './pages.js';
 
 export interface FigureJob extends PagesJob {
+  /** Opens the dataset that a figure is drawn from. */
   open(figure: Figure): Promise<Queryable>;
   chosen: readonly Figure[];
-  /** Whether the former names of figures, which papers may still include, become links to today's files. */
+  /** Whether aliases become links to the figures' files. Papers may still include these older names. */
   withFormerNames?: boolean;
-  /** Former names that get no link. */
+  /** Aliases that get no link. */
   exceptNames?: readonly string[];
-  /** A figure is skipped if `out` has its files from a job with the same key. Without a key, it is always drawn. */
+  /** A figure is not drawn again if `out` has its files under the same key. Without a key, it always is. */
   cacheKeyOf?(figure: Figure): string | undefined;
-  /** Options of one figure, which replace those of the job. */
+  /** Options of one figure, which override those of the job. */
   optionsOf?(figure: Figure): DrawOptions;
-  /** For the file of a paper: nothing is written unless all figures can be drawn, and the pages list no other figures. */
+  /** If set, nothing is written unless all figures can be drawn, and the pages list no other figures. */
   paperFile?: string;
+  /** Called after each figure, to report progress. */
   onOutcome?(outcome: FigureOutcome): void;
-}
-
-/** Returns the named figures. Without names, returns all figures. If `run` is given, “all” means the figures of single runs. */
-export function chooseFigures(all: readonly Figure[], names: readonly string[], run?: string) {
-  const known = all.map((one) => one.name);
-  for (const name of names) if (!known.includes(name)) throw unknownName('figure', name, known);
-  if (names.length > 0) return all.filter((one) => names.includes(one.name));
-  // a renamed figure is also listed under its former name, with the new name in `drawnAs`. That entry is only drawn on request
-  const kept = all.filter(({ drawnAs }) => !drawnAs);
-  return run ? kept.filter((one) => one.ofRun) : kept;
-}
-
-/** Draws the figures with their index page and captions, and writes each figure as soon as it is ready. */
-export async function renderFigures(job: FigureJob): Promise<FigureOutcome[]> {
-  const outcomes: FigureOutcome[] = [];
-  const folder = new OutputFolder(job.out);
-  const mayBeRefused = job.paperFile || containsInput(job.out);
-  const drawings = mayBeRefused ? await checkedFirst(job, drawChanged(job)) : drawChanged(job);
-  for await (const { figure, drawn, key } of drawings) {
-    await folder.write(fileStem(figure, job), drawn, key);
-    const outcome = outcomeOf({ figure, drawn });
-    outcomes.push(outcome);
-    job.onOutcome?.(outcome);
-  }
-  await requireAnyFigure(job, outcomes);
-  for (const { name, target } of linksOf(job, outcomes)) await folder.link(name, target);
-  for (const [file, content] of Object.entries(pagesOfJob(job, outcomes)))
-    await folder.writePage(file, content);
-  return outcomes;
-}
-
-function pagesOfJob(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
-  if (!job.paperFile) return pagesOf(job, outcomes);
-  const entries = entriesOf(job, outcomes);
-  return { 'captions.tex': captionsTex(entries, job.dataset), 'index.html': indexPage(entries, job) };
-}
-
-/** With `--run`, the names of both the link and its target end in the run. */
-function linksOf(job: FigureJob, outcomes: readonly FigureOutcome[]) {
-  return aliasesOf(outcomes)
-    .filter(([former]) => job.withFormerNames && !job.exceptNames?.includes(former))
-    .map(([former, { figure, files }]) => ({
-      name: fileStem({ ...figure, name: former }, job),
-      target: fileStem(figure, job),
-      files: files.map((file) => former + file.slice(figure.name.length)),
-    }));
-}
-
-export function requireWholePaper({ paperFile }: FigureJob, outcomes: readonly FigureOutcome[]): void {
-  const failed = paperFile && outcomes.find(({ missing }) => missing !== undefined);
-  if (failed) throw new UserError(`${paperFile}: ${failed.figure.name}: ${failed.missing}`);
 }
 
 interface DrawnFigure {
   figure: Figure;
   drawn: Drawing;
-  key?: string;
+  cacheKey?: string;
+}
+
+export async function renderFigures(job: FigureJob): Promise<FigureOutcome[]> {
+  const folder = new OutputFolder(job.out);
+  const outcomes = await writeFigures(job, folder);
+  await requireAnyFigure(job, outcomes);
+  for (const { name, target } of aliasLinks(job, outcomes)) await folder.link(name, target);
+  const pages = pageContents(job, outcomes);
+  for (const [file, content] of Object.entries(pages)) await folder.writePage(file, content);
+  return outcomes;
+}
+
+/** Writes each figure as soon as it is ready, unless the job may still be refused as a whole. */
+async function writeFigures(job: FigureJob, folder: OutputFolder): Promise<FigureOutcome[]> {
+  const mayBeRefused = job.paperFile || containsInput(job.out);
+  const drawings = mayBeRefused ? await drawAllAndCheck(job) : drawOrReuse(job);
+  const outcomes: FigureOutcome[] = [];
+  for await (const { figure, drawn, cacheKey } of drawings) {
+    await folder.write(fileStem(figure, job), drawn, cacheKey);
+    const outcome = outcomeOf({ figure, drawn });
+    outcomes.push(outcome);
+    job.onOutcome?.(outcome);
+  }
+  return outcomes;
+}
+
+/** Yields all chosen figures in order, but only draws those that are not cached. */
+async function* drawOrReuse(job: FigureJob): AsyncGenerator<DrawnFigure> {
+  const fileList = readFileList(job.out);
+  const lookups = job.chosen.map((figure) => {
+    const cacheKey = job.cacheKeyOf?.(figure);
+    const listing = fileList.get(fileStem(figure, job));
+    return { figure, cacheKey, cached: cachedDrawing(job.out, listing, cacheKey) };
+  });
+
+  const uncached = lookups.filter(({ cached }) => !cached).map(({ figure }) => figure);
+  const optionsOf = (figure: Figure): DrawOptions => ({ ...job, ...job.optionsOf?.(figure) });
+  const newDrawings = drawFigures(job.open, uncached, optionsOf);
+  for (const { figure, cacheKey, cached } of lookups) {
+    if (cached) {
+      yield { figure, drawn: cached, cacheKey };
+    } else {
+      const next = await newDrawings.next();
+      yield { figure, drawn: next.value.drawn, cacheKey };
+    }
+  }
+}
+
+/**
+ * Draws all figures before any is written, because only then are their file names known.
+ * @throws UserError if a paper would lack a figure, or if a file would replace an input
+ */
+async function drawAllAndCheck(job: FigureJob): Promise<DrawnFigure[]> {
+  const drawings: DrawnFigure[] = [];
+  for await (const drawing of drawOrReuse(job)) drawings.push(drawing);
+  const outcomes = drawings.map(outcomeOf);
+  requireWholePaper(job, outcomes);
+
+  const figureFiles = outcomes.flatMap(({ files }) => files);
+  const linkFiles = aliasLinks(job, outcomes).flatMap(({ files }) => files);
+  refuseOverwrite([...figureFiles, ...linkFiles, ...PAGE_FILES].map((file) => join(job.out, file)));
+  return drawings;
+}
+
+export function requireWholePaper({ paperFile }: FigureJob, outcomes: readonly FigureOutcome[]): void {
+  if (!paperFile) return;
+  const failed = outcomes.find(({ missing }) => missing !== undefined);
+  if (failed) throw new UserError(`${paperFile}: ${failed.figure.name}: ${failed.missing}`);
 }
 
 export function outcomeOf({ figure, drawn }: DrawnFigure): FigureOutcome {
   return { ...drawn, figure, files: Object.keys(drawn.files) };
 }
 
-/** Yields all chosen figures in their order, but only draws those that the cache lacks. */
-async function* drawChanged(job: FigureJob): AsyncGenerator<DrawnFigure> {
-  const list = readFileList(job.out);
-  const plans = job.chosen.map((figure) => {
-    const key = job.cacheKeyOf?.(figure);
-    return { figure, key, cached: cachedDrawing(job.out, list.get(fileStem(figure, job)), key) };
-  });
-  const changed = plans.filter(({ cached }) => !cached).map(({ figure }) => figure);
-  const drawings = drawFigures(job.open, changed, (figure) => ({ ...job, ...job.optionsOf?.(figure) }));
-  for (const { figure, key, cached } of plans) {
-    const drawn: Drawing = cached ?? (await drawings.next()).value.drawn;
-    yield { figure, drawn, key };
-  }
+/** `name` and `target` are file names without an extension. With `--run`, both end in the run's ID. */
+interface AliasLink {
+  name: string;
+  target: string;
+  files: string[];
 }
 
-/** Draws all figures before any is written, because only then are their files known. @throws UserError if one would replace an input */
-async function checkedFirst(job: FigureJob, drawings: AsyncIterable<DrawnFigure>): Promise<DrawnFigure[]> {
-  const all: DrawnFigure[] = [];
-  for await (const drawing of drawings) all.push(drawing);
-  const outcomes = all.map(outcomeOf);
-  requireWholePaper(job, outcomes);
-  const names = [...outcomes, ...linksOf(job, outcomes)].flatMap(({ files }) => files);
-  refuseOverwrite([...names, ...PAGE_FILES].map((name) => join(job.out, name)));
-  return all;
+function aliasLinks(job: FigureJob, outcomes: readonly FigureOutcome[]): AliasLink[] {
+  if (!job.withFormerNames) return [];
+  const aliases = aliasesOf(outcomes).filter(([alias]) => !job.exceptNames?.includes(alias));
+  return aliases.map(([alias, { figure, files }]) => ({
+    name: fileStem({ ...figure, name: alias }, job),
+    target: fileStem(figure, job),
+    files: files.map((file) => alias + file.slice(figure.name.length)),
+  }));
+}
+
+/** Returns the index page and the caption files, by file name. */
+function pageContents(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
+  if (!job.paperFile) return pagesOf(job, outcomes);
+  const entries = entriesOf(job, outcomes);
+  return { 'captions.tex': captionsTex(entries, job.dataset), 'index.html': indexPage(entries, job) };
+}
+
+/** Returns the named figures. Without names, it returns all, or with `run` those that show single runs. */
+export function chooseFigures(figures: readonly Figure[], names: readonly string[], run?: string): Figure[] {
+  const knownNames = figures.map(({ name }) => name);
+  for (const name of names) {
+    if (!knownNames.includes(name)) throw unknownName('figure', name, knownNames);
+  }
+  if (names.length > 0) return figures.filter(({ name }) => names.includes(name));
+
+  // An alias repeats another figure, so it is only drawn on request.
+  const originals = figures.filter(({ drawnAs }) => !drawnAs);
+  return run ? originals.filter((figure) => figure.ofRun) : originals;
 }

@@ -1,27 +1,47 @@
+// What a figure is: a query, and functions that turn its result into a Vega-Lite spec and captions.
+// Users' own figures import this file, so its path and its exports must stay.
+
 import type { TopLevelSpec } from 'vega-lite';
-import { groupBy } from '../../common/group.js';
+import { addTo } from '../../common/group.js';
 import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
-import { shortDatabaseLabels } from '../../format/labels.js';
-import { databasesOf } from '../../results/core/one-database.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
-import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databases.js';
-import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import type { Spec } from '../render/spec.js';
 import type { Choices, Offer } from './choices.js';
 import type { FigureNumbers } from './numbers/numbers.js';
 import type { RUN_OPTIONS, ValuesOf } from './options.js';
+import { databaseToName, mentionDatabase, rememberDatabases } from './text/database-name.js';
 import { withNote } from './text/notes.js';
 
-export { MissingData, orEmpty, type Queryable, type Spec };
+export { databaseToName, MissingData, orEmpty, type Queryable, type Spec };
 
 /** The width of a column of a paper: 3.33 inches. */
 export const COLUMN_PX = 320;
 
-/** What a caller may choose for a figure, besides the dataset. */
-export type FigureOptions = Choices & ValuesOf<typeof RUN_OPTIONS>;
+/**
+ * Defines a figure. It gets a note that names the database (see `databaseToName`), and it is left out if its
+ * query returns an empty list.
+ */
+export function figure<Result>(definition: Figure<Result>): Figure {
+  return {
+    ...definition,
+    claim: definition.question,
+    async query(data, options) {
+      const result = await definition.query(data, options);
+      if (Array.isArray(result) && result.length === 0)
+        throw new MissingData('no rows for the query of the figure');
+      await rememberDatabases(result, data);
+      return result;
+    },
+    spec(result: Result, widthPx) {
+      const database = definition.namesDatabase ? undefined : databaseToName(result);
+      const note = database && `Database: ${database}`;
+      return withNote(definition.spec(result, widthPx), note, widthPx ?? COLUMN_PX);
+    },
+  };
+}
 
 /** A picture that answers a question. */
-export interface Figure<A = unknown> {
+export interface Figure<Result = unknown> {
   /** The name of the figure's files, without extension. */
   name: string;
   /** The position on the index page. The figure with the smallest number comes first. */
@@ -34,106 +54,63 @@ export interface Figure<A = unknown> {
   question: string;
   /** @deprecated Use `question`. */
   readonly claim?: string;
-  /** Set only on an alias that keeps the old name of a renamed figure working: `{ name: 'outage', drawnAs: 'outage-anatomy' }`. */
+  /** Only for an alias: the figure that it draws, as in `{ name: 'outage', drawnAs: 'outage-anatomy' }`. */
   drawnAs?: string;
   /** Whether it shows a single run, which `FigureOptions.run` can name. Default: false. */
   ofRun?: boolean;
   /** Whether its picture names the database. If not, a note below it does. Default: false. */
   namesDatabase?: boolean;
-  /** Queries the dataset. The other methods receive the result as `answer`. @throws MissingData if the dataset lacks the needed runs */
-  query(data: Queryable, options: FigureOptions): Promise<A>;
-  /** Tells which `Choices` it follows, besides `withoutTitle` and `withoutNotes`, which apply to every figure. Default: none. */
-  offer?(answer: A): Offer;
+  /**
+   * Queries the dataset. The other methods receive the result.
+   * @throws MissingData if the dataset lacks the needed runs
+   */
+  query(data: Queryable, options: FigureOptions): Promise<Result>;
+  /** Lists the `Choices` that it supports. Default: only `withoutTitle` and `withoutNotes`. */
+  offer?(result: Result): Offer;
   /** Whether it gets the width of a page instead of a column, if no width is chosen. Default: false. */
-  isWide?(answer: A): boolean;
-  /** Makes the spec. It must depend on nothing but its arguments. `widthPx` is the width of the picture. Default: `COLUMN_PX`. */
-  spec(answer: A, widthPx?: number): Spec;
-  /** A caption of at most 60 words in plain text, plus caveats, for places with little room. Default: the caption. */
-  short?(answer: A): string;
+  isWide?(result: Result): boolean;
+  /**
+   * Builds the Vega-Lite spec. It must depend on nothing but its arguments.
+   * @param widthPx the width of the picture. Default: `COLUMN_PX`
+   */
+  spec(result: Result, widthPx?: number): Spec;
+  /** A caption of at most 60 words in plain text, plus caveats. Default: the same as `caption`. */
+  short?(result: Result): string;
   /** Says in plain text what the data shows, in whole sentences. */
-  caption(answer: A): string;
+  caption(result: Result): string;
   /** Returns the contents of extra files by their extension, such as `csv`. Default: none. */
-  tables?(answer: A): Record<string, string>;
+  tables?(result: Result): Record<string, string>;
   /** Returns the table and the values for `\figtable` and `\figvalue`. Default: none. */
-  numbers?(answer: A): FigureNumbers | undefined;
+  numbers?(result: Result): FigureNumbers | undefined;
 }
 
-export type Captions = Record<'short' | 'long', string>;
-
-/** Returns the short and the long caption. They name the database (see `databaseToName`), and keep each number on one line with its unit. */
-export function captionsOf<A>({ short, caption }: Pick<Figure<A>, 'short' | 'caption'>, answer: A): Captions {
-  const database = databaseToName(answer);
-  const finish = (words: string) =>
-    withNoBreakSpaces(
-      database && !words.includes(database)
-        ? words.replace(/\)?\.?$/, (end) => `${end.startsWith(')') ? '; ' : ' ('}${database}).`)
-        : words,
-    );
-  const long = finish(caption(answer));
-  return { short: short ? finish(short(answer)) : long, long };
-}
-
-/** Defines a figure, with a note that names the database (see `databaseToName`). A figure whose query returns an empty list is left out. */
-export function figure<A>(definition: Figure<A>): Figure {
-  return {
-    ...definition,
-    claim: definition.question,
-    query: async (data, options) => {
-      const answer = await definition.query(data, options);
-      if (Array.isArray(answer) && answer.length === 0)
-        throw new MissingData('no rows for the query of the figure');
-      if (answer instanceof Object) databasesOfDataset.set(answer, await databasesOf(data));
-      return answer;
-    },
-    spec: (answer: A, widthPx) => {
-      const database = definition.namesDatabase ? undefined : databaseToName(answer);
-      return withNote(
-        definition.spec(answer, widthPx),
-        database && `Database: ${database}`,
-        widthPx ?? COLUMN_PX,
-      );
-    },
-  };
-}
-
-/** For each answer, the databases of the dataset that it comes from. */
-const databasesOfDataset = new WeakMap<object, readonly OfDatabase[]>();
-
-/** Returns the database's name if the answer has exactly one. dqlite goes without saying, unless the dataset has others too. */
-export function databaseToName(answer: unknown): string | undefined {
-  const known = databasesOfDataset.get(answer as object) ?? [];
-  const [one, ...others] = databasesIn(answer, known);
-  if (!one || others.length > 0) return undefined;
-  const goesWithoutSaying = [one, ...known].every((each) => databaseKey(each) === databaseKey({}));
-  return goesWithoutSaying || (one.database === NOT_KNOWN && known.length === 1)
-    ? undefined
-    : shortDatabaseLabels(known)(one);
-}
-
-/** @param known supplies the label for a row that has only the column `database` */
-function databasesIn(answer: unknown, known: readonly OfDatabase[]): OfDatabase[] {
-  const databases = new Map<string, OfDatabase>();
-  // the loop also visits what it adds to the set. Many rows share the same trials, which are thus visited only once
-  const objects = new Set([answer]);
-  for (const one of objects) {
-    // searches only arrays and plain objects, not large ones such as data frames
-    if (!Array.isArray(one) && !(one && Object.getPrototypeOf(one) === Object.prototype)) continue;
-    const row = one as OfDatabase;
-    if (typeof row.database === 'string') {
-      const found = 'database_label' in row ? row : known.find(({ database }) => database === row.database);
-      if (found || isBuiltIn(row.database)) databases.set(databaseKey(found ?? row), found ?? row);
-    }
-    for (const value of Object.values(one)) if (typeof value === 'object') objects.add(value);
-  }
-  return [...databases.values()];
-}
-
-/** Returns each reason (`missing`) for which figures were left out, with those figures. Ignores a final hint in parentheses. */
-export function groupByReason<T extends { missing?: string }>(all: readonly T[]): [string, T[]][] {
-  const missing = all.filter((one) => one.missing !== undefined);
-  return [...groupBy(missing, (one) => one.missing!.replace(/ \([^()]*\)$/, ''))];
-}
+/** What a caller may choose for a figure, besides the dataset. */
+export type FigureOptions = Choices & ValuesOf<typeof RUN_OPTIONS>;
 
 export type Layer = Extract<TopLevelSpec, { layer: unknown }>['layer'][number];
 
 export type Plot = Extract<TopLevelSpec, { vconcat: unknown }>['vconcat'][number];
+
+export type Captions = Record<'short' | 'long', string>;
+
+/** Returns both captions. They name the database, and keep each number on one line with its unit. */
+export function captionsOf<Result>(
+  { short, caption }: Pick<Figure<Result>, 'short' | 'caption'>,
+  result: Result,
+): Captions {
+  const database = databaseToName(result);
+  const finish = (text: string) => withNoBreakSpaces(mentionDatabase(text, database));
+  const long = finish(caption(result));
+  return { short: short ? finish(short(result)) : long, long };
+}
+
+const FINAL_HINT = / \([^()]*\)$/;
+
+/** Groups the figures that were left out by the reason in `missing`, ignoring a final hint in parentheses. */
+export function groupByReason<T extends { missing?: string }>(outcomes: readonly T[]): [string, T[]][] {
+  const byReason = new Map<string, T[]>();
+  for (const outcome of outcomes) {
+    if (outcome.missing !== undefined) addTo(byReason, outcome.missing.replace(FINAL_HINT, ''), outcome);
+  }
+  return [...byReason];
+}
