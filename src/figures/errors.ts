@@ -9,7 +9,7 @@ import { BAD_OUTCOMES, OUTCOMES, type OutcomeUnit } from '../results/derived/req
 import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { choicesIn } from './parts/choices.js';
-import { BAR_COLOURS } from './parts/faults/rows.js';
+import { BAR_COLOURS } from './parts/faults/cells.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { type LegendEntry, legend } from './parts/layout/legend.js';

@@ -1,3 +1,5 @@
+// The list of figures. The build adds a user's own files in this folder through parts/added.ts.
+
 import { STUDY } from '../vocabulary/shipped-data.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
@@ -7,7 +9,7 @@ import databases from './databases.js';
 import errors from './errors.js';
 import everyRequest from './every-request.js';
 import evidence from './evidence.js';
-import faults, { furtherFigures } from './faults.js';
+import faults, { datasetSpecificFigures } from './faults.js';
 import latencyDistribution from './latency-distribution.js';
 import leaderOrFollower from './leader-or-follower.js';
 import loadCurve from './load-curve.js';
@@ -20,7 +22,7 @@ import published from './published.js';
 import timeline from './timeline.js';
 import witness from './witness.js';
 
-const builtIn: (Figure | Figure[])[] = [
+const BUILT_IN: (Figure | Figure[])[] = [
   atAGlance,
   baseline,
   closedLoop,
@@ -40,19 +42,23 @@ const builtIn: (Figure | Figure[])[] = [
   witness,
 ];
 
-/** Every figure, in the order of the index page. */
-export const figures: readonly Figure[] = withAliases(
-  [...builtIn, ...added].flat().sort((a, b) => a.order - b.order),
-);
+/** The figures that exist for every dataset, in the order of the index page, followed by their aliases. */
+export const figures: readonly Figure[] = withAliases([...BUILT_IN, ...added].flat().sort(byPageOrder));
 
-/** `figures`, and those that are named after what a dataset has, such as `packet-loss-follower-levels`. */
+/** Returns `figures` plus those that depend on the dataset, such as `packet-loss-follower-levels`. */
 export async function figuresOf(data: Queryable): Promise<Figure[]> {
-  const further = (await furtherFigures(data)).filter(
-    ({ name }) => !figures.some((one) => one.name === name),
-  );
-  return [...figures, ...further].sort(
-    (a, b) => Number(!!a.drawnAs) - Number(!!b.drawnAs) || a.order - b.order,
-  );
+  const takenNames = new Set(figures.map(({ name }) => name));
+  const candidates = await datasetSpecificFigures(data);
+  const additional = candidates.filter(({ name }) => !takenNames.has(name));
+  return [...figures, ...additional].sort((a, b) => aliasesLast(a, b) || byPageOrder(a, b));
+}
+
+function byPageOrder(a: Figure, b: Figure): number {
+  return a.order - b.order;
+}
+
+function aliasesLast(a: Figure, b: Figure): number {
+  return (a.drawnAs ? 1 : 0) - (b.drawnAs ? 1 : 0);
 }
 
 export const FIVE_PLOTS: readonly string[] = [
@@ -66,7 +72,7 @@ export const FIVE_PLOTS: readonly string[] = [
 export const MAIN_FIGURES: readonly string[] = ['overview', ...FIVE_PLOTS, 'published'];
 
 /** The figures that the shipped study has runs for. A test compares this list with the data. */
-const OF_STUDY: readonly string[] = [
+const STUDY_FIGURES: readonly string[] = [
   ...MAIN_FIGURES,
   'load-curve',
   'leader-or-follower',
@@ -78,11 +84,18 @@ const OF_STUDY: readonly string[] = [
   'evidence',
 ];
 
-/** Returns the shipped dataset that a figure comes from if none is chosen. Undefined for the reference, whose runs the option `run` names. */
+/**
+ * Returns the shipped dataset that a figure is drawn from if the user chooses none.
+ * Undefined stands for the reference dataset, which is also where the option `run` looks for its runs.
+ */
 export function shippedDataOf(name: string, run?: string): string | undefined {
   const figure = figures.find((candidate) => candidate.name === name);
-  if (figure && (added.flat().includes(figure) || (run && figure.ofRun))) return undefined;
-  return name.endsWith('-levels') || OF_STUDY.includes(figure?.drawnAs ?? name) ? STUDY : undefined;
+  const isAddedByUser = figure && added.flat().includes(figure);
+  const showsChosenRun = run && figure?.ofRun;
+  if (isAddedByUser || showsChosenRun) return undefined;
+
+  const isInStudy = name.endsWith('-levels') || STUDY_FIGURES.includes(figure?.drawnAs ?? name);
+  return isInStudy ? STUDY : undefined;
 }
 
 /** The names of the built-in figures. */

@@ -11,16 +11,16 @@ import {
   type ChosenFaults,
   chooseFaults,
   everyFault,
+  type FaultItem,
   faultsOf,
   filterFaults,
-  mostHarmful,
-  type Remark,
   type Role,
   requireFewRows,
   roleOf,
 } from './parts/faults/choice.js';
+import { mostHarmful } from './parts/faults/most-harmful.js';
 import { faultNumbers } from './parts/faults/numbers.js';
-import { roleTable } from './parts/faults/plot.js';
+import { roleTable } from './parts/faults/role-table.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { THROUGHPUT } from './parts/statistic.js';
@@ -35,7 +35,7 @@ export default figure<ChosenFaults & WithOpenLoops>({
   query: async (data, options) =>
     withOpenLoops(data, { ...(await query(data)), choices: textChoicesIn(options) }),
   spec: (faults, widthPx = COLUMN_PX) =>
-    stackSpec(roleTable(faults, [THROUGHPUT], contentWidth(widthPx)).strips, '', caption(faults), widthPx),
+    stackSpec(roleTable(faults, [THROUGHPUT], contentWidth(widthPx)), '', caption(faults), widthPx),
   numbers: (faults) => faultNumbers(faults, [THROUGHPUT]),
   tables: ({ means, outages, openLoops }) => meansCsv(means, ['served'], outages, openLoops),
   ...captionsFrom(caption),
@@ -55,8 +55,7 @@ async function query(data: Queryable): Promise<ChosenFaults> {
     mean.ratios.throughput_per_s ||
     (mean.baseline?.means.throughput_per_s && countExcluded(mean, 'system') > 0);
   const measured = { means: means.filter(hasResult), outages };
-  const keyOf = (fault: ConfigurationSummary | Remark) =>
-    [systemKey(fault), formatFaultVariant(fault), levelKey(fault)].join();
+  const keyOf = (fault: FaultItem) => [systemKey(fault), formatFaultVariant(fault), levelKey(fault)].join();
   const keysOn = (role: Role) =>
     new Set(
       everyFault(measured)

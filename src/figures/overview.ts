@@ -8,7 +8,6 @@ import { bySystem } from '../results/derived/systems.js';
 import { loadCurves } from '../results/performance/load-curve.js';
 import { rangeAroundOutage, type Timeline, timelineOf } from '../results/runs/timeline.js';
 import { baselineOffer } from './baseline.js';
-import { headingNames, noBarError } from './faults.js';
 import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
 import { faultCaption } from './parts/faults/caption.js';
 import {
@@ -17,14 +16,16 @@ import {
   comparableStatistic,
   everyFault,
   faultsOf,
-  mostHarmful,
   ROLES,
   requireFewRows,
   roleOf,
 } from './parts/faults/choice.js';
 import { faultOffer } from './parts/faults/labels.js';
+import { mostHarmful } from './parts/faults/most-harmful.js';
 import { faultNumbers } from './parts/faults/numbers.js';
-import { roleTable } from './parts/faults/plot.js';
+import { noBarError } from './parts/faults/query.js';
+import { roleTable } from './parts/faults/role-table.js';
+import { headingNames } from './parts/faults/role-text.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load/plot.js';
@@ -172,7 +173,7 @@ function spec(overview: Overview, widthPx = COLUMN_PX): Spec {
   // a single outage is named above its timeline, and needs no row
   const inTable = outage && faults.outages.length === 1 ? { ...faults, outages: [] } : faults;
   return stackSpec(
-    [...roleTable(inTable, statistics, width).strips, ...overviewPanels(load, outage, faults.choices, width)],
+    [...roleTable(inTable, statistics, width), ...overviewPanels(load, outage, faults.choices, width)],
     relabel(faults.choices, HEADING),
     caption(overview),
     widthPx,

@@ -1,7 +1,8 @@
-import { plotOf, ROLE_FIGURES } from '../../figures/faults.js';
+import { ROLE_FIGURES } from '../../figures/faults.js';
 import { figures } from '../../figures/index.js';
 import type { Anatomy } from '../../figures/outage-anatomy.js';
-import type { Faults, Remark } from '../../figures/parts/faults/choice.js';
+import type { FaultItem, Faults } from '../../figures/parts/faults/choice.js';
+import { plotOf } from '../../figures/parts/faults/query.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import type { LoadPlot } from '../../figures/parts/load/plot.js';
 import { joinWithCommas } from '../../format/phrases.js';
@@ -41,7 +42,7 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
 }
 
 function withSideName({ name, faults, curves, losses }: FigureData) {
-  const rename = <T extends ConfigurationSummary | Remark>(item: T): T => ({
+  const rename = <T extends FaultItem>(item: T): T => ({
     ...item,
     origin: joinWithCommas(name, item.origin),
   });

@@ -31,7 +31,7 @@ import { type CaptionParts, caveats, type Method, methodSentences, sentences } f
 import { formatCaveat } from '../text/caveats.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
-import { type ChosenFaults, everyFault, type Remark, ROLES, roleOf, withBaselines } from './choice.js';
+import { type ChosenFaults, everyFault, type FaultItem, ROLES, roleOf, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
 
 /** The picture shows this at its mark, so the short caption does not repeat it. */
@@ -51,7 +51,7 @@ export function faultCaption(
   const labelOf = rowLabels(faults);
   const hasSystems = bySystem(all).length > 1;
   const hasRoles = ROLES.filter((role) => all.some((item) => roleOf(item) === role)).length > 1;
-  const nameOf = (item: ConfigurationSummary | Remark) => {
+  const nameOf = (item: FaultItem) => {
     const namesRole = hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault);
     const label = namesRole ? labelOnRole(labelOf(item), roleOf(item)) : labelOf(item);
     return joinWithCommas(label, hasSystems && systemLabel(item, all, choices));

@@ -1,182 +1,170 @@
-// Which configurations a plot of faults shows.
+// Reads the faults of a dataset, and chooses those that a figure shows.
 
 import { groupBy } from '../../../common/group.js';
 import { formatSystemFailures } from '../../../format/failed-runs.js';
 import { formatSomeLost } from '../../../format/impact.js';
 import { formatMeanOutage } from '../../../format/outage.js';
 import { joinWithCommas } from '../../../format/phrases.js';
-import { cached, MissingData, orEmpty } from '../../../results/core/query.js';
+import { cached, MissingData, orEmpty, type Queryable } from '../../../results/core/query.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { isControl } from '../../../results/derived/baseline.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { type LeaderOutage, leaderOutages } from '../../../results/derived/impacts.js';
-import { systemKey } from '../../../results/derived/systems.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
-import { mostHarmfulLevel } from '../../../results/performance/harm.js';
-import { levelRanks, mildness } from '../../../results/performance/levels.js';
-import { loadOf } from '../../../results/performance/load-curve.js';
 import { hasOutage } from '../../../results/performance/notes.js';
 import {
   type ConfigurationSummary,
   configurationSummaries,
   isMeasured,
 } from '../../../results/performance/summaries.js';
-import { METRICS } from '../../../results/performance/table.js';
-import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../../vocabulary/faults.js';
-import { type Choices, isAmong } from '../choices.js';
+import type { Choices } from '../choices.js';
 import { type DrawnStatistic, isUnbounded, type Quantity, statisticsFor } from '../statistic.js';
-import { faultsNamed, levelNames } from '../text/names.js';
+import { faultsNamed } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 
-/** `node` stands for all other targets, and for those that are not known. */
-export const ROLES = ['leader', 'follower', 'node'] as const;
-export type Role = (typeof ROLES)[number];
-
-export function roleOf({
-  fault,
-  target_role: role,
-}: Pick<Configuration, 'fault' | 'target_role'>): Role | 'control' {
-  if (fault === CONTROL_FAULT) return 'control';
-  return role === 'leader' || role === 'follower' ? role : 'node';
-}
-
-/** A configuration that has a text in place of a bar. */
-export type Remark = Configuration & Pick<ConfigurationSummary, 'origin'> & { text: string };
-
 export interface Faults {
-  /** Also those without a trial, whose row says why. */
+  /** A summary for each bar. One without a usable trial is included, so that its row can give the reason. */
   means: readonly ConfigurationSummary[];
-  /** Leaders that were lost under load. A bar would only show how long their runs were. */
+  /** Leaders that were lost under load. They get no bar, because it would only reflect the run's length. */
   outages: readonly (LeaderOutage & Remark)[];
-}
-
-export const faultsOf = cached(async (data): Promise<Faults> => {
-  const all = await configurationSummaries(data);
-  const isFault = (configuration: Configuration) =>
-    configuration.fault !== NO_FAULT && !isControl(configuration);
-  const summariesOf = ({ trials }: Configuration) =>
-    all.filter((mean) => trials.some(({ run_id }) => run_id === mean.trials[0]?.run_id));
-  const originsOf = (configuration: Configuration) => {
-    const isBeside = (mean: ConfigurationSummary) =>
-      configuration.trials.some(({ sitting }) => sitting === mean.sitting);
-    const own = summariesOf(configuration);
-    return own.length > 0
-      ? [...new Set(own.map(({ origin }) => origin))]
-      : [all.find(isBeside)?.origin ?? null];
-  };
-  const losses = all.some(hasOutage) ? (await orEmpty(leaderOutages(data))).filter(hasOutage) : [];
-  const outages = losses.flatMap((loss) => {
-    const text = joinWithCommas(formatSomeLost(loss.runs, false), formatMeanOutage(loss, { isShort: true }));
-    return originsOf(loss).map((origin) => {
-      const summary = summariesOf(loss).find((mean) => mean.origin === origin);
-      return { ...loss, origin, text: joinWithCommas(text, summary && formatSystemFailures(summary)) };
-    });
-  });
-  const inOutage = new Set(losses.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
-  const means = all.filter(
-    (mean) => isFault(mean) && !mean.trials.some(({ run_id }) => inOutage.has(run_id)),
-  );
-  return { means, outages };
-});
-
-export const everyFault = ({ means, outages }: Faults): (ConfigurationSummary | Remark)[] => [
-  ...means,
-  ...outages,
-];
-
-export function filterFaults(
-  { means, outages }: Faults,
-  keep: (fault: ConfigurationSummary | Remark) => boolean,
-): Faults {
-  return { means: means.filter(keep), outages: outages.filter(keep) };
 }
 
 export interface ChosenFaults extends Faults {
   choices: Choices;
-  /** What there was to choose from. */
+  /** The faults before the choices were applied. */
   available: Faults;
+}
+
+export interface FaultPlot extends ChosenFaults {
+  statistic: DrawnStatistic;
+}
+
+/** A configuration that is shown as a text instead of a bar. */
+export type Remark = Configuration & Pick<ConfigurationSummary, 'origin'> & { text: string };
+
+/** What a cell of a figure shows. */
+export type FaultItem = ConfigurationSummary | Remark;
+
+/** `node` stands for any other target, and for an unknown one. */
+export const ROLES = ['leader', 'follower', 'node'] as const;
+export type Role = (typeof ROLES)[number];
+
+export const faultsOf = cached(async (data): Promise<Faults> => {
+  const summaries = await configurationSummaries(data);
+  const outages = summaries.some(hasOutage) ? await readOutages(data) : [];
+  const outageRunIds = new Set(outages.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
+  const isOutage = ({ trials }: Configuration) => trials.some(({ run_id }) => outageRunIds.has(run_id));
+  return {
+    means: summaries.filter((summary) => hasFault(summary) && !isOutage(summary)),
+    outages: outages.flatMap((outage) => outageRemarks(outage, summaries)),
+  };
+});
+
+async function readOutages(data: Queryable): Promise<LeaderOutage[]> {
+  const outages = await orEmpty(leaderOutages(data));
+  return outages.filter(hasOutage);
+}
+
+function hasFault(configuration: Configuration): boolean {
+  return configuration.fault !== NO_FAULT && !isControl(configuration);
+}
+
+/** Describes an outage once for each origin of its runs. A merged dataset can have several. */
+function outageRemarks(
+  outage: LeaderOutage,
+  summaries: readonly ConfigurationSummary[],
+): (LeaderOutage & Remark)[] {
+  const text = joinWithCommas(
+    formatSomeLost(outage.runs, false),
+    formatMeanOutage(outage, { isShort: true }),
+  );
+  const matching = summaries.filter((summary) =>
+    outage.trials.some(({ run_id }) => run_id === summary.trials[0]?.run_id),
+  );
+  if (matching.length === 0) {
+    const measuredAlongside = summaries.find((summary) =>
+      outage.trials.some(({ sitting }) => sitting === summary.sitting),
+    );
+    return [{ ...outage, origin: measuredAlongside?.origin ?? null, text }];
+  }
+
+  const byOrigin = groupBy(matching, ({ origin }) => origin);
+  return [...byOrigin].map(([origin, [summary]]) => {
+    const failures = summary && formatSystemFailures(summary);
+    return { ...outage, origin, text: joinWithCommas(text, failures) };
+  });
 }
 
 /** Applies the options `faults` and `kind`. */
 export function chooseFaults(available: Faults, choices: Choices): ChosenFaults {
-  const wanted = choices.faults?.flatMap((name) => faultsNamed(everyFault(available), name));
-  const chosen = filterFaults(available, (fault) => wanted?.includes(fault) ?? true);
-  const means = choices.kind
+  const requested = choices.faults?.flatMap((name) => faultsNamed(everyFault(available), name));
+  const chosen = filterFaults(available, (item) => !requested || requested.includes(item));
+  const summaries = choices.kind
     ? chosen.means.filter(({ kind }) => kind === choices.kind)
     : withoutRareWrites(chosen.means);
-  return { ...chosen, means, choices, available };
+  return { means: summaries, outages: chosen.outages, choices, available };
 }
 
-/** Undefined without two bars to compare. A campaign without a baseline is about outages, but a user's study may compare faults alone. */
+/** Returns the first statistic of these quantities that gives two bars to compare, if there is one. */
 export function comparableStatistic(
-  { means, choices }: ChosenFaults,
-  measures: readonly Quantity[],
-): DrawnStatistic | undefined {
-  return measures
-    .flatMap((measure) => statisticsFor(measure, means, choices))
-    .find((statistic) => {
-      const hasBaseline = (mean: ConfigurationSummary) =>
-        mean.baseline?.means[statistic] &&
-        (mean.means[statistic] ||
-          isUnbounded(mean, statistic) ||
-          (!isMeasured(mean) && countExcluded(mean, 'system') > 0));
-      const ownLoads = means.filter((mean) => isOwnLoad(mean) && mean.means[statistic]);
-      return means.some(hasBaseline) || new Set(ownLoads.map(({ setting }) => setting)).size > 1;
-    });
-}
-
-/**
- * Keeps each fault's most harmful level, for each system and role, and those with failed runs. In a tie, it takes the nominally hardest.
- * Of several loads, it takes the one that most faults have, or else the highest.
- */
-export function mostHarmful(
   faults: ChosenFaults,
-  statistics: readonly DrawnStatistic[] = METRICS,
-): ChosenFaults {
-  const peers = groupBy(faults.means, ({ baseline }) => baseline?.setting);
-  const rivals = groupBy(faults.means, (mean) =>
-    [systemKey(mean), roleOf(mean), formatFaultVariant(mean), isOwnLoad(mean) && mean.variant].join(),
-  );
-  const means = [...rivals.values()].flatMap((group) => {
-    const measured = group.filter(isMeasured);
-    const rankOf = levelRanks(measured);
-    const peerCount = ({ baseline }: ConfigurationSummary) => peers.get(baseline?.setting)?.length ?? 0;
-    const preferredFirst = measured.toSorted(
-      (a, b) =>
-        Number(!a.baseline) - Number(!b.baseline) ||
-        rankOf(b) - rankOf(a) ||
-        peerCount(b) - peerCount(a) ||
-        loadOf(b) - loadOf(a) ||
-        mildness(a) - mildness(b),
-    );
-    const levels = [...groupBy(preferredFirst, levelKey).values()].map((ofLevel) =>
-      ofLevel.filter(({ setting }) => setting === ofLevel[0]?.setting),
-    );
-    const [chosen] = mostHarmfulLevel(levels, statistics);
-    const isNamed = (mean: ConfigurationSummary) =>
-      faults.choices.faults?.some((name) => isAmong(name, levelNames(mean)));
-    const failing = group.filter((mean) => !isMeasured(mean) || countExcluded(mean, 'system') > 0);
-    const kept = new Set([chosen, ...failing].map((mean) => mean?.setting));
-    return group.filter((mean) => kept.has(mean.setting) || isNamed(mean));
-  });
-  return { ...faults, means };
+  quantities: readonly Quantity[],
+): DrawnStatistic | undefined {
+  const candidates = quantities.flatMap((quantity) => statisticsFor(quantity, faults.means, faults.choices));
+  return candidates.find((statistic) => hasComparison(faults.means, statistic));
 }
 
-/** The baselines, and then the faults. */
-export function withBaselines(means: readonly ConfigurationSummary[]): ConfigurationSummary[] {
-  return [...new Set([...means.flatMap(({ baseline }) => baseline ?? []), ...means])];
+function hasComparison(summaries: readonly ConfigurationSummary[], statistic: DrawnStatistic): boolean {
+  if (summaries.some((summary) => summary.baseline?.means[statistic] && hasResult(summary, statistic)))
+    return true;
+
+  // A campaign without a baseline is about outages, but a user's own data may compare faults with each other.
+  const userSummaries = summaries.filter((summary) => isOwnLoad(summary) && summary.means[statistic]);
+  return new Set(userSummaries.map(({ setting }) => setting)).size > 1;
+}
+
+/** A percentile that falls on failed requests is a result too, and so is a system that failed. */
+function hasResult(summary: ConfigurationSummary, statistic: DrawnStatistic): boolean {
+  if (summary.means[statistic] || isUnbounded(summary, statistic)) return true;
+  return !isMeasured(summary) && countExcluded(summary, 'system') > 0;
 }
 
 const MAX_ROWS = 120;
 
-/** @throws MissingData, before any layout, if the figure would fill many pages */
+/** @throws MissingData if the figure would fill many pages, so that no time is spent on its layout */
 export function requireFewRows(faults: Faults): void {
-  const rows = new Set(
-    everyFault(faults).map((fault) => [fault.target_role, fault.fault, levelKey(fault)].join()),
-  ).size;
-  if (rows > MAX_ROWS)
+  const rowKeys = everyFault(faults).map((item) => [item.target_role, item.fault, levelKey(item)].join());
+  const rowCount = new Set(rowKeys).size;
+  if (rowCount > MAX_ROWS)
     throw new MissingData(
-      `${rows} faults and levels, but a figure has room for ${MAX_ROWS}: choose some with --faults`,
+      `${rowCount} faults and levels, but a figure has room for ${MAX_ROWS}: choose some with --faults`,
     );
+}
+
+export function roleOf(configuration: Pick<Configuration, 'fault' | 'target_role'>): Role | 'control' {
+  if (configuration.fault === CONTROL_FAULT) return 'control';
+  const role = configuration.target_role;
+  return role === 'leader' || role === 'follower' ? role : 'node';
+}
+
+export function isRemark(item: FaultItem): item is Remark {
+  return 'text' in item;
+}
+
+export function everyFault(faults: Faults): FaultItem[] {
+  return [...faults.means, ...faults.outages];
+}
+
+export function filterFaults(faults: Faults, keep: (item: FaultItem) => boolean): Faults {
+  return { means: faults.means.filter(keep), outages: faults.outages.filter(keep) };
+}
+
+export function baselinesOf(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[] {
+  return [...new Set(summaries.flatMap(({ baseline }) => baseline ?? []))];
+}
+
+/** Returns the baselines and then the summaries, without duplicates. */
+export function withBaselines(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[] {
+  return [...new Set([...baselinesOf(summaries), ...summaries])];
 }

@@ -6,30 +6,27 @@ import { faultLabels } from '../../../format/labels.js';
 import { faultLabel, joinWithCommas, levelLabel } from '../../../format/phrases.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
-import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { isAmong, labelFor, type Names, type Offer } from '../choices.js';
 import { axisNames, type DrawnStatistic } from '../statistic.js';
 import { allNames, faultNames, faultsNamed, levelNames, NO_FAULT_NAMES, systemNames } from '../text/names.js';
-import { type ChosenFaults, everyFault, type Remark, roleOf, withBaselines } from './choice.js';
-
-type Labelled = ConfigurationSummary | Remark;
+import { type ChosenFaults, everyFault, type FaultItem, roleOf, withBaselines } from './choice.js';
 
 /** Returns a function that labels a configuration, differently from the others of its system, role and baseline. So systems share their rows. */
-export function rowLabels(faults: ChosenFaults): (configuration: Labelled) => string {
+export function rowLabels(faults: ChosenFaults): (configuration: FaultItem) => string {
   const all = [...withBaselines(faults.means), ...faults.outages];
-  const groupOf = (item: Labelled) =>
+  const groupOf = (item: FaultItem) =>
     [systemKey(item), roleOf(item), 'text' in item || item.baseline?.setting].join();
-  const labels = new Map<Labelled, string>();
+  const labels = new Map<FaultItem, string>();
   for (const group of groupBy(all, groupOf).values())
     for (const [item, label] of distinctLabelsOf(group)) labels.set(item, finalLabel(item, label, faults));
   return (configuration) => labels.get(configuration) ?? '';
 }
 
-function distinctLabelsOf<T extends Labelled>(
+function distinctLabelsOf<T extends FaultItem>(
   all: readonly T[],
   nameOf: (item: Configuration) => string = faultLabel,
 ): [T, string][] {
-  const partsOf = (item: Labelled) => ('setting' in item ? item.setting.split(', ') : []);
+  const partsOf = (item: FaultItem) => ('setting' in item ? item.setting.split(', ') : []);
   return [...groupBy(all, faultLabels(all, nameOf))].flatMap(([label, tied]) => {
     const isShared = (part: string) => tied.every((item) => partsOf(item).includes(part));
     return tied.map((item): [T, string] => [
@@ -43,7 +40,7 @@ function distinctLabelsOf<T extends Labelled>(
 const storedName = (item: Configuration): string => allNames(item)[0];
 
 /** Shortens a label, or replaces it with the user's. A fault with several levels keeps its level after a new name. */
-export function finalLabel(item: Labelled, label: string, { choices, available }: ChosenFaults): string {
+export function finalLabel(item: FaultItem, label: string, { choices, available }: ChosenFaults): string {
   const all = everyFault(available);
   const siblings = all.filter((other) => other.fault === item.fault && roleOf(other) === roleOf(item));
   const level = withCommonAmount(item, siblings);
@@ -61,7 +58,7 @@ export function finalLabel(item: Labelled, label: string, { choices, available }
 }
 
 /** Systems share the row of a relative limit, so it has an amount only if they all had the same. */
-function withCommonAmount(item: Labelled, siblings: readonly Labelled[]): Labelled {
+function withCommonAmount(item: FaultItem, siblings: readonly FaultItem[]): FaultItem {
   const differs = siblings.some(
     (other) => levelKey(other) === levelKey(item) && other.severity !== item.severity,
   );
@@ -76,7 +73,7 @@ export function faultOffer(
   const available = everyFault(faults.available);
   const drawn = [...withBaselines(faults.means), ...faults.outages];
   const labelOf = rowLabels({ ...faults, choices: {} });
-  const namesOf = (item: Labelled): Names => [labelOf(item) || allNames(item)[0], ...allNames(item)];
+  const namesOf = (item: FaultItem): Names => [labelOf(item) || allNames(item)[0], ...allNames(item)];
   const fullLabels = bySystem(drawn).flatMap((system) =>
     distinctLabelsOf(system, storedName).map(([, label]) => label),
   );

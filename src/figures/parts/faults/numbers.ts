@@ -19,15 +19,13 @@ import {
   type ChosenFaults,
   chooseFaults,
   everyFault,
+  type FaultItem,
   type Faults,
-  type Remark,
   roleOf,
   withBaselines,
 } from './choice.js';
 import { rowLabels } from './labels.js';
-import { faultRows } from './rows.js';
-
-type LabelOf = (item: ConfigurationSummary | Remark) => string;
+import { faultRows, type Labeller } from './rows.js';
 
 interface Column {
   statistic: DrawnStatistic;
@@ -86,7 +84,7 @@ function ratioOrAmountCell(mean: ConfigurationSummary, statistic: DrawnStatistic
 }
 
 /** A section for each system and operation type. */
-function meanSections(faults: ChosenFaults, columns: readonly Column[], labelOf: LabelOf): TableSection[] {
+function meanSections(faults: ChosenFaults, columns: readonly Column[], labelOf: Labeller): TableSection[] {
   const usualTrials = commonestTrialCount(withBaselines(faults.means));
   const rowsOf = (means: readonly ConfigurationSummary[]) =>
     faultRows({ ...faults, means, outages: [] }, labelOf, hasSeveralRoles(faults)).map(
@@ -110,7 +108,7 @@ function meanSections(faults: ChosenFaults, columns: readonly Column[], labelOf:
   );
 }
 
-function outageSections(faults: ChosenFaults, labelOf: LabelOf): TableSection[] {
+function outageSections(faults: ChosenFaults, labelOf: Labeller): TableSection[] {
   const rows = faults.outages.map((outage) => ({
     label: `${fullLabel(outage, faults, labelOf)}: ${withThreshold(outage.text)}${formatMeanTrials([outage])}`,
     cells: [],
@@ -118,7 +116,7 @@ function outageSections(faults: ChosenFaults, labelOf: LabelOf): TableSection[] 
   return rows.length > 0 ? [{ title: '', headings: [], rows }] : [];
 }
 
-function notesOf(faults: ChosenFaults, statistics: readonly DrawnStatistic[], labelOf: LabelOf): string[] {
+function notesOf(faults: ChosenFaults, statistics: readonly DrawnStatistic[], labelOf: Labeller): string[] {
   const means = withBaselines(faults.means);
   if (faults.choices.withoutNotes) return [methodNote(means)];
   return [
@@ -127,7 +125,7 @@ function notesOf(faults: ChosenFaults, statistics: readonly DrawnStatistic[], la
   ];
 }
 
-function fullLabel(item: ConfigurationSummary | Remark, faults: ChosenFaults, labelOf: LabelOf): string {
+function fullLabel(item: FaultItem, faults: ChosenFaults, labelOf: Labeller): string {
   const namesRole = ['leader', 'follower'].includes(roleOf(item)) && hasSeveralRoles(faults);
   return joinWithCommas(
     systemName(item, faults),
@@ -146,7 +144,7 @@ function hasSeveralRoles(faults: Faults): boolean {
 }
 
 /** Empty if there is only one system. */
-function systemName(item: ConfigurationSummary | Remark, faults: ChosenFaults): string {
+function systemName(item: FaultItem, faults: ChosenFaults): string {
   const all = everyFault(faults);
   return new Set(all.map(systemKey)).size > 1 ? systemLabel(item, all, faults.choices) : '';
 }

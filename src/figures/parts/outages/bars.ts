@@ -1,7 +1,7 @@
 // The styles of the bars of outages, and their legend.
 
 import { type OutageSummary, UNTIL_LIFTED } from '../../../format/outage-summary.js';
-import { BAR_COLOURS } from '../faults/rows.js';
+import { BAR_COLOURS } from '../faults/cells.js';
 import type { LegendEntry } from '../layout/legend.js';
 import { barSeries } from './trial-cell.js';
 

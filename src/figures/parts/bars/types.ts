@@ -1,0 +1,27 @@
+// The input of `barTable`.
+
+import type { Axis, Interval } from '../layout/ticks.js';
+
+export interface BarColumn {
+  title: string;
+  axis: Axis;
+}
+
+export interface BarRow {
+  label: string;
+  /** One for each column. A row without this field is a heading. */
+  cells?: readonly BarCell[];
+  /** A text that spans all columns. */
+  remark?: string;
+}
+
+export interface BarCell {
+  text: string;
+  /** A caveat about the bar. It follows the text if there is room, and goes below the bar otherwise. */
+  warning?: string;
+  /** The value and its error bar. Without it, the cell only shows its text. */
+  bar?: Interval;
+  /** The value of the baseline, which is shaded behind the bar. */
+  reference?: number;
+  colour?: string;
+}

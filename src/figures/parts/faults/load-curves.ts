@@ -1,0 +1,73 @@
+// Curves for the faults that were measured at several loads.
+
+import { groupBy } from '../../../common/group.js';
+import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
+import { loadCurveKey } from '../../../results/derived/baseline.js';
+import { levelKey } from '../../../results/derived/configurations.js';
+import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { loadOf } from '../../../results/performance/load-curve.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
+import { curvePanel } from '../curve-panel.js';
+import type { Strip } from '../layout/layout.js';
+import { type LoadSeries, loadPanels, variantOf } from '../load/panels.js';
+import { THROUGHPUT } from '../statistic.js';
+import { systemLabel } from '../text/names.js';
+import { type FaultPlot, withBaselines } from './choice.js';
+import { finalLabel } from './labels.js';
+
+/** Returns a curve for each such fault, and one for its baseline. */
+export function faultCurves(plot: FaultPlot): LoadSeries[] {
+  if (plot.choices.shares) return [];
+  const measured = plot.means.filter((summary) => summary.means[plot.statistic] && loadOf(summary) > 0);
+  const faultPoints = groupByCurve(measured).filter(formsCurve).flat();
+  const drawnPoints = withBaselines(faultPoints);
+  const labelOf = curveLabeller(drawnPoints, plot);
+  return groupByCurve(drawnPoints).flatMap((points) => {
+    const [first] = points;
+    return first ? { label: labelOf(first), points } : [];
+  });
+}
+
+/** Latency is plotted against throughput if every point has one. Otherwise, the x axis is the load. */
+export function loadCurveStrips(curves: readonly LoadSeries[], plot: FaultPlot, width: number): Strip[] {
+  const { statistic, choices } = plot;
+  const hasThroughput = curves.every(({ points }) => points.every(({ means }) => means.throughput_per_s));
+  const xAxis = statistic !== THROUGHPUT && hasThroughput ? THROUGHPUT : 'load';
+  return loadPanels(curves, xAxis, statistic, choices).map((panel) => curvePanel(panel, width));
+}
+
+/** Groups the summaries that differ only in their load. */
+function groupByCurve(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[][] {
+  const groups = groupBy(summaries, (summary) =>
+    [
+      systemKey(summary),
+      summary.session,
+      loadCurveKey(summary),
+      formatFaultVariant(summary),
+      levelKey(summary),
+      summary.kind,
+    ].join(),
+  );
+  return [...groups.values()];
+}
+
+function formsCurve(points: readonly ConfigurationSummary[]): boolean {
+  const loads = new Set(points.map(loadOf));
+  return points.length > 1 && loads.size === points.length;
+}
+
+/** A label names the system and the variant only if the curves differ in them. */
+function curveLabeller(
+  points: readonly ConfigurationSummary[],
+  plot: FaultPlot,
+): (point: ConfigurationSummary) => string {
+  const systemsDiffer = bySystem(points).length > 1;
+  const variantsDiffer = new Set(points.map(variantOf)).size > 1;
+  return (point) =>
+    joinWithCommas(
+      systemsDiffer && systemLabel(point, points, plot.choices),
+      finalLabel(point, faultLabel(point), plot),
+      variantsDiffer && variantOf(point),
+    );
+}

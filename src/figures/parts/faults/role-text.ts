@@ -1,0 +1,97 @@
+// The caption and the heading of a figure of the faults on one role.
+
+import { uncapitalize } from '../../../common/capitalize.js';
+import { capitalize, formatFault, joinWithCommas, onRole } from '../../../format/phrases.js';
+import { KINDS } from '../../../results/derived/find-service-levels.js';
+import { formatFormerFault } from '../../../vocabulary/fault-labels.js';
+import { faultDescription } from '../../../vocabulary/faults.js';
+import { NOT_KNOWN } from '../../../vocabulary/not-known.js';
+import { labelFor, type Names, relabel } from '../choices.js';
+import { controlSentence, type RolePlot, roleCurves } from '../severity/role-curves.js';
+import { formatStatistic, type Quantity, THROUGHPUT } from '../statistic.js';
+import type { CaptionParts } from '../text/captions.js';
+import { NO_FAULT_NAMES } from '../text/names.js';
+import { faultCaption } from './caption.js';
+import { type Role, roleOf } from './choice.js';
+import { faultCurves } from './load-curves.js';
+import { withCounterparts } from './query.js';
+
+export function roleCaption(plot: RolePlot, role: Role): CaptionParts {
+  const { choices, statistic } = plot;
+  const customHeading = choices.withoutTitle && labelFor(choices, roleHeadings(plot, role));
+  const subject = `${customHeading || formatSubject(plot, role)}.`;
+  const caption = faultCaption(plot, statistic, subject);
+  if (!roleCurves(plot)) return caption;
+
+  // Curves may show both roles. The method and the notes then cover both, but the findings only this one.
+  const drawn = withCounterparts(plot);
+  const fullCaption = faultCaption(drawn, statistic, subject);
+  const hasBothRoles = drawn.means.length > plot.means.length;
+  const findings = caption.findings.map((finding) =>
+    finding && hasBothRoles ? `${capitalize(onRole(role))}, ${uncapitalize(finding)}` : finding,
+  );
+  const details = fullCaption.details ?? [];
+  return { ...fullCaption, findings, details: [controlSentence(plot), ...details] };
+}
+
+/** Says what is plotted, such as `Throughput with a fault on the leader, compared with no fault`. */
+function formatSubject(plot: RolePlot, role: Role): string {
+  const quantity = capitalize(formatStatistic(plot.statistic)).replace('P99', 'p99');
+  const curves = roleCurves(plot);
+  const axes = curves ? `${quantity} against ${curves.against}` : quantity;
+
+  const reference = referenceName(plot);
+  if (reference) return `${axes}, compared with ${reference}`;
+  if (curves) {
+    const targets = formatTargets(plot, role);
+    return joinWithCommas(axes, `with a fault ${targets}`, curves.isRelative && 'relative to no fault');
+  }
+
+  const fault = plot.levelsOf ? 'at each level of one fault' : 'with a fault';
+  if (faultCurves(plot).length > 0) return `${quantity} at each load, ${fault} ${onRole(role)}`;
+  return `${quantity} ${fault} ${onRole(role)}, compared with no fault`;
+}
+
+/** Returns the heading, and then the other names by which the option `labels` can replace it. */
+export function roleHeadings(plot: RolePlot, role: Role): Names {
+  const names = headingNames(plot, role);
+  const reference = referenceName(plot);
+  if (reference) return [`${capitalize(quantityOf(plot))} compared with ${reference}`, ...names];
+
+  const heading = names[0].replace(`${onRole(role)}:`, `${formatTargets(plot, role)}:`);
+  return [heading, ...names];
+}
+
+/** Returns the spellings of a heading such as `Faults on the leader: throughput`. */
+export function headingNames(plot: Pick<RolePlot, 'statistic' | 'levelsOf' | 'choices'>, role: Role): Names {
+  const { levelsOf, choices } = plot;
+  const subject = levelsOf ? capitalize(formatFault(levelsOf)) : 'Faults';
+  const customSubject = levelsOf ? relabel(choices, subject, levelsOf, formatFormerFault(levelsOf)) : subject;
+  const ending = `${onRole(role)}: ${quantityOf(plot)}`;
+  const withOperationTypes = KINDS.map((kind) => `${subject} ${ending} of ${kind}s`);
+  return [`${customSubject} ${ending}`, `${subject} ${ending}`, ...withOperationTypes];
+}
+
+function quantityOf({ statistic }: Pick<RolePlot, 'statistic'>): Quantity {
+  return statistic === THROUGHPUT ? 'throughput' : 'latency';
+}
+
+/**
+ * Returns the user's label for the baseline, unless the other rows are known to be faults.
+ * In an imported table they may be systems, and then the text must not call them faults.
+ */
+function referenceName(plot: RolePlot): string | undefined {
+  const hasKnownFault = plot.means.some(
+    ({ fault, target_role }) => faultDescription(fault) || target_role !== NOT_KNOWN,
+  );
+  if (hasKnownFault || plot.levelsOf) return undefined;
+  return labelFor(plot.choices, NO_FAULT_NAMES);
+}
+
+/** Returns `on the leader`, or `on the leader or a follower` if both have a curve. */
+function formatTargets(plot: RolePlot, role: Role): string {
+  const onCurves = roleCurves(plot)?.means ?? [];
+  const counterpart = onCurves.find((summary) => roleOf(summary) !== role && roleOf(summary) !== 'control');
+  if (!counterpart) return onRole(role);
+  return `${onRole(role)} ${onRole(counterpart.target_role).replace('on', 'or')}`;
+}
