@@ -1,13 +1,12 @@
-import assert from 'node:assert/strict';
-import { test } from 'vitest';
-import { barsIn, cellTextsIn, curvesIn, notesIn } from '../tools/testing/drawn-marks.js';
-import { assertTells } from '../tools/testing/facts.js';
-import { openTotals } from '../tools/testing/five-plots.js';
-import { renderSpec } from './render/render.js';
 // These tables are so regular that each drawn number can be worked out by hand.
 
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
 import { afterFile } from '../tools/testing/after-file.js';
-import { captionOf, specOf } from '../tools/testing/five-plots.js';
+import { barsIn, cellTextsIn, curvesIn, notesIn } from '../tools/testing/drawn-marks.js';
+import { assertTells } from '../tools/testing/facts.js';
+import { captionOf, openTotals, specOf } from '../tools/testing/five-plots.js';
+import { renderSpec } from './render/render.js';
 
 const fourDigits = (...values: (number | undefined)[]) =>
   values.map((value) => Number(value?.toPrecision(4)));
@@ -31,12 +30,16 @@ const oneSystem = await openTotals(
   ${trials('Backup,follower,8', 90, 30, 100, 60)}`,
 );
 
-test('one system has an axis in units, the ratio on each bar, and reads above writes', async () => {
+test('each bar of a fault is labelled with its ratio to the baseline', async () => {
   const spec = await specOf(oneSystem, 'leader-throughput');
   assert.deepEqual(cellTextsIn(spec), [
     ['No fault: 100/s', 'Backup: 50%', 'Scan: 80%'],
     ['No fault: 10/s', 'Backup: 50%', 'Scan: 80%'],
   ]);
+});
+
+test('the bars of a single system are on an absolute axis', async () => {
+  const spec = await specOf(oneSystem, 'leader-throughput');
   const [, writes] = barsIn(spec);
   assert.deepEqual(
     writes?.rows.map(({ value }) => value),
@@ -45,7 +48,7 @@ test('one system has an axis in units, the ratio on each bar, and reads above wr
   assert.deepEqual([writes?.axis.title, writes?.axis.domain?.[0]], ['Throughput (writes/s)', 0]);
 });
 
-test('on an axis in units, an error bar is the interval of the mean, also for the baseline', async () => {
+test('on an absolute axis, an error bar is the confidence interval of the mean', async () => {
   const [reads] = barsIn(await specOf(oneSystem, 'leader-throughput', { faults: ['Backup'] }));
   assert.deepEqual(
     reads?.rows.map(({ low, high }) => fourDigits(low, high)),
@@ -56,7 +59,7 @@ test('on an axis in units, an error bar is the interval of the mean, also for th
   );
 });
 
-test('on a relative axis, an error bar is the paired interval of the ratio, with a cap at each end', async () => {
+test('on a relative axis, an error bar is the paired confidence interval of the ratio', async () => {
   const [reads] = barsIn(
     await specOf(oneSystem, 'leader-throughput', { faults: ['Backup'], kind: 'read', shares: true }),
   );
@@ -64,7 +67,7 @@ test('on a relative axis, an error bar is the paired interval of the ratio, with
   assert.deepEqual(fourDigits(...reads!.rules.map(({ to }) => to)), [52.48, 47.52, 52.48]);
 });
 
-test('with shares, reads and writes have one relative axis', async () => {
+test('the option `shares` puts reads and writes on one relative axis', async () => {
   const columns = barsIn(await specOf(oneSystem, 'leader-latency', { shares: true }));
   assert.deepEqual(
     columns.map(({ rows }) => rows.map(({ value }) => value)),
@@ -72,19 +75,18 @@ test('with shares, reads and writes have one relative axis', async () => {
   );
 });
 
-test('distant latencies get a logarithmic axis, and an interval that leaves it has no caps', async () => {
+test('latencies far above the baseline get a logarithmic axis', async () => {
   const [reads] = barsIn(await specOf(oneSystem, 'follower-latency'));
-  assert.deepEqual(
-    [
-      reads?.axis.type,
-      reads?.axis.title,
-      reads?.rules.filter(({ row }) => row > (reads.rows[0]?.dy ?? 0) + 6).length,
-    ],
-    ['log', 'Mean latency (ms), log scale', 1],
-  );
+  assert.deepEqual([reads?.axis.type, reads?.axis.title], ['log', 'Mean latency (ms), log scale']);
 });
 
-test('a caption says what is plotted and how, and claims only what the intervals support', async () => {
+test('an error bar that extends beyond the axis has no caps', async () => {
+  const [reads] = barsIn(await specOf(oneSystem, 'follower-latency'));
+  const belowBaseline = reads?.rules.filter(({ row }) => row > (reads.rows[0]?.dy ?? 0) + 6);
+  assert.equal(belowBaseline?.length, 1);
+});
+
+test('a caption summarizes the experiment with its largest effect', async () => {
   assertTells(
     await captionOf(oneSystem, 'leader-throughput'),
     'Throughput',
@@ -95,6 +97,9 @@ test('a caption says what is plotted and how, and claims only what the intervals
     '50%',
   );
   assertTells(await captionOf(oneSystem, 'leader-latency'), 'Scan', 'latency is 1.55×');
+});
+
+test('a caption claims only what the confidence intervals support', async () => {
   assert.match(await captionOf(oneSystem, 'follower-throughput'), /No throughput differs significantly/);
   assert.match(await captionOf(oneSystem, 'baseline'), /intervals\.$/);
   assert.match(await captionOf(twoSystems, 'leader-throughput'), /no error bars\.$/);
@@ -118,11 +123,15 @@ test('the baseline and the load curve have a point for each load', async () => {
   );
 });
 
-test('the user sets scales and ranges, and is told of points beyond them', async () => {
+test('the user can set the scale and range of an axis', async () => {
   const [bars] = barsIn(await specOf(oneSystem, 'leader-throughput', { xRange: [0, 500] }));
   assert.deepEqual(bars?.axis.domain, [0, 500]);
   const [curve] = curvesIn(await specOf(oneSystem, 'baseline', { scale: 'log', yRange: [0.1, 1.5] }));
   assert.deepEqual([curve?.y.type, curve?.y.domain], ['log', [0.1, 1.5]]);
+});
+
+test('a plot reports the points beyond the chosen range', async () => {
+  const [curve] = curvesIn(await specOf(oneSystem, 'baseline', { scale: 'log', yRange: [0.1, 1.5] }));
   assert.match(curve!.texts.join(' '), /1 point beyond the axes/);
 });
 
@@ -140,11 +149,14 @@ const twoSystems = await openTotals(
   B,Quota,leader,0.5,8,80,5`,
 );
 
-test('a plot has every level, from mild to severe, and the overview has the most harmful', async () => {
+test('a plot shows every level, from mild to severe', async () => {
   for (const name of ['follower-throughput', 'quota-follower-levels'])
     assert.deepEqual(cellTextsIn(await specOf(twoSystems, name)), [
       ['No fault: 100/s', 'Quota, 0.5: 90%', 'Quota, 0.05: 10%'],
     ]);
+});
+
+test('the overview shows only the most harmful level', async () => {
   const [rates = []] = cellTextsIn(await specOf(twoSystems, 'overview'));
   assert.deepEqual(
     rates.filter((text) => text.startsWith('Quota')),
@@ -160,6 +172,9 @@ test('systems share their rows and axes, each relative to its own baseline', asy
   ]);
   const [a, b] = barsIn(spec);
   assert.deepEqual([a?.axis, b?.rows[1]?.value], [b?.axis, 20]);
+});
+
+test('the baselines of several systems share one panel', async () => {
   const panels = curvesIn(await specOf(twoSystems, 'baseline'));
   assert.deepEqual(
     panels.map(({ points }) => points.map(({ label, x }) => `${label} ${x}`)),
@@ -182,17 +197,16 @@ test('a throughput of 0 is a bar, but on a logarithmic axis only a text', async 
   );
 });
 
-test('a fault at several loads is a curve beside its baseline, and another stands below the baseline of its load', async (t) => {
-  const data = await openTotals(
-    t,
-    `fault,role,workers,throughput,mean_ms
-    none,,1,100,1
-    none,,8,400,2
-    crash,leader,1,90,3
-    crash,leader,8,50,9
-    Backup,follower,1,50,2
-    Scan,follower,8,100,2`,
-  );
+const TWO_LOADS = `fault,role,workers,throughput,mean_ms
+  none,,1,100,1
+  none,,8,400,2
+  crash,leader,1,90,3
+  crash,leader,8,50,9
+  Backup,follower,1,50,2
+  Scan,follower,8,100,2`;
+
+test('a fault at several loads is a curve beside its baseline', async (t) => {
+  const data = await openTotals(t, TWO_LOADS);
   const pointsOf = async (name: string) =>
     curvesIn(await specOf(data, name))[0]?.points.map(({ label, x, y }) => `${label} ${x} ${y}`);
   assert.deepEqual(await pointsOf('leader-throughput'), [
@@ -202,21 +216,28 @@ test('a fault at several loads is a curve beside its baseline, and another stand
     'Crash 8 50',
   ]);
   assert.equal((await pointsOf('leader-latency'))?.at(-1), 'Crash 50 9');
+});
+
+test('a fault at one load is listed below the baseline of that load', async (t) => {
+  const data = await openTotals(t, TWO_LOADS);
   assert.deepEqual(cellTextsIn(await specOf(data, 'follower-throughput')), [
     ['No fault, 1 worker: 100/s', 'Backup: 50%', 'No fault, 8 workers: 400/s', 'Scan: 25%'],
   ]);
 });
 
-test('variants at one load get a bar each, and a table of medians gives the plots of latency', async (t) => {
-  const data = await openTotals(
-    t,
-    `variant,workers,fault,role,p50_ms
-    3 nodes,8,none,,2
-    3 nodes,8,$strong,leader,4
-    5 nodes,8,none,,3
-    5 nodes,8,$strong,leader,9`,
-  );
+const MEDIANS_BY_VARIANT = `variant,workers,fault,role,p50_ms
+  3 nodes,8,none,,2
+  3 nodes,8,$strong,leader,4
+  5 nodes,8,none,,3
+  5 nodes,8,$strong,leader,9`;
+
+test('variants at one load get a bar each', async (t) => {
+  const data = await openTotals(t, MEDIANS_BY_VARIANT);
   assert.deepEqual(cellTextsIn(await specOf(data, 'baseline')), [['3 nodes: 2 ms', '5 nodes: 3 ms']]);
+});
+
+test('a table of medians gives only the latency plots', async (t) => {
+  const data = await openTotals(t, MEDIANS_BY_VARIANT);
   const { spec } = await renderSpec(await specOf(data, 'leader-latency'));
   assert.deepEqual(cellTextsIn(spec), [
     ['No fault, 3 nodes: 2 ms', '$strong: 2.0×', 'No fault, 5 nodes: 3 ms', '$strong: 3.0×'],
@@ -224,7 +245,7 @@ test('variants at one load get a bar each, and a table of medians gives the plot
   await assert.rejects(specOf(data, 'leader-throughput'), /no throughput/);
 });
 
-test('a user’s faults without a baseline have bars in units', async (t) => {
+test('a user’s faults without a baseline are drawn on an absolute axis', async (t) => {
   const data = await openTotals(t, 'fault,role,throughput\nBackup,leader,50\nScan,leader,80');
   assert.deepEqual(
     barsIn(await specOf(data, 'leader-throughput'))[0]?.rows.map(({ value }) => value),
@@ -291,7 +312,7 @@ test('a caption says which system has how many trials', async (t) => {
   assertTells(await captionOf(data, 'leader-throughput'), '3 for A', '2 for B');
 });
 
-test('a line of notes that is too long drops the names that stand at the columns', async () => {
+test('a line of notes that is too long drops the names that the columns already show', async () => {
   const labels = { A: 'The present release of our store', B: 'The next release of our store' };
   assert.equal(
     notesIn(await specOf(twoSystems, 'leader-throughput', { labels })),

@@ -15,7 +15,7 @@ import { smallestFontPx, svgSize } from './render/svg.js';
 const data = await openSynthetic(afterFile, { operations: 60_000 });
 const named = (name: string) => figures.find((one) => one.name === name)!;
 
-test('every mark of the set is the mean of its runs', async () => {
+test('every bar and point is the mean of its runs', async () => {
   assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 7 + 7 + 5 + 5 + 4 + 4);
 });
 
@@ -30,7 +30,7 @@ test('only the figure “published” has the values of 2022', async () => {
     assert.doesNotMatch(JSON.stringify(await specOf(data, name)), /"2022/);
 });
 
-test('a font size changes the letters, and not the width', async () => {
+test('a font size scales the text at a constant figure width', async () => {
   for (const name of ['leader-latency', 'outage-anatomy']) {
     const answer = await named(name).query(data, {});
     const { svg } = await renderAtWidth((px) => named(name).spec(answer, px), { width: 400, fontSize: 9 });
@@ -86,7 +86,7 @@ test('a configuration without a bar keeps a row that says why', async () => {
   assertTells(etcd?.join(), 'No fault: over 1% failed', '50 MB: 5 ms', 'no baseline', 'Crash: not measured');
 });
 
-test('only the long caption repeats a warning that stands at its row', async () => {
+test('only the long caption repeats a warning that is shown in its row', async () => {
   assert.match(notesIn(await specOf(troubled, 'leader-throughput')), /100 requests\/s\. One trial each\.$/);
   assert.doesNotMatch(await captionOf(troubled, 'leader-throughput'), /resource limit/);
   assertTells(await captionOf(troubled, 'leader-throughput', 'long'), 'below its resource limit', '100 MB');

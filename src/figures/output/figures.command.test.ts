@@ -151,7 +151,7 @@ test('the user’s own figure stays on the pages when all others are drawn again
   assert.match(await readFile(join(out, 'captions.tex'), 'utf8'), /dqfigadd\{mine\}\{mine\}/);
 });
 
-test('a former name still has a caption', async () => {
+test('an alias has a caption too', async () => {
   await renderFigures(job({ chosen: chooseFigures(figures, ['baseline']), hasAllFigures: false }));
   assert.match(await readFile(join(out, 'captions.tex'), 'utf8'), /dqfigadd\{mine\}\{capacity\}/);
 });
@@ -164,9 +164,12 @@ const without: Figure = {
   },
 };
 
-test('a figure without data is left out with the reason, and an error if it is the only one', async () => {
+test('a figure without data is left out with the reason', async () => {
   const [, left] = await renderFigures(job({ chosen: [some[1]!, without] }));
   assert.deepEqual([left!.missing, left!.files], ['no such runs', []]);
+});
+
+test('it is an error if no figure has data', async () => {
   await assert.rejects(renderFigures(job({ chosen: [without] })), /no figure.*without: no such runs/s);
 });
 

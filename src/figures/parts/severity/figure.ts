@@ -29,7 +29,7 @@ interface Severities extends ChosenFaults, SeverityPlot {}
 export const severityLevels = figure<Severities>({
   name: 'severity-levels',
   order: 6.5,
-  file: 'parts/severity-figure',
+  file: 'parts/severity/figure',
   title: 'Performance against fault severity',
   question: 'How does performance change as each fault gets more severe?',
   namesDatabase: true,
