@@ -72,7 +72,7 @@ async function manifestOf(folder: string, run: string): Promise<Manifest> {
   return JSON.parse(await readFile(join(campaignPaths(folder).captures, run, CAPTURE.manifest), 'utf8'));
 }
 
-test('a client of another release than the nodes is built as well, and needs its own calibration', () => {
+test('a client of another release than the nodes gets its own build and calibration', () => {
   const text = { title: 't', question: 'q', workload: 'registers', workers: 2, client: { release: 'sid' } };
   const other = parseScenario(JSON.stringify(text), 'other.yml');
   const same = parseScenario(JSON.stringify({ ...text, client: {} }), 'same.yml');
@@ -117,7 +117,7 @@ test('every run of a campaign has a capture', async (t) => {
   assert.deepEqual(await names(captures), ['run-w02-t1', 'run-w02-t2', 'run-w02-t3']);
 });
 
-test('the runs of a block share their nodes, blocks do not, and the last nodes are taken down', async (t) => {
+test('nodes live for exactly one block', async (t) => {
   const campaign = campaignOf(2, undefined, [2, 3]);
   const { runtime, nodeSets, work } = await make(t, [{}], { campaign, reusesNodes: true });
   assert.deepEqual((await work).failed, []);
@@ -157,7 +157,7 @@ test('with --until, blocks are added until the intervals are narrow enough, also
   assert.equal((await (await make(t, [{}], never)).work).made, 8);
 });
 
-test('a failed run is repeated, and its attempts are kept and marked', async (t) => {
+test('the failed attempts of a retried run are stored as repeated', async (t) => {
   const { folder, notes, work } = await make(t, [broken, broken, {}]);
   assert.equal((await work).failed.length, 0);
   const attempts = ['run-w02-t1-a1', 'run-w02-t1-a2'];
@@ -182,7 +182,7 @@ test('if all attempts fail, the last one is the result', async (t) => {
   assert.deepEqual([status, failure], ['failed', 'no_results']);
 });
 
-test('a driver that ran out of memory is a result, and is not repeated', async (t) => {
+test('a run whose driver ran out of memory is not retried', async (t) => {
   const { runtime, work } = await make(t, [{ driver: { afterMs: 5000, code: 137, killedForMemory: true } }]);
   assert.match((await work).failed[0]!.status_reason!, /out of memory/);
   assert.equal(runtime.clusters.length, 1);
@@ -197,7 +197,7 @@ test('what a failure of the engine left behind is removed before the next attemp
   }
 });
 
-test('if the engine stays away, the campaign ends, and finished runs are kept', async (t) => {
+test('a campaign that a lasting engine failure has ended can be resumed', async (t) => {
   const { folder, work } = await make(t, [{}, gone], { campaign: campaignOf(2) });
   await assert.rejects(work, /run-w02-t2 .*the engine is gone.*--resume/s);
   const finished = (await names(campaignPaths(folder).captures)).filter((name) => !name.endsWith('.tmp'));
@@ -207,13 +207,17 @@ test('if the engine stays away, the campaign ends, and finished runs are kept', 
   assert.deepEqual({ made, skipped }, { made: 1, skipped: 1 });
 });
 
-test('disturbed runs are reported, and repeated on request', async (t) => {
+test('a disturbed run is reported', async (t) => {
   const disturbed: Script = { others: 0.2 };
-  const told = await make(t, [disturbed, {}]);
+  const reported = await make(t, [disturbed, {}]);
   assert.deepEqual(
-    (await told.work).disturbed.map(({ run_id }) => run_id),
+    (await reported.work).disturbed.map(({ run_id }) => run_id),
     ['run-w02-t1'],
   );
+});
+
+test('a disturbed run is repeated on request', async (t) => {
+  const disturbed: Script = { others: 0.2 };
   const again = await make(t, [disturbed, {}], { repeatDisturbed: true });
   assert.deepEqual((await again.work).disturbed, []);
   assert.match(again.notes.join(), /again: .* 20 % /);
@@ -229,7 +233,7 @@ test('a run does not count as disturbed if the tool of its fault uses CPU', asyn
   assert.equal(runtime.clusters.length, 1);
 });
 
-test('a resumed campaign keeps a discarded try, even if an earlier one was deleted', async (t) => {
+test('a resumed campaign keeps a discarded attempt, even if an earlier one was deleted', async (t) => {
   const disturbed: Script = { others: 0.2 };
   const first = await make(t, [disturbed], { repeatDisturbed: true });
   await first.work;
@@ -282,7 +286,7 @@ test('an uncertain calibration is repeated at once, for twice as long', async (t
   assert.match((await manifestOf(never.folder, uncertain!.run_id)).run.status_reason!, / 61 %/);
 });
 
-test('a fault without evidence is reported, and its run is not repeated', async (t) => {
+test('a fault without evidence is reported without a retry', async (t) => {
   const fault = { kind: 'cpu-limit', target: 'follower', severity: 0.5, inject_at: 1 };
   const { runtime, work } = await make(t, [{ effective: false }], { campaign: campaignOf(1, fault) });
   assert.deepEqual(
@@ -292,7 +296,7 @@ test('a fault without evidence is reported, and its run is not repeated', async 
   assert.equal(runtime.clusters.length, 1);
 });
 
-test('a stopped campaign continues where it was, and counts earlier attempts', async (t) => {
+test('a resumed campaign continues with the next attempt of its unfinished run', async (t) => {
   const controller = new AbortController();
   const reason = new Error('stopped by SIGINT');
   const stop: Script = { at: [[5000, () => controller.abort(reason)]] };
@@ -308,7 +312,7 @@ test('a stopped campaign continues where it was, and counts earlier attempts', a
   assert.deepEqual(await names(captures), ['run-w02-t1', 'run-w02-t2', ...attempts]);
 });
 
-test('a fault that this machine cannot make is refused before the first run', async (t) => {
+test('a fault that this machine cannot inject is refused before the first run', async (t) => {
   const fault = { kind: 'cpu-limit', target: 'follower', severity: 0.5, inject_at: 1 };
   const folder = temporaryFolder(t);
   const runtime = new ScriptedRuntime([{}]);

@@ -27,7 +27,7 @@ export interface Campaign {
   part?: Part;
   /** Set if --until may end the campaign early. `runs` then has the runs of all blocks up to --max-trials. */
   until?: Until;
-  /** Set if the systems of `runs` are also measured with settings that take turns. */
+  /** Set if the systems of `runs` are also measured under steady faults. */
   study?: Study;
   runs: PlannedRun[];
 }
@@ -35,6 +35,12 @@ export interface Campaign {
 /** The name of a campaign's lock and containers. Each part has its own, because several parts may run on one machine. */
 export function nameOnHost({ name, part }: Campaign): string {
   return part ? `${name}-${part.number}of${part.of}` : name;
+}
+
+/** Returns one run for each system of the campaign. */
+export function systemsOf({ runs }: Campaign): PlannedRun[] {
+  const runByRelease = new Map(runs.map((run) => [run.release, run]));
+  return [...runByRelease.values()];
 }
 
 export const campaignPaths = (folder: string) => ({

@@ -5,7 +5,7 @@ import type { Variation } from '../planning/variants.js';
 import type { RawClientSettings } from '../reading/read-scenario.js';
 import type { Study } from '../study/configurations.js';
 import type { CampaignNeeds } from './campaign.js';
-import type { CampaignRunOptions } from './run-campaign.js';
+import type { CampaignRunOptions } from './run-context.js';
 
 export interface CollectOptions
   extends Variation,
@@ -32,7 +32,7 @@ export interface CollectOptions
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
   after?: readonly string[];
   part?: Pick<Part, 'number' | 'of'>;
-  /** Also measures each system with settings that take turns. With `resume`, it can only add trials. Default: no study. */
+  /** Also measures each system under steady faults. With `resume`, it can only add trials. Default: no study. */
   study?: Study;
   durationS: number;
   faultWorkers?: number;

@@ -1,256 +1,177 @@
+import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
 import { isDisturbed } from '../../src/vocabulary/flags.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { CAPTURE, type CapturedRun, type Manifest } from '../capture/format.js';
-import { sealCapture } from '../capture/write.js';
-import { losesAddress } from '../model/cluster.js';
-import { type Load, requestRateOf } from '../model/load.js';
-import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
-import type { Resources } from '../observe/resources.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
-import { canEndCampaign, type Until } from '../planning/until.js';
-import type { Findings } from '../run/findings.js';
+import { canEndCampaign } from '../planning/until.js';
 import { KeptClusters } from '../run/kept-clusters.js';
-import { makeRun, type RunOptions } from '../run/run.js';
-import { planForTry, readCapacity, whyUncertain } from './calibration.js';
-import { type Campaign, CampaignStopped, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
-import { requireFreeSpace } from './free-space.js';
-import { machineColumns, resourcesOf } from './machines.js';
-import { plannedColumns } from './planned-columns.js';
-import type { Progress } from './progress.js';
+import { type Campaign, campaignPaths, needsOf } from './campaign.js';
+import { resourcesOf } from './machines.js';
+import { ParallelRuns } from './parallel-runs.js';
+import {
+  type CampaignContext,
+  type CampaignRunOptions,
+  captureFolderOf,
+  removeLeftovers,
+} from './run-context.js';
 import { runStudy } from './run-study.js';
-import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
+import { runWithRetries } from './run-with-retries.js';
 import { faultsOfStudy } from './study-columns.js';
 
-export interface CampaignRunOptions {
-  runtime: Runtime;
-  machine: Resources;
-  retries: number;
-  repeatDisturbed?: boolean;
-  /**
-   * How many runs of a block may be made side by side. A run that is repeated runs alone. With `auto`, as many as the machine seems to hold;
-   * if it turns out too busy, those runs are repeated, and all later ones run alone. Default: 1.
-   */
-  jobs?: number | 'auto' | undefined;
-  progress: Progress;
-  signal: AbortSignal;
-  run?: RunOptions;
-  /** Computes the half widths of the confidence intervals that --until checks, from the captures so far. */
-  halfWidths?: (captures: string, until: Until) => Promise<(number | null)[]>;
-  beforeFirstRun?: () => Promise<void>;
+/** Describes the runs of a campaign's scenarios, without the trials of its study. */
+export interface CampaignSummary {
+  made: number;
+  /** How many runs already had a capture. */
+  skipped: number;
+  failed: CapturedRun[];
+  /** Runs without evidence that their fault took effect. */
+  unconfirmed: CapturedRun[];
+  /** Calibrations with an imprecise result. */
+  uncertain: CapturedRun[];
+  /** Runs during which other programs used too much CPU. */
+  disturbed: CapturedRun[];
 }
 
 /**
- * Makes the runs of a campaign one after the other, and skips runs that have a capture. A run is repeated up to `retries` times if it
- * fails, or if it is a calibration (a run that measures the cluster's highest throughput) with an imprecise result. With `repeatDisturbed`,
- * it is also repeated if other programs used too much CPU. All captures are kept, but only the last counts.
+ * Runs a campaign: first its study, if it has one, and then its scenarios. Whatever already has a capture is
+ * skipped, so the same call resumes a stopped campaign.
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
-export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
-  const { runtime, retries, progress, signal } = options;
-  const { until } = campaign;
-  const { captures } = campaignPaths(folder);
-  const cleanUp = async () => {
-    for (const leftover of await runtime.removeLeftovers())
-      progress.note(`removed ${leftover}, which an earlier run had left behind`);
-  };
-  await cleanUp();
-
-  const { releases, workloads } = needsOf(campaign);
-  const provenance = new Map<string, RuntimeProvenance>();
-  for (const release of releases) {
-    // to prepare a stack is to start it on trial, and one trial serves all workloads
-    const ofStack = campaign.stacks?.[release] && (await runtime.prepare(release, workloads, signal));
-    for (const workload of workloads)
-      provenance.set(
-        `${release} ${workload}`,
-        ofStack ?? (await runtime.prepare(release, new Set([workload]))),
-      );
-  }
-  const reasons = await runtimeObstacles([...campaign.runs, ...faultsOfStudy(campaign)], runtime);
-  if (reasons.length > 0) throw new UserError(`this machine cannot run the campaign:\n${reasons.join('\n')}`);
-
+export async function runCampaign(
+  campaign: Campaign,
+  folder: string,
+  options: CampaignRunOptions,
+): Promise<CampaignSummary> {
+  const { runtime } = options;
+  await removeLeftovers(options);
+  const provenanceOf = await prepareReleases(campaign, options);
+  await requireCapabilities(campaign, runtime);
   const remoteMachines = (await runtime.remoteMachines?.()) ?? [];
   const machine = resourcesOf(options.machine, remoteMachines);
 
   await options.beforeFirstRun?.();
-  await mkdir(captures, { recursive: true });
-  const unfinished = (await readdir(captures)).filter((name) => name.endsWith('.tmp'));
-  for (const name of unfinished) await rm(join(captures, name), { recursive: true });
+  const capturesFolder = campaignPaths(folder).captures;
+  await mkdir(capturesFolder, { recursive: true });
+  await removeUnfinishedCaptures(capturesFolder);
 
-  const provenanceOf = ({ release, workload }: PlannedRun) => provenance.get(`${release} ${workload}`)!;
-  if (campaign.study)
-    await runStudy(campaign, campaign.study, folder, { ...options, machine, remoteMachines, provenanceOf });
-
-  const capturedRuns: CapturedRun[] = [];
-  let made = 0;
-  progress.begin(campaign.runs);
   await using clusters = new KeptClusters(runtime);
-  const tmpFolderOf = ({ run_id }: PlannedRun) => `${join(captures, run_id)}.${process.pid}.tmp`;
-  /** The findings of runs that were made beside an earlier one, and wait for their turn to be stored. */
-  const madeAhead = new Map<PlannedRun, Findings>();
-  let crowded: Findings[] = [];
-  let jobs =
-    options.jobs === 'auto' ? machineJobs(machine.cpus, machine.freeMemoryBytes()) : (options.jobs ?? 1);
-  const makeAhead = async (from: number) => {
-    const batch = batchOf(campaign.runs.slice(from, from + jobs), captures, options);
-    if (batch.length < 2) return;
-    await clusters.end();
-    progress.start(batch[0]!, 1, batch.length);
-    const all = await sideBySide(
-      runtime,
-      batch.map((run) => (own, ofBatch) => {
-        const runOptions = {
-          ...options.run,
-          load: loadOf(run, null, campaign.seed),
-          onStage: progress.stage,
-        };
-        return makeRun(run, own, tmpFolderOf(run), signal, { ...runOptions, ...ofBatch });
-      }),
-    );
-    for (const [i, run] of batch.entries()) madeAhead.set(run, all[i]!);
-    if (options.jobs === 'auto') crowded = crowdedOf(all);
+  const context: CampaignContext = {
+    ...options,
+    campaign,
+    folder,
+    capturesFolder,
+    clusters,
+    machine,
+    remoteMachines,
+    provenanceOf,
   };
-  for (const [i, planned] of campaign.runs.entries()) {
-    const finalFolder = join(captures, planned.run_id);
-    const hasCapture = existsSync(finalFolder);
-    if (i > 0 && planned.block !== campaign.runs[i - 1]!.block) {
+  if (campaign.study) await runStudy(campaign, campaign.study, folder, context);
+  // without `await`, the clusters would be disposed of before the runs end
+  return await runScenarios(context);
+}
+
+async function runScenarios(context: CampaignContext): Promise<CampaignSummary> {
+  const { campaign, clusters, progress } = context;
+  progress.begin(campaign.runs);
+  const parallelRuns = new ParallelRuns(context);
+  const capturedRuns: CapturedRun[] = [];
+  let madeCount = 0;
+  let currentBlock = campaign.runs[0]?.block;
+
+  for (const planned of campaign.runs) {
+    const captureFolder = captureFolderOf(planned, context);
+    const hasCapture = existsSync(captureFolder);
+    if (planned.block !== currentBlock) {
+      currentBlock = planned.block;
       clusters.beginBlock();
-      // --until ends the campaign once the confidence intervals are narrow enough. The intervals must come from the earlier blocks alone,
-      // so skip the check if a resumed campaign already has a capture of the block that begins here
-      if (until && !hasCapture && (await isPreciseEnough(until, planned.block - 1, captures, options))) break;
+      // The confidence intervals must come from the earlier blocks alone. So they are not checked if a
+      // resumed campaign already has a capture of this block.
+      if (!hasCapture && (await isPreciseEnough(planned.block - 1, context))) break;
     }
     if (hasCapture) {
-      const manifest: Manifest = JSON.parse(await readFile(join(finalFolder, CAPTURE.manifest), 'utf8'));
-      capturedRuns.push(manifest.run);
+      capturedRuns.push(await readCapturedRun(captureFolder));
       progress.skip();
-      continue;
-    }
-    const capacity = await readCapacity(planned, campaign.runs, captures);
-    const earlier = (await readdir(captures)).filter((name) => name.replace(/-a\d+$/, '') === planned.run_id);
-    const lastTry = Math.max(0, ...earlier.map((name) => Number(name.split('-a').at(-1))));
-    for (let tryNumber = lastTry + 1; ; tryNumber++) {
-      await requireFreeSpace(folder, machine);
-      if (tryNumber === 1 && madeAhead.size === 0) await makeAhead(i);
-      const ahead = madeAhead.get(planned);
-      madeAhead.delete(planned);
-      if (!ahead) progress.start(planned, tryNumber);
-      const tmpFolder = tmpFolderOf(planned);
-      const run = planForTry(planned, tryNumber);
-      const load = loadOf(run, capacity, campaign.seed);
-      const runOptions = { ...options.run, load, onStage: progress.stage };
-      const findings = ahead ?? (await makeRun(run, clusters, tmpFolder, signal, runOptions));
-      const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
-      const { evidence: _, ...findingColumns } = findings;
-      const row: CapturedRun = {
-        ...provenanceOf(planned),
-        ...plannedColumns(run, campaign),
-        ...findingColumns,
-        status_reason: findingColumns.status_reason ?? uncertainty ?? null,
-        ...machineColumns(run, remoteMachines),
-        offered_per_s: load?.ratePerS ?? null,
-        capacity_per_s: capacity,
-        // whether the IP address of a node disappears when the node exits
-        node_address: runtime.name === 'compose' && losesAddress({ ...planned, load }) ? 'goes' : 'stays',
-        repeated: false,
-        source: 'measured',
-      };
-      const isCrowded = ahead && crowded.includes(ahead);
-      if (isCrowded) jobs = 1;
-      const retryReason =
-        uncertainty ??
-        retryReasonOf(row, options.repeatDisturbed ?? false) ??
-        (isCrowded && 'the machine was too busy for runs side by side');
-      const isEngineGone = findings.failure === 'engine_failed';
-      const stops = findings.failure && runtime.stopsAtFailure;
-      if (stops || (retryReason && tryNumber <= retries)) {
-        const run_id = `${planned.run_id}-a${tryNumber}`;
-        await sealCapture(tmpFolder, join(captures, run_id), { ...row, run_id, repeated: true });
-        if (stops)
-          throw new CampaignStopped(
-            `Stopped at ${planned.run_id}, so that no further fault hits the cluster: ${findings.status_reason}\nIts logs are in ${join(captures, run_id, CAPTURE.logs)}. Look at the cluster, and then type the command again to continue`,
-          );
-        progress.note(`trying ${planned.run_id} again: ${retryReason}`);
-        if (isEngineGone) {
-          // remove the leftovers of this try, which would block the next one
-          await cleanUp().catch((error) => {
-            const { message } = rethrowBugs(error);
-            progress.note(`the remains of the failed run could not be removed: ${message}`);
-          });
-        }
-        continue;
-      }
-      // this run is not kept, so that --resume repeats it once the container engine answers again
-      if (isEngineGone) {
-        throw new UserError(
-          `${planned.run_id} could not be made: ${findings.status_reason}\nAll finished runs are kept. Fix the problem first. ${RESUME_ADVICE}`,
-        );
-      }
-      await sealCapture(tmpFolder, finalFolder, row);
-      made += 1;
-      capturedRuns.push(row);
-      progress.done(planned, findings);
-      break;
+    } else {
+      capturedRuns.push(await runWithRetries(planned, parallelRuns, context));
+      madeCount += 1;
     }
   }
+
   progress.end();
-  return summarizeCampaign(capturedRuns, made);
+  return summarizeCampaign(capturedRuns, madeCount);
 }
 
-/** Returns the first of these runs that can be made side by side. */
-function batchOf(runs: readonly PlannedRun[], captures: string, { jobs, runtime }: CampaignRunOptions) {
-  const fits = (run: PlannedRun) =>
-    run.block === runs[0]!.block &&
-    !mustRunAlone(run, jobs) &&
-    runtime.allowsJobs?.(run.release) &&
-    !existsSync(join(captures, run.run_id));
-  const end = runs.findIndex((one) => !fits(one));
-  return end < 0 ? runs : runs.slice(0, end);
+/** Builds what each release and workload needs. Returns a function that looks up the versions of a run. */
+async function prepareReleases(
+  campaign: Campaign,
+  { runtime, signal }: CampaignRunOptions,
+): Promise<CampaignContext['provenanceOf']> {
+  const { releases, workloads } = needsOf(campaign);
+  const provenances = new Map<string, RuntimeProvenance>();
+  for (const release of releases) {
+    // a user's system is prepared by a test start, and one start serves all workloads
+    const isUserSystem = campaign.stacks?.[release] !== undefined;
+    const sharedProvenance = isUserSystem ? await runtime.prepare(release, workloads, signal) : undefined;
+    for (const workload of workloads) {
+      const provenance = sharedProvenance ?? (await runtime.prepare(release, new Set([workload])));
+      provenances.set(`${release} ${workload}`, provenance);
+    }
+  }
+  return ({ release, workload }) => {
+    const provenance = provenances.get(`${release} ${workload}`);
+    assert(provenance, `${release} was not prepared for ${workload}`);
+    return provenance;
+  };
 }
 
-function summarizeCampaign(runs: readonly CapturedRun[], made: number) {
-  const failed = runs.filter(({ status }) => status === 'failed');
-  const others = runs.filter(({ status }) => status !== 'failed');
-  const uncertain = others.filter((run) => run.scenario === CALIBRATION_SCENARIO && run.status_reason);
+async function requireCapabilities(campaign: Campaign, runtime: Runtime): Promise<void> {
+  const reasons = await runtimeObstacles([...campaign.runs, ...faultsOfStudy(campaign)], runtime);
+  if (reasons.length > 0) throw new UserError(`this machine cannot run the campaign:\n${reasons.join('\n')}`);
+}
+
+async function removeUnfinishedCaptures(capturesFolder: string): Promise<void> {
+  for (const name of await readdir(capturesFolder)) {
+    if (name.endsWith('.tmp')) await rm(join(capturesFolder, name), { recursive: true });
+  }
+}
+
+async function readCapturedRun(captureFolder: string): Promise<CapturedRun> {
+  const manifest: Manifest = JSON.parse(await readFile(join(captureFolder, CAPTURE.manifest), 'utf8'));
+  return manifest.run;
+}
+
+/** Whether the confidence intervals are narrow enough for --until to end the campaign. */
+async function isPreciseEnough(finishedBlocks: number, context: CampaignContext): Promise<boolean> {
+  const { until } = context.campaign;
+  if (!until || !context.halfWidths || finishedBlocks < until.first) return false;
+  const halfWidths = await context.halfWidths(context.capturesFolder, until);
+  context.progress.note(formatPrecision(finishedBlocks, halfWidths));
+  return canEndCampaign(until, finishedBlocks, halfWidths);
+}
+
+function formatPrecision(finishedBlocks: number, halfWidths: readonly (number | null)[]): string {
+  const knownWidths = halfWidths.filter((halfWidth) => halfWidth !== null);
+  const counts = `after ${finishedBlocks} blocks, ${knownWidths.length} of ${halfWidths.length}`;
+  const text = `${counts} confidence intervals for the effect of a fault on throughput can be computed`;
+  if (knownWidths.length === 0) return text;
+  const widestPercent = (100 * Math.max(...knownWidths)).toFixed(0);
+  return `${text}; the widest is ± ${widestPercent} % of the throughput without a fault`;
+}
+
+function summarizeCampaign(runs: readonly CapturedRun[], madeCount: number): CampaignSummary {
+  const completed = runs.filter((run) => run.status !== 'failed');
+  const uncertain = completed.filter((run) => run.scenario === CALIBRATION_SCENARIO && run.status_reason);
   return {
-    made,
-    skipped: runs.length - made,
-    failed,
-    unconfirmed: others.filter(({ fault_confirmed }) => fault_confirmed === false),
+    made: madeCount,
+    skipped: runs.length - madeCount,
+    failed: runs.filter((run) => run.status === 'failed'),
+    unconfirmed: completed.filter((run) => run.fault_confirmed === false),
     uncertain,
     disturbed: runs.filter((run) => isDisturbed(run) && !uncertain.includes(run)),
   };
-}
-
-/** Whether --until can end the campaign after this many blocks. */
-async function isPreciseEnough(until: Until, blocks: number, captures: string, options: CampaignRunOptions) {
-  const { halfWidths, progress } = options;
-  if (!halfWidths || blocks < until.first) return false;
-  const allWidths = await halfWidths(captures, until);
-  const knownWidths = allWidths.filter((halfWidth) => halfWidth !== null);
-  const widest = `; the widest is ± ${(100 * Math.max(...knownWidths)).toFixed(0)} % of the throughput without a fault`;
-  progress.note(
-    `after ${blocks} blocks, ${knownWidths.length} of ${allWidths.length} confidence intervals for the effect of a fault on throughput can be computed${knownWidths.length > 0 ? widest : ''}`,
-  );
-  return canEndCampaign(until, blocks, allWidths);
-}
-
-function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Load | null {
-  const { client: settings, workload, workers, durationS, position } = planned;
-  if (!settings) return null;
-  const ratePerS = requestRateOf(settings, capacity);
-  return { workload, workers, durationS, settings, ratePerS, seed: seed + position };
-}
-
-function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | undefined {
-  const { failure, status_reason, other_cpu_fraction: fraction } = run;
-  // a kill by a memory limit is not retried: it is a valid outcome, and would happen again
-  if (failure) return failure === 'killed_for_memory' ? undefined : status_reason!;
-  if (!repeatDisturbed || !isDisturbed(run)) return undefined;
-  return `other programs used ${((fraction ?? 0) * 100).toFixed(0)} % of the host's CPU`;
 }

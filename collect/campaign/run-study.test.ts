@@ -11,7 +11,8 @@ import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
 import { designOf, withFault, withoutFault } from '../study/configurations.js';
-import { clustersThatFit, runStudy } from './run-study.js';
+import { runStudy } from './run-study.js';
+import { clustersThatFit } from './study-size.js';
 
 const STACK = {
   database: 'memory',
@@ -103,8 +104,8 @@ function studyIn(
   const settings = [
     withoutFault(9),
     withFault(limitsCpu ? { kind: 'cpu-limit', role, amount: 0.5 } : { kind: 'crash', role }),
-  ].map((one) => ({
-    ...one,
+  ].map((configuration) => ({
+    ...configuration,
     turns: { read: Number(!hasWrites), write: Number(hasWrites) },
   }));
   const study = {
@@ -177,11 +178,23 @@ function studyIn(
   };
 }
 
-test('a lasting fault has a cluster of its own, and a read that finds no value fails its run', async (context) => {
-  const folder = temporaryFolder(context);
-  const { run, jobs, notes } = studyIn(folder);
+test('a lasting fault has a cluster of its own', async (context) => {
+  const { run, jobs } = studyIn(temporaryFolder(context));
   await run(1);
   assert.equal(jobs.length, 2);
+});
+
+test('a finished trial is not run again', async (context) => {
+  const { run, jobs } = studyIn(temporaryFolder(context));
+  await run(1);
+  await run(1);
+  assert.equal(jobs.length, 2);
+});
+
+test('a read that finds no value fails its run', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, notes } = studyIn(folder);
+  await run(1);
   const runOf = (name: string) =>
     JSON.parse(
       readFileSync(join(folder, `captures/turns-memory-t1/${name}-w09-memory-t1/manifest.json`), 'utf8'),
@@ -189,8 +202,6 @@ test('a lasting fault has a cluster of its own, and a read that finds no value f
   assert.equal(runOf('no-fault').status, 'complete');
   assert.match(runOf('crash-node').status_reason, /^\d+ reads found no value/);
   assert.match(notes.join('\n'), /trial 1 of 1: .* left\)[\s\S]*FAILED crash-node/);
-  await run(1);
-  assert.equal(jobs.length, 2, 'a finished trial is kept');
 });
 
 function captureOf(folder: string, name: string) {
@@ -229,7 +240,7 @@ test('a leader change without a fault fails the trial', async (context) => {
   await assert.rejects(run(1), /without a fault, a led at the start, and b at the end/);
 });
 
-test('a run fails if another program removed its limit, and its baseline does not', async (context) => {
+test('a limit that another program removed fails only its own run', async (context) => {
   const folder = temporaryFolder(context);
   await studyIn(folder, { limitsCpu: true, removesLimit: true }).run(1);
   assert.deepEqual(
@@ -247,19 +258,24 @@ test('a mixed workload has unbroken runs of reads and writes, which record their
   assert.match(read('events.csv'), /workload_started,,client,"CPUs 0,2"/);
 });
 
-test('a setting does not keep its place from trial to trial', async (context) => {
+test('a configuration changes its cluster slot between trials', async (context) => {
   const { run, crashedJobs } = studyIn(temporaryFolder(context));
   await run(2);
   assert.deepEqual(new Set(crashedJobs), new Set([0, 1]));
 });
 
-test('a store that fails without a fault leaves no capture, and one cluster at a time is told', async (context) => {
+test('a system that fails without a fault leaves no capture', async (context) => {
   const folder = temporaryFolder(context);
-  const { run, jobs, notes } = studyIn(folder, { isForgetful: true, allowsJobs: false });
+  const { run, jobs } = studyIn(folder, { isForgetful: true, allowsJobs: false });
   await assert.rejects(run(1), /trial 1 failed .*without a fault, \d+ reads found no value/);
   assert.deepEqual(jobs, [0]);
-  assert.match(notes[0]!, /only 1 of its 2 clusters/);
   assert.deepEqual(readdirSync(join(folder, 'captures')), []);
+});
+
+test('a note says if only one cluster can run at a time', async (context) => {
+  const { run, notes } = studyIn(temporaryFolder(context), { allowsJobs: false });
+  await run(1);
+  assert.match(notes[0]!, /only 1 of its 2 clusters/);
 });
 
 test('interleaved runs that other programs disturbed are repeated together', async (context) => {
@@ -322,7 +338,10 @@ test('with a nearly full disk, no cluster starts', async (context) => {
   assert.deepEqual(jobs, []);
 });
 
-test('4 GB have room for the nine clusters of dqlite, and too little memory still runs one', () => {
+test('4 GB have room for the nine clusters of dqlite', () => {
   assert.ok(clustersThatFit(220, 4e9) >= 9);
+});
+
+test('one cluster runs even if memory seems too small for it', () => {
   assert.equal(clustersThatFit(2000, 1e9), 1);
 });

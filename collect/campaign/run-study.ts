@@ -12,27 +12,23 @@ import { systemOf } from '../model/system.js';
 import { localResources, type Resources } from '../observe/resources.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';
 import { writeCaptures } from '../study/capture.js';
+import { ClusterSlots } from '../study/clusters.js';
 import { configurationsOf, countClusters, type Study } from '../study/configurations.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
-import {
-  ClusterSlots,
-  findNormalUsage,
-  interleavedConfigurations,
-  makeTrial,
-  type TrialOptions,
-} from '../study/trial.js';
-import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
+import type { MeasuredRun } from '../study/measure-clusters.js';
+import { findNormalUsage, interleavedConfigurations, makeTrial, type TrialOptions } from '../study/trial.js';
+import { type Campaign, campaignPaths, RESUME_ADVICE, systemsOf, writeCampaign } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
 import { expectedDurationS, formatDuration, type Progress } from './progress.js';
 import { faultsOfStudy, studyColumns } from './study-columns.js';
-import { TimeLeft } from './study-size.js';
+import { clustersThatFit, TimeLeft } from './study-size.js';
 
-/** For a study of 0.5.0, which did not record what a cluster uses. */
+/** Assumed for a study of 0.5.0, which did not record the memory that a cluster uses. */
 const UNKNOWN_CLUSTER_MB = 1500;
 
 interface StudyRunOptions {
   readonly runtime: Runtime;
-  /** Default: this one. */
+  /** Default: the local machine. */
   readonly machine?: Resources;
   /** Default: none. */
   readonly remoteMachines?: readonly MachineFacts[];
@@ -42,190 +38,217 @@ interface StudyRunOptions {
   provenanceOf(run: PlannedRun): RuntimeProvenance;
 }
 
-interface Context extends StudyRunOptions {
+interface StudyContext extends StudyRunOptions {
   readonly machine: Resources;
+  readonly remoteMachines: readonly MachineFacts[];
   readonly campaign: Campaign;
   readonly study: Study;
   readonly folder: string;
   readonly slots: ClusterSlots;
-  /** How many clusters of each release are up at a time. */
-  readonly jobs: Map<string, number>;
-}
-
-interface Reporting {
-  readonly onStage: (stage: string) => void;
-  readonly timeLeft: TimeLeft | undefined;
+  /** How many clusters run at a time, by release. It is chosen once, in the release's first trial. */
+  readonly maxClusters: Map<string, number>;
+  /** Estimates the time until the whole campaign ends. */
+  secondsLeft(): number;
 }
 
 interface PlannedTrial {
-  /** Any whole run of its system. */
-  readonly system: PlannedRun;
-  readonly trial: number;
-  /** The folder of its captures, which appears when they are all there. */
-  readonly path: string;
+  /** Identifies the system: any of the campaign's scenario runs on it. */
+  readonly systemRun: PlannedRun;
+  /** Counts from 1. */
+  readonly number: number;
+  /** Holds the trial's captures. It exists only once they are all complete. */
+  readonly folder: string;
+  readonly logFolder: string;
+  /** Shared by all trials of the system. */
+  readonly timeLeft: TimeLeft;
 }
 
-/** Makes the trials that a campaign's study still lacks, for each system of its runs. */
+/** Runs the trials that a campaign's study still lacks, for each of its systems. */
 export async function runStudy(
   campaign: Campaign,
   study: Study,
   folder: string,
   options: StudyRunOptions,
 ): Promise<void> {
-  const { captures } = campaignPaths(folder);
-  const context = {
-    machine: localResources,
+  const { runtime, machine = localResources, remoteMachines = [] } = options;
+  const capturesFolder = campaignPaths(folder).captures;
+  const trials = systemsOf(campaign).flatMap((systemRun) => missingTrials(systemRun, study, folder));
+  trials.sort((a, b) => a.number - b.number);
+  if (trials.length > 0) requireSwap(campaign, remoteMachines);
+  if (study.file) await writeFileWhole(join(capturesFolder, 'study.yml'), study.file);
+
+  const context: StudyContext = {
     ...options,
+    machine,
+    remoteMachines,
     campaign,
     study,
     folder,
-    slots: new ClusterSlots(options.runtime),
-    jobs: new Map<string, number>(),
+    slots: new ClusterSlots(runtime),
+    maxClusters: new Map(),
+    secondsLeft: createTimeEstimate(trials, campaign, capturesFolder),
   };
-  const systems = systemsOf(campaign);
-  const missing = systems
-    .flatMap((system) => missingTrials(system, context))
-    .sort((a, b) => a.trial - b.trial);
-  if (missing.length > 0) requireSwap(campaign, options.remoteMachines ?? []);
-  const wholeRuns = campaign.runs.filter(({ run_id }) => !existsSync(join(captures, run_id)));
-  const wholeRunsS = expectedDurationS(wholeRuns);
-  const estimates = new Map(
-    systems.map((system) => [system, new TimeLeft(system, study, missingTrials(system, context).length)]),
-  );
-  const secondsLeft = () => [...estimates.values()].reduce((sum, { seconds }) => sum + seconds, wholeRunsS);
-  if (study.file) await writeFileWhole(join(captures, 'study.yml'), study.file);
   try {
-    for (const planned of missing) {
-      const label = `${systemOf(planned.system).label}, trial ${planned.trial} of ${study.trials}`;
-      await makeWithRetries(planned, context, {
-        onStage: (stage) =>
-          options.progress.status(label, `${stage} (${formatDuration(secondsLeft())} left)`),
-        timeLeft: estimates.get(planned.system),
-      });
-    }
+    for (const trial of trials) await runTrialWithRetries(trial, context);
   } finally {
     await context.slots.end();
   }
 }
 
-/** A host that has restarted may have lost the swap that the study began with. Its nodes would then be killed, and not slowed. */
+function missingTrials(systemRun: PlannedRun, study: Study, campaignFolder: string): PlannedTrial[] {
+  const { captures, logs } = campaignPaths(campaignFolder);
+  const missing: Pick<PlannedTrial, 'number' | 'folder'>[] = [];
+  for (let number = 1; number <= study.trials; number++) {
+    const folder = join(captures, `turns-${systemRun.release}-t${number}`);
+    if (!existsSync(folder)) missing.push({ number, folder });
+  }
+  const logFolder = join(logs, systemRun.release);
+  const timeLeft = new TimeLeft(systemRun, study, missing.length);
+  return missing.map(({ number, folder }) => ({ systemRun, number, folder, logFolder, timeLeft }));
+}
+
+/**
+ * A host that has restarted may have lost the swap that the study began with. A memory limit would then kill
+ * its nodes instead of slowing them.
+ */
 function requireSwap(campaign: Campaign, machines: readonly MachineFacts[]): void {
   const faults = faultsOfStudy(campaign).flatMap((run) => run.faults);
-  const problem = faults.some(({ kind }) => kind === 'memory-limit') && whyNoSwap(machines);
+  if (!faults.some((fault) => fault.kind === 'memory-limit')) return;
+  const problem = whyNoSwap(machines);
   if (problem) throw new UserError(`the study has memory limits, but ${problem}\n${RESUME_ADVICE}`);
 }
 
-export const systemsOf = ({ runs }: Campaign): PlannedRun[] => [
-  ...new Map(runs.map((run) => [run.release, run])).values(),
-];
-
-function missingTrials(system: PlannedRun, { study, folder }: Context): PlannedTrial[] {
-  return Array.from({ length: study.trials }, (_, i) => ({
-    system,
-    trial: i + 1,
-    path: join(campaignPaths(folder).captures, `turns-${system.release}-t${i + 1}`),
-  })).filter(({ path }) => !existsSync(path));
+function createTimeEstimate(
+  trials: readonly PlannedTrial[],
+  campaign: Campaign,
+  capturesFolder: string,
+): StudyContext['secondsLeft'] {
+  const missingRuns = campaign.runs.filter((run) => !existsSync(join(capturesFolder, run.run_id)));
+  const scenarioSeconds = expectedDurationS(missingRuns);
+  const systemEstimates = [...new Set(trials.map((trial) => trial.timeLeft))];
+  return () => systemEstimates.reduce((sum, estimate) => sum + estimate.seconds, scenarioSeconds);
 }
 
-/** Leaves a quarter of room for growth, and some for the engine's own processes and for this program. */
-export function clustersThatFit(clusterMB: number, freeBytes: number): number {
-  return Math.max(1, Math.floor((freeBytes / 2 ** 20 - 300) / (1.25 * clusterMB + 40)));
-}
-
-function chooseJobs(system: PlannedRun, { study, runtime, machine, progress }: Context): number {
-  const canRunTwice = runtime.allowsJobs?.(system.release);
-  const jobs = canRunTwice
-    ? clustersThatFit(
-        study.usual?.[system.release]?.clusterMB ?? UNKNOWN_CLUSTER_MB,
-        machine.freeMemoryBytes(),
-      )
-    : 1;
-  const clusters = countClusters(
-    interleavedConfigurations(configurationsOf(systemOf(system), study, jobs), study),
-  );
-  const whyOnlyOne = system.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
-  if (jobs < clusters)
-    progress.note(
-      `Note: ${systemOf(system).label} can run only ${jobs} of its ${clusters} clusters at a time, because of ${canRunTwice ? 'the free memory' : whyOnlyOne}. The others follow, so their ratios have wider confidence intervals`,
-    );
-  return jobs;
-}
-
-async function makeWithRetries(planned: PlannedTrial, context: Context, reporting: Reporting): Promise<void> {
-  const { folder, runtime, machine, retries, progress, slots, signal } = context;
-  const logs = join(campaignPaths(folder).logs, planned.system.release);
-  for (let tryNumber = 1; ; tryNumber++) {
+async function runTrialWithRetries(trial: PlannedTrial, context: StudyContext): Promise<void> {
+  const { folder, machine, retries, progress, signal } = context;
+  for (let attempt = 1; ; attempt++) {
     await requireFreeSpace(folder, machine);
     try {
-      await makeAndStore(planned, context, logs, reporting);
-      reporting.timeLeft?.endTrial(true);
+      await measureAndStore(trial, context);
+      trial.timeLeft.endTrial(true);
       return;
     } catch (error) {
-      reporting.timeLeft?.endTrial(false);
+      trial.timeLeft.endTrial(false);
       signal.throwIfAborted();
-      const { message } = rethrowBugs(error);
-      if (tryNumber > retries)
-        throw new UserError(
-          `${systemOf(planned.system).label}: trial ${planned.trial} failed ${counted(tryNumber, 'time')}: ${message}\n${existsSync(logs) ? `Its logs are in ${logs}. ` : ''}All finished trials are kept. ${RESUME_ADVICE}`,
-          { cause: error },
-        );
-      progress.note(`trying trial ${planned.trial} again: ${message}`);
-      await slots.end();
-      await runtime.removeLeftovers().catch((cause) => {
-        throw new UserError(`${rethrowBugs(cause).message}\nAll finished trials are kept. ${RESUME_ADVICE}`, {
-          cause,
-        });
-      });
+      const cause = rethrowBugs(error);
+      if (attempt > retries) throw trialFailedError(trial, attempt, cause);
+      progress.note(`trying trial ${trial.number} again: ${cause.message}`);
+      await cleanUpBeforeRetry(context);
     }
   }
 }
 
-async function makeAndStore(
-  { system, trial, path }: PlannedTrial,
-  context: Context,
-  logFolder: string,
-  { onStage, timeLeft }: Reporting,
-): Promise<void> {
-  const { campaign, study, folder, slots, signal, progress, provenanceOf } = context;
-  const scratch = `${path}.tmp`;
-  const ofClusters = join(scratch, 'clusters');
-  const seed = campaign.seed + trial;
-  await mkdir(scratch);
+/** Stores all captures of the trial, or none. */
+async function measureAndStore(trial: PlannedTrial, context: StudyContext): Promise<void> {
+  const { campaign, remoteMachines, progress } = context;
+  const { systemRun } = trial;
+  const temporaryFolder = `${trial.folder}.tmp`;
+  const clustersFolder = join(temporaryFolder, 'clusters');
+  await mkdir(temporaryFolder);
   try {
-    const { release } = system;
-    let stepStartMs = 0;
-    const options: TrialOptions = {
-      study,
-      slots,
-      seed,
-      random: createRandom(seed),
-      signal,
-      onStage,
-      onDone(step) {
-        timeLeft?.record(step, (Date.now() - stepStartMs) / 1000);
-        stepStartMs = Date.now();
-      },
-      undisturbed: repeatingIfDisturbed((note) => progress.note(`trial ${trial}: ${note}`)),
-      logFolder,
-      release,
-      system: systemOf(system),
-      folder: ofClusters,
-    };
-    // all trials have the same limits, so that they are trials of one configuration
-    study.usual = { ...study.usual, [release]: study.usual?.[release] ?? (await findNormalUsage(options)) };
-    const jobs = context.jobs.get(release) ?? chooseJobs(system, context);
-    context.jobs.set(release, jobs);
-    stepStartMs = Date.now();
-    const outcomes = await makeTrial(jobs, options);
-    const rows = await writeCaptures(outcomes, scratch, (one) =>
-      studyColumns(one, { ...system, trial }, campaign, provenanceOf(system), context.remoteMachines ?? []),
+    const runs = await measureTrial(trial, clustersFolder, context);
+    const provenance = context.provenanceOf(systemRun);
+    const rows = await writeCaptures(runs, temporaryFolder, (run) =>
+      studyColumns(run, { ...systemRun, trial: trial.number }, campaign, provenance, remoteMachines),
     );
-    await rm(ofClusters, { recursive: true });
-    await writeCampaign(campaign, folder); // it now has the amounts of the limits
-    await rename(scratch, path);
-    for (const { run_id, failure, status_reason } of rows)
-      if (failure) progress.note(`  FAILED ${run_id}: ${status_reason}`);
+    await rm(clustersFolder, { recursive: true });
+    await writeCampaign(campaign, context.folder); // its study now has the normal usage
+    await rename(temporaryFolder, trial.folder);
+    for (const row of rows) {
+      if (row.failure) progress.note(`  FAILED ${row.run_id}: ${row.status_reason}`);
+    }
   } finally {
-    await rm(scratch, { recursive: true, force: true });
+    await rm(temporaryFolder, { recursive: true, force: true });
   }
+}
+
+async function measureTrial(
+  trial: PlannedTrial,
+  clustersFolder: string,
+  context: StudyContext,
+): Promise<MeasuredRun[]> {
+  const { study } = context;
+  const { release } = trial.systemRun;
+  const options = trialOptionsOf(trial, clustersFolder, context);
+
+  // Limits can be fractions of the normal usage. It is measured once, so all trials have the same limits.
+  const normalUsage = study.usual?.[release] ?? (await findNormalUsage(options));
+  study.usual = { ...study.usual, [release]: normalUsage };
+
+  const maxClusters = context.maxClusters.get(release) ?? chooseMaxClusters(trial.systemRun, context);
+  context.maxClusters.set(release, maxClusters);
+
+  let stepStartMs = Date.now();
+  return makeTrial(maxClusters, options, (step) => {
+    trial.timeLeft.record(step, (Date.now() - stepStartMs) / 1000);
+    stepStartMs = Date.now();
+  });
+}
+
+function trialOptionsOf(trial: PlannedTrial, clustersFolder: string, context: StudyContext): TrialOptions {
+  const { campaign, study, slots, signal, progress } = context;
+  const system = systemOf(trial.systemRun);
+  const seed = campaign.seed + trial.number;
+  const label = `${system.label}, trial ${trial.number} of ${study.trials}`;
+  return {
+    study,
+    system,
+    release: trial.systemRun.release,
+    slots,
+    seed,
+    random: createRandom(seed),
+    signal,
+    folder: clustersFolder,
+    logFolder: trial.logFolder,
+    onStage: (stage) => progress.status(label, `${stage} (${formatDuration(context.secondsLeft())} left)`),
+    repeatIfDisturbed: repeatingIfDisturbed((note) => progress.note(`trial ${trial.number}: ${note}`)),
+  };
+}
+
+/** Returns how many clusters can run at a time. Prints a note if the study has more. */
+function chooseMaxClusters(systemRun: PlannedRun, context: StudyContext): number {
+  const { study, runtime, machine, progress } = context;
+  const system = systemOf(systemRun);
+  const allowsParallel = runtime.allowsJobs?.(systemRun.release);
+  const clusterMB = study.usual?.[systemRun.release]?.clusterMB ?? UNKNOWN_CLUSTER_MB;
+  const maxClusters = allowsParallel ? clustersThatFit(clusterMB, machine.freeMemoryBytes()) : 1;
+
+  const configurations = configurationsOf(system, study, maxClusters);
+  const neededClusters = countClusters(interleavedConfigurations(configurations, study));
+  if (maxClusters < neededClusters) {
+    const whyNotParallel = systemRun.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
+    const reason = allowsParallel ? 'the free memory' : whyNotParallel;
+    progress.note(
+      `Note: ${system.label} can run only ${maxClusters} of its ${neededClusters} clusters at a time, ` +
+        `because of ${reason}. The others follow, so their ratios have wider confidence intervals`,
+    );
+  }
+  return maxClusters;
+}
+
+async function cleanUpBeforeRetry({ slots, runtime }: StudyContext): Promise<void> {
+  await slots.end();
+  try {
+    await runtime.removeLeftovers();
+  } catch (cause) {
+    const { message } = rethrowBugs(cause);
+    throw new UserError(`${message}\nAll finished trials are kept. ${RESUME_ADVICE}`, { cause });
+  }
+}
+
+function trialFailedError(trial: PlannedTrial, attempts: number, cause: Error): UserError {
+  const { label } = systemOf(trial.systemRun);
+  const problem = `${label}: trial ${trial.number} failed ${counted(attempts, 'time')}: ${cause.message}`;
+  const logHint = existsSync(trial.logFolder) ? `Its logs are in ${trial.logFolder}. ` : '';
+  return new UserError(`${problem}\n${logHint}All finished trials are kept. ${RESUME_ADVICE}`, { cause });
 }

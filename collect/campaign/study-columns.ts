@@ -11,20 +11,20 @@ import type { Campaign } from './campaign.js';
 import { machineColumns } from './machines.js';
 import { plannedColumns } from './planned-columns.js';
 
-/** Describes a trial of a setting as a run, whose fault lasts throughout. A trial of the study is a block. */
+/** Describes a trial of a configuration as a run, whose fault lasts throughout. A trial of the study is a block. */
 export function studyColumns(
-  { setting, severity }: MeasuredRun,
+  { configuration, severity }: MeasuredRun,
   system: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
   campaign: Campaign,
   provenance: RuntimeProvenance,
   remoteMachines: readonly MachineFacts[],
 ): KnownColumns {
   const design = designOf(campaign.study ?? {});
-  const planned = plannedRunOf(setting, severity, system, design);
+  const planned = plannedRunOf(configuration, severity, system, design);
   return {
     ...provenance,
     ...plannedColumns(planned, campaign),
-    ...(setting.scenario === CONTROL_FAULT && { fault: CONTROL_FAULT }),
+    ...(configuration.scenario === CONTROL_FAULT && { fault: CONTROL_FAULT }),
     ...machineColumns(planned, remoteMachines),
     position: null,
     return_at_s: null,
@@ -40,8 +40,8 @@ export function studyColumns(
 export function faultsOfStudy({ study, runs }: Pick<Campaign, 'study' | 'runs'>): PlannedRun[] {
   if (!study) return [];
   return runs.flatMap((run) =>
-    configurationsOf(systemOf(run), study).map((setting) =>
-      plannedRunOf(setting, null, run, designOf(study)),
+    configurationsOf(systemOf(run), study).map((configuration) =>
+      plannedRunOf(configuration, null, run, designOf(study)),
     ),
   );
 }

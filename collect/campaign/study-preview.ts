@@ -16,10 +16,9 @@ import {
 } from '../study/configurations.js';
 import { formatFaultLevel } from '../study/fault-table.js';
 import { interleavedConfigurations } from '../study/trial.js';
-import type { Campaign } from './campaign.js';
+import { type Campaign, systemsOf } from './campaign.js';
 import { expectedDurationS, formatDuration } from './progress.js';
-import { clustersThatFit, systemsOf } from './run-study.js';
-import { estimateClusterMB, TimeLeft } from './study-size.js';
+import { clustersThatFit, estimateClusterMB, TimeLeft } from './study-size.js';
 
 const MIB = 2 ** 20;
 
@@ -53,14 +52,14 @@ export function describeCampaign(campaign: Campaign, freeBytes: number): string 
 function describeSystem(run: PlannedRun, study: Study, freeBytes: number): string {
   const system = systemOf(run);
   const { client, crash } = designOf(study);
-  const settings = configurationsOf(system, study);
+  const configurations = configurationsOf(system, study);
   const loadOf = ({ turns }: StudyConfiguration) =>
     [turns.read > 0 && 'reads', turns.write > 0 && 'writes'].filter(Boolean).join(', ');
-  const rows = settings.map((setting) => ({
-    fault: setting.fault ? formatFaultLevel(setting.fault) : setting.name,
-    role: setting.fault?.role,
-    workers: setting.workers,
-    load: client.mix ? 'mixed' : loadOf(setting),
+  const rows = configurations.map((configuration) => ({
+    fault: configuration.fault ? formatFaultLevel(configuration.fault) : configuration.name,
+    role: configuration.fault?.role,
+    workers: configuration.workers,
+    load: client.mix ? 'mixed' : loadOf(configuration),
   }));
   const crashLoad = `${crash.client.rate} requests/s, ${counted(crash.trials, 'run')}`;
   rows.push({
@@ -70,7 +69,7 @@ function describeSystem(run: PlannedRun, study: Study, freeBytes: number): strin
     load: crashLoad,
   });
   const clusterMB = estimateClusterMB(run, study);
-  const wanted = Math.max(1, countClusters(interleavedConfigurations(settings, study)));
+  const wanted = Math.max(1, countClusters(interleavedConfigurations(configurations, study)));
   const clusters = Math.min(wanted, clustersThatFit(clusterMB, freeBytes));
   return [
     `${system.label}${system.debian ? ` (${system.debian})` : ''}, ${counted(system.nodes.length, 'node')}:\n`,

@@ -16,11 +16,11 @@ const workersOnBaselinesCluster = (jobs?: number) =>
       ?.map(({ workers }) => workers),
   );
 
-test('the curve does not make the cluster of the baseline busier than those that it is compared with', () => {
+test('the curve does not run on the baseline’s cluster', () => {
   assert.deepEqual([...workersOnBaselinesCluster()], [9]);
 });
 
-test('where not all clusters fit, the curve stays with the baseline, so that they meet the same machine', () => {
+test('the curve shares the baseline’s cluster if not all clusters fit', () => {
   assert.equal(workersOnBaselinesCluster(clustersOf().size - 1).size, 16);
 });
 
@@ -29,7 +29,7 @@ const namesOfWrites = (study: object) =>
     .filter(({ turns }) => turns.write > 0)
     .map(({ name, workers }) => (name === 'no-fault' ? workers : name));
 
-test('a study has two points of dqlite’s write curve, a control, and each chosen fault on both roles', () => {
+test('writes are measured for the curve, the control and each fault on both roles', () => {
   const study = { unbroken: ['write'], faults: [{ kind: 'network-delay', amount: 5 }] };
   assert.deepEqual(namesOfWrites(study), [
     1,
@@ -38,6 +38,10 @@ test('a study has two points of dqlite’s write curve, a control, and each chos
     'network-delay-leader-5',
     'network-delay-follower-5',
   ]);
+});
+
+test('a study of reads measures no writes', () => {
+  const study = { unbroken: ['write'], faults: [{ kind: 'network-delay', amount: 5 }] };
   assert.deepEqual(namesOfWrites({ ...study, kind: 'read' }), []);
 });
 

@@ -1,3 +1,5 @@
+// Lists what a study measures. A configuration is a number of workers, with one fault or none.
+
 import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
 import type { System } from '../model/system.js';
@@ -12,160 +14,231 @@ import {
   type StudyFault,
 } from './fault-table.js';
 
-/** The part of a campaign that measures throughput and latency under steady faults. docs/method.md describes it. */
+/**
+ * The part of a campaign that measures throughput and latency under steady faults, as docs/method.md
+ * describes. It is stored in campaign.json, so its fields and those of its parts cannot be renamed.
+ */
 export interface Study {
   trials: number;
-  /** For interleaved slices, the time of all configurations in a trial. For unbroken runs, the length of each. */
+  /** If interleaved, the time for all configurations of a trial. For unbroken runs, the length of each. */
   seconds: Record<OperationType, number>;
-  /** The operation types that get a run on a new cluster for each configuration. Missing in a study that 0.5.0 began. */
+  /**
+   * The operation types that are not interleaved: each configuration gets one run on a new cluster. Missing
+   * in a study that 0.5.0 began.
+   */
   unbroken?: readonly OperationType[];
-  /** Missing, as `faults` may be, in a study from before study files. */
+  /** Missing in a study from before study files. Read it with `designOf`. */
   design?: Design;
-  /** Only in such a study: the CPUs to which the cluster is confined while hogs run. */
+  /** Only in a study from before study files: the CPUs to which the cluster is confined while hogs run. */
   hogCpus?: string | undefined;
-  /** The text of its resolved study file. */
+  /** The text of the resolved study file. */
   file?: string;
+  /** May be missing in a study from before study files. */
   faults?: readonly FaultLevel[];
-  /** Default: reads and writes. A mixed workload counts as `write`. */
+  /** The only operation type to measure. Default: both. A mixed workload counts as `write`. */
   kind?: OperationType;
-  /** The faults that the machine cannot inject. */
+  /** The fault types that the machine cannot inject. */
   without: readonly FaultKind[];
-  /** What the nodes of each release used without a fault, before the first trial. */
+  /** The normal usage of each release, measured before its first trial. */
   usual?: Record<string, NormalUsage>;
   /** The releases whose faults each need a cluster, because one has killed a node or replaced the leader. */
   isolated?: readonly string[];
-  /** For checks of the method: in place of those of `settingsOf`. */
+  /** Replaces the configurations that the design would give. Only checks of the method use it. */
   settings?: readonly StudyConfiguration[];
 }
 
 export type OperationType = 'read' | 'write';
 
-/** With all keys stored: CPU time under writes, and memory once the caches are full. `clusterMB` includes the load generator. */
+/**
+ * What the nodes use without a fault, with all keys stored: CPU time under writes, and memory once the caches
+ * are full. `clusterMB` includes the load generator.
+ */
 export type NormalUsage = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
 
 export interface StudyConfiguration {
-  /** The first part of the names of its runs. */
+  /** The prefix of its run IDs. */
   readonly name: string;
   readonly scenario: string;
   readonly workers: number;
   readonly fault?: StudyFault;
-  /** The settings with the same name here share a cluster. */
+  /** Configurations with the same cluster name share a cluster. */
   readonly cluster: string;
-  /** How many slices it gets in a round. In unbroken runs, any number above 0 means one run. */
+  /** Its slices per round. See `slicesPerRound`. */
   readonly turns: Record<OperationType, number>;
 }
 
-/** The cluster of the baseline, and of the faults that can be switched. */
+type StudyScope = Omit<Study, 'trials' | 'seconds'>;
+
+/** The cluster of the baseline, and of the faults that can be switched on for one slice. */
 export const HEALTHY = 'healthy';
-/** The other numbers of workers would make that cluster far busier than those with a lasting fault, which it is compared with. */
+/**
+ * The cluster of the other points of the latency-throughput curve. They would make the baseline's cluster far
+ * busier than the clusters with a lasting fault, which it is compared with.
+ */
 const CURVE = 'curve';
 
-/** The shares are made of these settings, so they get more time than the other points of the curve. */
-const TURNS = {
+/** Ratios are computed from these configurations, so they get more time than a point of the curve. */
+const SLICES_PER_ROUND = {
   baseline: { read: 5, write: 2 },
   switched: { read: 3, write: 1 },
   lasting: { read: 6, write: 1 },
+  switchedReadsOnly: { read: 2, write: 0 },
+  lastingReadsOnly: { read: 4, write: 0 },
 };
 
-export function designOf({ design, faults }: Pick<Study, 'design' | 'faults'>): Design {
-  if (design) return design;
-  return faults
-    ? { ...UNSTORED_DESIGN, dqlite: { ...UNSTORED_DESIGN.dqlite, readFaults: [] } }
-    : UNSTORED_DESIGN;
-}
-
-export const countClusters = (all: readonly StudyConfiguration[]): number =>
-  new Set(all.map(({ cluster }) => cluster)).size;
+/** The kernel refuses a lower CPU limit. */
+const MIN_CPUS = 0.01;
 
 /**
- * Returns what a system is measured with. The crash of a leader is not among it: that is an outage, and needs a whole run.
- * @param jobs how many clusters can run at a time. The curve only gets its own if all fit
+ * Returns the configurations in which a system is measured. A leader crash is not among them: it causes an
+ * outage, so a scenario measures it.
+ * @param maxClusters how many clusters can run at a time. The curve only gets its own if all fit
  */
 export function configurationsOf(
   system: System,
-  study: Omit<Study, 'trials' | 'seconds'>,
-  jobs = Infinity,
+  study: StudyScope,
+  maxClusters = Infinity,
 ): readonly StudyConfiguration[] {
   if (study.settings) return study.settings;
-  const all = usualSettings(system, study);
-  if (countClusters(all) <= jobs) return all;
-  return all.map((one) => (one.cluster === CURVE ? { ...one, cluster: HEALTHY } : one));
+  const wanted = [...faultFreeConfigurations(system, study), ...faultConfigurations(system, study)];
+  const configurations = wanted
+    .map((configuration) => restrictOperationTypes(configuration, system, study))
+    .filter((configuration) => isMeasurable(configuration, study));
+  if (countClusters(configurations) <= maxClusters) return configurations;
+  return configurations.map(moveCurveToBaselineCluster);
 }
 
-function usualSettings(system: System, study: Omit<Study, 'trials' | 'seconds'>): StudyConfiguration[] {
-  const { workers, curve, writeCurve, dqlite } = designOf(study);
-  const { writers, faults } = study.unbroken
-    ? {
-        writers: system.can('dqlite-settings') ? dqlite.writeCurve : writeCurve,
-        faults: onRoles(study.faults ?? UNSTORED_FAULTS, system),
-      }
-    : earlierDesign(system);
-  const loads = [...new Set([...curve, ...writers, workers])].sort((a, b) => a - b);
-  const curvePoint = (load: number): StudyConfiguration => ({
-    ...withoutFault(load),
-    cluster: CURVE,
-    turns: { read: Number(curve.includes(load)), write: Number(writers.includes(load)) },
+/** The baseline, the other points of the curve, and the control. */
+function faultFreeConfigurations(system: System, study: StudyScope): StudyConfiguration[] {
+  const { workers: baselineWorkers, curve: readCurve } = designOf(study);
+  const writeCurve = writeCurveOf(system, study);
+  const workerCounts = Array.from(new Set([...readCurve, ...writeCurve, baselineWorkers]));
+  workerCounts.sort((a, b) => a - b);
+
+  const configurations = workerCounts.map((workers): StudyConfiguration => {
+    if (workers === baselineWorkers) return withoutFault(workers);
+    const read = readCurve.includes(workers) ? 1 : 0;
+    const write = writeCurve.includes(workers) ? 1 : 0;
+    return { ...withoutFault(workers), cluster: CURVE, turns: { read, write } };
   });
-  const ofFaults = faults.map((fault) => withFault(fault, workers));
-  const ofReadFaults = (system.can('benchmark-2022') ? dqlite.readFaults : [])
-    .map((level) => ({
-      ...withFault({ ...level, role: 'leader' }, workers),
-      turns: { read: STUDY_FAULTS[level.kind].isSwitched ? 2 : 4, write: 0 },
-    }))
-    .filter(({ name }) => !ofFaults.some((setting) => setting.name === name));
-  const all: StudyConfiguration[] = [
-    ...loads.map((load) => (load === workers ? withoutFault(load) : curvePoint(load))),
-    ...(study.unbroken ? [control(workers)] : []),
-    ...ofFaults,
-    ...ofReadFaults,
-  ];
-  return all.flatMap((setting) => {
-    const read = system.can('reads') && study.kind !== 'write' ? setting.turns.read : 0;
-    const write = study.kind !== 'read' ? setting.turns.write : 0;
-    const isPossible = !setting.fault || !study.without.includes(setting.fault.kind);
-    return isPossible && read + write > 0 ? { ...setting, turns: { read, write } } : [];
-  });
+  if (study.unbroken) configurations.push(control(baselineWorkers));
+  return configurations;
 }
 
-/** A healthy cluster that is treated like one with a lasting fault. It shows the noise, and is no baseline. */
+function writeCurveOf(system: System, study: StudyScope): readonly number[] {
+  if (!study.unbroken) return earlierDesign(system).writers;
+  const design = designOf(study);
+  return system.can('dqlite-settings') ? design.dqlite.writeCurve : design.writeCurve;
+}
+
+function faultConfigurations(system: System, study: StudyScope): StudyConfiguration[] {
+  const { workers, dqlite } = designOf(study);
+  const levels = study.faults ?? UNSTORED_FAULTS;
+  const faults = study.unbroken ? onRoles(levels, system) : earlierDesign(system).faults;
+  const configurations = faults.map((fault) => withFault(fault, workers));
+  if (!system.can('benchmark-2022')) return configurations;
+
+  const names = new Set(configurations.map(({ name }) => name));
+  for (const level of dqlite.readFaults) {
+    const configuration = withReadFault(level, workers);
+    if (!names.has(configuration.name)) configurations.push(configuration);
+  }
+  return configurations;
+}
+
+/** Keeps only the operation types that the system supports and the study asks for. */
+function restrictOperationTypes(
+  configuration: StudyConfiguration,
+  system: System,
+  study: StudyScope,
+): StudyConfiguration {
+  const read = system.can('reads') && study.kind !== 'write' ? slicesPerRound(configuration, 'read') : 0;
+  const write = study.kind !== 'read' ? slicesPerRound(configuration, 'write') : 0;
+  return { ...configuration, turns: { read, write } };
+}
+
+function isMeasurable(configuration: StudyConfiguration, study: StudyScope): boolean {
+  if (configuration.fault && study.without.includes(configuration.fault.kind)) return false;
+  return slicesPerRound(configuration, 'read') + slicesPerRound(configuration, 'write') > 0;
+}
+
+function moveCurveToBaselineCluster(configuration: StudyConfiguration): StudyConfiguration {
+  return configuration.cluster === CURVE ? { ...configuration, cluster: HEALTHY } : configuration;
+}
+
+export function withoutFault(workers: number): StudyConfiguration {
+  return {
+    name: 'no-fault',
+    scenario: 'no-fault',
+    workers,
+    cluster: HEALTHY,
+    turns: SLICES_PER_ROUND.baseline,
+  };
+}
+
+/** A healthy cluster that is treated like one with a lasting fault. It only shows the noise. */
 export function control(workers: number): StudyConfiguration {
   return {
     name: CONTROL_FAULT,
     scenario: CONTROL_FAULT,
     workers,
     cluster: CONTROL_FAULT,
-    turns: TURNS.lasting,
+    turns: SLICES_PER_ROUND.lasting,
   };
 }
 
-export function withoutFault(workers: number): StudyConfiguration {
-  return { name: 'no-fault', scenario: 'no-fault', workers, cluster: HEALTHY, turns: TURNS.baseline };
-}
-
 export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers): StudyConfiguration {
-  const { kind, role, amount, share } = fault;
-  const { stem = kind, isSwitched } = STUDY_FAULTS[kind];
-  const scenario = `${stem}-${role}`;
-  const level = share
-    ? `${Number((100 * share).toPrecision(6))}pct`
-    : amount && `${amount}${hasHogs(fault) ? 'hogs' : ''}`;
-  const name = level ? `${scenario}-${level}` : scenario;
+  const { stem = fault.kind, isSwitched } = STUDY_FAULTS[fault.kind];
+  const scenario = `${stem}-${fault.role}`;
+  const name = scenario + levelSuffix(fault);
   return {
     name,
     scenario,
     workers,
     fault,
     cluster: isSwitched ? HEALTHY : name,
-    turns: isSwitched ? TURNS.switched : TURNS.lasting,
+    turns: isSwitched ? SLICES_PER_ROUND.switched : SLICES_PER_ROUND.lasting,
   };
 }
 
-/** Returns the amount of a fault in its own unit. That of a share has two digits. */
-export function severityOf({ kind, role, amount, share }: StudyFault, usual: NormalUsage): number | null {
-  const { shareOf } = STUDY_FAULTS[kind];
-  if (!share || !shareOf) return amount ?? null;
-  return Math.max(MIN_CPUS, Number((share * (usual[role]?.[shareOf] ?? 0)).toPrecision(2)));
+/** A fault on the leader, under which only reads are measured. */
+function withReadFault(level: FaultLevel, workers: number): StudyConfiguration {
+  const { isSwitched } = STUDY_FAULTS[level.kind];
+  return {
+    ...withFault({ ...level, role: 'leader' }, workers),
+    turns: isSwitched ? SLICES_PER_ROUND.switchedReadsOnly : SLICES_PER_ROUND.lastingReadsOnly,
+  };
 }
 
-/** The kernel refuses less. */
-const MIN_CPUS = 0.01;
+function levelSuffix(level: FaultLevel): string {
+  const { share: fraction, amount } = level;
+  if (fraction) return `-${Number((100 * fraction).toPrecision(6))}pct`;
+  if (!amount) return '';
+  return hasHogs(level) ? `-${amount}hogs` : `-${amount}`;
+}
+
+/** For an operation type with unbroken runs, any number above 0 means one run. */
+export function slicesPerRound(configuration: StudyConfiguration, operationType: OperationType): number {
+  return configuration.turns[operationType];
+}
+
+export function countClusters(configurations: readonly StudyConfiguration[]): number {
+  return new Set(configurations.map(({ cluster }) => cluster)).size;
+}
+
+/** A study from before study files has the fixed design of the release that began it. */
+export function designOf({ design, faults }: Pick<Study, 'design' | 'faults'>): Design {
+  if (design) return design;
+  if (!faults) return UNSTORED_DESIGN;
+  const dqlite = { ...UNSTORED_DESIGN.dqlite, readFaults: [] };
+  return { ...UNSTORED_DESIGN, dqlite };
+}
+
+/** Returns a fault's severity in its own unit. A fraction of normal usage gives two significant digits. */
+export function severityOf(fault: StudyFault, normalUsage: NormalUsage): number | null {
+  const fraction = fault.share;
+  const resource = STUDY_FAULTS[fault.kind].shareOf;
+  if (!fraction || !resource) return fault.amount ?? null;
+  const normalAmount = normalUsage[fault.role]?.[resource] ?? 0;
+  return Math.max(MIN_CPUS, Number((fraction * normalAmount).toPrecision(2)));
+}

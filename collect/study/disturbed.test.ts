@@ -10,13 +10,13 @@ test.for([
   ['a trial repeats at most two disturbed runs', 'cpu-limit', 0.3, 5],
   ['the CPU time of a fault injector causes no repeat', 'network-delay', 0.3, 3],
 ] as const)('%s', async ([, kind, otherCpuFraction, expected], context) => {
-  const undisturbed = repeatingIfDisturbed(() => {});
-  const setting = withFault({ kind, role: 'leader' });
+  const repeatIfDisturbed = repeatingIfDisturbed(() => {});
+  const configuration = withFault({ kind, role: 'leader' });
   let measurements = 0;
   for (let run = 1; run <= 3; run++)
-    await undisturbed(async () => {
+    await repeatIfDisturbed(async () => {
       measurements++;
-      return [{ setting, otherCpuFraction, folder: temporaryFolder(context) } as MeasuredRun];
+      return [{ configuration, otherCpuFraction, folder: temporaryFolder(context) } as MeasuredRun];
     });
   assert.equal(measurements, expected);
 });

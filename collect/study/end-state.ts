@@ -14,21 +14,23 @@ export interface EndState {
 interface MeasuredCluster {
   readonly cluster: Cluster;
   readonly roles: Roles;
-  readonly settings: readonly StudyConfiguration[];
+  readonly configurations: readonly StudyConfiguration[];
 }
 
 export async function endStateOf(
-  { cluster, roles, settings }: MeasuredCluster,
+  { cluster, roles, configurations }: MeasuredCluster,
   liftFaults: () => Promise<unknown>,
 ): Promise<EndState> {
-  const crashed = settings.flatMap(({ fault }) => (fault?.kind === 'crash' && roles[fault.role]?.name) || []);
+  const crashed = configurations.flatMap(
+    ({ fault }) => (fault?.kind === 'crash' && roles[fault.role]?.name) || [],
+  );
   for (const node of cluster.nodes.filter(({ name }) => !crashed.includes(name))) {
     const { running, killedForMemory, exitCode } = await cluster.state(node);
     if (killedForMemory) return failed('killed_for_memory', `${node.name} ran out of memory, and was killed`);
     if (!running) return failed('wrong_target', `${node.name} ended by itself, with exit code ${exitCode}`);
   }
   if (!roles.leader) return {};
-  const hasFault = settings.some(({ fault }) => fault);
+  const hasFault = configurations.some(({ fault }) => fault);
   let leader = await findLeader(cluster);
   if (!leader && hasFault) {
     // a leader may be too slow to say that it leads. It was asked first, because a lift can cause an election

@@ -4,7 +4,7 @@ import { MECHANICS } from '../faults/index.js';
 import { type Node, nodeNamed } from '../model/node.js';
 import { prepareFault } from './faults.js';
 
-test('a CPU limit holds on its target during a slice, and is lifted after it, even after an error', async () => {
+test('a CPU limit is active only during a slice, even one that fails', async () => {
   const limits: Record<string, number | null> = {};
   const cluster = {
     usage: async () => [],

@@ -1,27 +1,16 @@
+// Holds a fault steady while a study measures it. `collect/faults/` has the injectors.
+
 import { groupBy } from '../../src/common/group.js';
 import { EVIDENCE_METRICS } from '../../src/vocabulary/evidence.js';
 import { membership } from '../databases/membership.js';
 import { MECHANICS } from '../faults/index.js';
-import type { FaultContext, Measurement } from '../faults/parts/fault.js';
+import type { FaultContext, Injection, Measurement } from '../faults/parts/fault.js';
 import { LimitRemoved } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
-import { STUDY_FAULTS, type StudyFault } from './fault-table.js';
+import { STUDY_FAULTS, type StudyFault, type StudyFaultKind } from './fault-table.js';
 
-/** A fault as a study uses it. A lasting one holds from `begin` to `end`, and a switched one only within `during`. */
-export interface HeldFault {
-  begin(): Promise<void>;
-  during<T>(work: () => Promise<T>): Promise<T>;
-  /** The evidence of all the time in which it held. */
-  measure(): Promise<readonly Measurement[]>;
-  /** The CPU time that the fault itself has used. */
-  cpuNs(): Promise<number>;
-  /** How it was injected, such as `by netem`. */
-  describe(): string | undefined;
-  /** Set once a lift has found that another program had removed the limit. */
-  whyRemoved(): string | undefined;
-  /** A second call does nothing. */
-  end(): Promise<void>;
-}
+/** Only faults that restart nodes ask for signs of recovery, and a study has none of those. */
+const NO_SIGNS = { name: '', areServersBack: async () => true, whyNotBack: async () => undefined };
 
 export interface FaultTarget
   extends Pick<FaultContext, 'cluster' | 'severity' | 'release' | 'cpuPeriodMs' | 'hogCores'> {
@@ -29,75 +18,115 @@ export interface FaultTarget
   readonly leader?: Node | undefined;
 }
 
-export async function prepareFault(
-  { kind }: StudyFault,
-  { target, leader, ...context }: FaultTarget,
-): Promise<HeldFault> {
-  const injection = await MECHANICS[kind].prepare({ ...context, membership, signs: NO_SIGNS });
+export async function prepareFault({ kind }: StudyFault, faultTarget: FaultTarget): Promise<HeldFault> {
+  const { cluster, severity, release, cpuPeriodMs, hogCores } = faultTarget;
+  const context = { cluster, severity, release, cpuPeriodMs, hogCores, membership, signs: NO_SIGNS };
+  const injection = await MECHANICS[kind].prepare(context);
   await injection.onWorkloadStart?.();
-  const { isSwitched } = STUDY_FAULTS[kind];
-  const readings: Measurement[] = [];
-  let isHeld = false;
-  let hasEnded = false;
-  let removal: LimitRemoved | undefined;
-  const lift = async () => {
+  return new HeldFault(kind, injection, faultTarget);
+}
+
+/** A lasting fault is active from `begin` to `end`. A switched fault is active only within `during`. */
+export class HeldFault {
+  private readonly sliceEvidence: Measurement[] = [];
+  private hasLastingInjection = false;
+  private hasEnded = false;
+  private removalReason: string | undefined;
+
+  constructor(
+    private readonly kind: StudyFaultKind,
+    private readonly injection: Injection,
+    private readonly faultTarget: FaultTarget,
+  ) {}
+
+  async begin(): Promise<void> {
+    if (STUDY_FAULTS[this.kind].isSwitched) return;
+    await this.inject();
+    this.hasLastingInjection = true;
+  }
+
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    if (!STUDY_FAULTS[this.kind].isSwitched) return work();
+    const { target } = this.faultTarget;
+    await this.inject();
     try {
-      await injection.lift(target);
+      await this.injection.measure(target); // the evidence of a CPU limit counts from its first reading
+      const result = await work();
+      const evidence = await this.injection.measure(target);
+      // only slices in which the hogs got much CPU time have `cpu_left`, so its mean would be biased
+      this.sliceEvidence.push(...evidence.filter(({ metric }) => metric !== 'cpu_left'));
+      return result;
+    } finally {
+      await this.lift();
+    }
+  }
+
+  /** A second call does nothing. */
+  async end(): Promise<void> {
+    if (this.hasEnded) return;
+    this.hasEnded = true;
+    try {
+      if (await this.needsFinalLift()) await this.lift();
+    } finally {
+      await this.injection.cleanUp?.();
+    }
+  }
+
+  /** Returns the evidence for the whole time in which the fault was active. */
+  async measure(): Promise<readonly Measurement[]> {
+    if (this.hasLastingInjection) return this.injection.measure(this.faultTarget.target);
+    return combineSliceEvidence(this.sliceEvidence);
+  }
+
+  /** The CPU time that the injector itself has used. */
+  async cpuNs(): Promise<number> {
+    return (await this.injection.cpuNs?.()) ?? 0;
+  }
+
+  /** How the fault was injected, such as `by netem`. */
+  describe(): string | undefined {
+    return this.injection.describeInjection?.();
+  }
+
+  /** Defined once a lift has found that another program had removed the limit. */
+  whyRemoved(): string | undefined {
+    return this.removalReason;
+  }
+
+  private async inject(): Promise<void> {
+    const { target, leader = null } = this.faultTarget;
+    await this.injection.inject(target, leader);
+  }
+
+  private async lift(): Promise<void> {
+    try {
+      await this.injection.lift(this.faultTarget.target);
     } catch (error) {
       if (!(error instanceof LimitRemoved)) throw error;
-      removal = error;
+      this.removalReason = error.message;
     }
-  };
-  return {
-    async begin() {
-      if (isSwitched) return;
-      await injection.inject(target, leader ?? null);
-      isHeld = true;
-    },
-    async during(work) {
-      if (!isSwitched) return work();
-      await injection.inject(target, leader ?? null);
-      try {
-        await injection.measure(target); // a CPU limit counts from its first reading
-        const result = await work();
-        // only the slices in which hogs got much time have `cpu_left`, so its mean would be biased
-        readings.push(...(await injection.measure(target)).filter(({ metric }) => metric !== 'cpu_left'));
-        return result;
-      } finally {
-        await lift();
-      }
-    },
-    measure: async () => (isHeld ? injection.measure(target) : combined(readings)),
-    cpuNs: async () => (await injection.cpuNs?.()) ?? 0,
-    describe: () => injection.describeInjection?.(),
-    whyRemoved: () => removal?.message,
-    async end() {
-      if (hasEnded) return;
-      hasEnded = true;
-      try {
-        // the next cluster may inherit a node's network, even from a node that has died
-        const mustLift =
-          isHeld &&
-          (MECHANICS[kind].needs.includes('network') || (await context.cluster.state(target)).running);
-        if (mustLift) await lift();
-      } finally {
-        await injection.cleanUp?.();
-      }
-    },
-  };
+  }
+
+  private async needsFinalLift(): Promise<boolean> {
+    if (!this.hasLastingInjection) return false;
+    // the next cluster may inherit a node's network, even from a node that has died
+    if (MECHANICS[this.kind].needs.includes('network')) return true;
+    const { cluster, target } = this.faultTarget;
+    const { running } = await cluster.state(target);
+    return running;
+  }
 }
 
-/** Times add up over the slices, and rates are averaged. */
-function combined(readings: readonly Measurement[]): Measurement[] {
-  return [...groupBy(readings, ({ metric, node }) => `${metric} ${node}`).values()].flatMap((same) => {
-    const total = same.reduce((sum, { during }) => sum + during, 0);
-    return same.slice(0, 1).map((first) => ({
-      ...first,
-      before: null,
-      during: EVIDENCE_METRICS[first.metric].unit === 's' ? total : total / same.length,
-    }));
-  });
+/** Returns one measurement for each metric and node. Times are summed, and rates are averaged. */
+function combineSliceEvidence(evidence: readonly Measurement[]): Measurement[] {
+  const groups = groupBy(evidence, ({ metric, node }) => `${metric} ${node}`);
+  const combined: Measurement[] = [];
+  for (const group of groups.values()) {
+    const [first] = group;
+    if (!first) continue;
+    const total = group.reduce((sum, { during }) => sum + during, 0);
+    const isTime = EVIDENCE_METRICS[first.metric].unit === 's';
+    combined.push({ ...first, before: null, during: isTime ? total : total / group.length });
+  }
+  return combined;
 }
-
-/** Only faults that restart nodes ask for signs. */
-const NO_SIGNS = { name: '', areServersBack: async () => true, whyNotBack: async () => undefined };

@@ -1,121 +1,180 @@
+// Alternates between configurations in short slices, so that changes in the machine's speed affect all alike.
+
 import { shuffled } from '../../src/common/random.js';
 import type { SliceOrder, SliceReport } from '../model/load.js';
-import type { OperationType, StudyConfiguration } from './configurations.js';
+import {
+  countClusters,
+  type OperationType,
+  type StudyConfiguration,
+  slicesPerRound,
+} from './configurations.js';
 
-/** Shorter slices would share more of the machine's changing speed, but would be mostly their start. */
+/** Shorter slices would cancel more of the machine's changing speed, but would consist mostly of warm-up. */
 const MIN_SLICE_MS = { read: 80, write: 200 };
-/** Four periods of the kernel's CPU limit. A node begins a slice with a whole quota. */
+/** Four periods of the kernel's CPU limit, because a node begins a slice with a full quota. */
 const MIN_CPU_LIMIT_MS = 400;
 const MAX_SLICE_MS = 5000;
 /** A slice lasts as long as this many requests of a worker. */
 const REQUESTS_PER_SLICE = 10;
-/** The share of a slice at its start that does not count: workers begin in step, and caches are cold. */
-const WARM_UP_SHARE = 0.2;
+/** The start of a slice does not count, because all workers begin at once, and caches are cold. */
+const WARM_UP_FRACTION = 0.2;
 const MIN_ROUNDS = 3;
-/** A setting that serves nothing in this many slices in a row gets no more, because each would wait for the deadline. */
+/**
+ * After this many slices in a row without a successful request, a configuration gets no more, because each
+ * would wait for the timeout.
+ */
 const MAX_IDLE_SLICES = 3;
 
 export interface SliceRunner<R extends SliceReport = SliceReport> {
-  readonly setting: StudyConfiguration;
+  readonly configuration: StudyConfiguration;
   readonly minSliceMs?: number | undefined;
-  run(kind: OperationType, ms: number): Promise<R>;
+  runSlice(operationType: OperationType, ms: number): Promise<R>;
 }
 
 export interface Slice<R extends SliceReport = SliceReport> {
   readonly kind: SliceOrder['kind'];
-  /** From 1. */
+  /** Counts from 1. */
   readonly round: number;
   readonly ms: number;
-  /** The requests at its start do not count for so long. */
+  /** Requests in this first part of the slice do not count. */
   readonly warmUpMs: number;
   readonly report: R;
 }
 
-interface TurnOptions {
-  readonly kind: OperationType;
+interface InterleaveOptions {
+  readonly operationType: OperationType;
   readonly seconds: number;
-  /** The load of the faults and their baseline. */
+  /** The number of workers under the faults and in their baseline. */
   readonly workers: number;
   readonly random: () => number;
   readonly nowMs?: () => number;
 }
 
+/** A runner with its slice length, and its slices so far. */
+interface Participant<R extends SliceReport = SliceReport> {
+  readonly runner: SliceRunner<R>;
+  readonly sliceMs: number;
+  readonly slices: Slice<R>[];
+}
+
+interface Interleaving extends InterleaveOptions {
+  readonly participants: readonly Participant[];
+  readonly hasSeveralClusters: boolean;
+  /** Who ran the latest slice that counts. */
+  previous?: Participant;
+}
+
 /**
- * Lets settings take turns, in a new order in each round, until the time is up. A first slice of each tells how long its requests take, and
- * does not count. Only whole rounds are made, so that all settings meet the same machine.
+ * Runs rounds of slices, each in a new random order, until the time is up. A round is never cut short, so
+ * that all configurations see the same conditions.
  */
 export async function interleave<R extends SliceReport>(
-  all: readonly SliceRunner<R>[],
-  { kind, seconds, workers, random, nowMs = () => performance.now() }: TurnOptions,
+  runners: readonly SliceRunner<R>[],
+  options: InterleaveOptions,
 ): Promise<Map<SliceRunner<R>, Slice<R>[]>> {
-  const runners = [];
-  for (const runner of shuffled(
-    all.filter(({ setting }) => setting.turns[kind] > 0),
-    random,
-  )) {
-    const minMs =
-      runner.setting.fault?.kind === 'cpu-limit' && kind === 'write'
-        ? MIN_CPU_LIMIT_MS
-        : Math.max(MIN_SLICE_MS[kind], runner.minSliceMs ?? 0);
-    const ms = sliceLengthMs(await runner.run(kind, minMs), runner.setting.workers, minMs);
-    runners.push({ runner, ms, turns: [] as Slice<R>[] });
+  const { seconds, nowMs = () => performance.now() } = options;
+  const participants = await probeSliceLengths(runners, options);
+  const hasSeveralClusters = countClusters(runners.map((runner) => runner.configuration)) > 1;
+  const interleaving: Interleaving = { ...options, participants, hasSeveralClusters };
+
+  const startMs = nowMs();
+  for (let round = 1; ; round++) {
+    await runRound(round, interleaving);
+    if (round < MIN_ROUNDS) continue;
+    // another round begins if more than half of it fits
+    const middleOfNextRoundMs = (nowMs() - startMs) * (1 + 0.5 / round);
+    const hasTime = middleOfNextRoundMs < 1000 * seconds;
+    if (!hasTime || !participants.some(isResponding)) break;
   }
-  const slices = runners.flatMap((one) => Array.from({ length: one.runner.setting.turns[kind] }, () => one));
-  const start = nowMs();
-  // another round begins if more than half of it fits
-  const hasTime = (done: number) => (nowMs() - start) * (1 + 0.5 / done) < 1000 * seconds;
-  const hasTwins = new Set(all.map(({ setting }) => setting.cluster)).size > 1;
-  let last: StudyConfiguration | undefined;
-  const isFairAfter = (previous: StudyConfiguration | undefined, { setting }: SliceRunner<R>) =>
-    kind === 'write' || setting.workers !== workers || mayFollow(previous, setting, hasTwins);
-  for (let round = 1; round <= MIN_ROUNDS || (slices.some(isServing) && hasTime(round - 1)); round++)
-    for (const waiting = shuffled(slices, random); waiting.length > 0; ) {
-      const index = waiting.findIndex(({ runner }) => isFairAfter(last, runner));
-      const [one] = waiting.splice(Math.max(index, 0), 1);
-      if (!one || !isServing(one)) continue;
-      if (index < 0) {
-        // a slice that does not count comes between
-        const between = shuffled(runners.filter(isServing), random).find(({ runner }) =>
-          isFairAfter(runner.setting, one.runner),
-        );
-        await between?.runner.run(kind, MIN_SLICE_MS[kind]);
-      }
-      one.turns.push({
-        kind,
-        round,
-        ms: one.ms,
-        warmUpMs: WARM_UP_SHARE * one.ms,
-        report: await one.runner.run(kind, one.ms),
-      });
-      last = one.runner.setting;
-    }
-  return new Map(runners.map(({ runner, turns }) => [runner, turns]));
+  return new Map(participants.map(({ runner, slices }) => [runner, slices]));
+}
+
+/** Runs a first slice of each configuration, which does not count, to see how long its requests take. */
+async function probeSliceLengths<R extends SliceReport>(
+  runners: readonly SliceRunner<R>[],
+  { operationType, random }: InterleaveOptions,
+): Promise<Participant<R>[]> {
+  const activeRunners = runners.filter((runner) => slicesPerRound(runner.configuration, operationType) > 0);
+  const participants: Participant<R>[] = [];
+  for (const runner of shuffled(activeRunners, random)) {
+    const minMs = minSliceLengthMs(runner, operationType);
+    const probe = await runner.runSlice(operationType, minMs);
+    const sliceMs = sliceLengthMs(probe, runner.configuration.workers, minMs);
+    participants.push({ runner, sliceMs, slices: [] });
+  }
+  return participants;
+}
+
+async function runRound(round: number, interleaving: Interleaving): Promise<void> {
+  const { operationType } = interleaving;
+  const waiting = randomOrderOfRound(interleaving);
+  while (waiting.length > 0) {
+    const index = waiting.findIndex((candidate) => mayFollow(interleaving.previous, candidate, interleaving));
+    const needsSpacer = index < 0;
+    const [next] = waiting.splice(needsSpacer ? 0 : index, 1);
+    if (!next || !isResponding(next)) continue;
+    if (needsSpacer) await runSpacerBefore(next, interleaving);
+
+    const ms = next.sliceMs;
+    const report = await next.runner.runSlice(operationType, ms);
+    next.slices.push({ kind: operationType, round, ms, warmUpMs: WARM_UP_FRACTION * ms, report });
+    interleaving.previous = next;
+  }
+}
+
+/** Lists each participant once for each slice that it gets in a round. */
+function randomOrderOfRound({ participants, operationType, random }: Interleaving): Participant[] {
+  const entries = participants.flatMap((participant) => {
+    const length = slicesPerRound(participant.runner.configuration, operationType);
+    return Array.from({ length }, () => participant);
+  });
+  return shuffled(entries, random);
+}
+
+/** Runs a short slice that does not count, of a configuration that `next` may follow. */
+async function runSpacerBefore(next: Participant, interleaving: Interleaving): Promise<void> {
+  const { participants, operationType, random } = interleaving;
+  const candidates = shuffled(participants.filter(isResponding), random);
+  const spacer = candidates.find((candidate) => mayFollow(candidate, next, interleaving));
+  await spacer?.runner.runSlice(operationType, MIN_SLICE_MS[operationType]);
 }
 
 /**
- * Reads are a few per cent faster right after a slice on their own cluster, and slower after CPU hogs. That would favour the cluster with the
- * most settings, and look like the effect of a fault on a follower. So no setting that is compared so finely follows either.
+ * Reads are a few per cent faster right after a slice on their own cluster, and slower after CPU hogs. That
+ * would favour the cluster with the most configurations, and look like the effect of a fault on a follower.
+ * So a configuration for which a few per cent matter follows neither.
  */
 function mayFollow(
-  previous: StudyConfiguration | undefined,
-  next: StudyConfiguration,
-  hasTwins: boolean,
+  previous: Participant | undefined,
+  next: Participant,
+  { operationType, workers, hasSeveralClusters }: Interleaving,
 ): boolean {
-  if (!previous || hasHogs(next)) return true;
-  return !hasHogs(previous) && !(hasTwins && previous.cluster === next.cluster);
+  if (!previous || operationType === 'write') return true;
+  const earlier = previous.runner.configuration;
+  const later = next.runner.configuration;
+  const isSensitive = later.workers === workers && !hasCpuHogs(later);
+  if (!isSensitive) return true;
+  if (hasCpuHogs(earlier)) return false;
+  return !hasSeveralClusters || earlier.cluster !== later.cluster;
 }
 
-const hasHogs = ({ fault }: StudyConfiguration) => fault?.kind.startsWith('cpu-contention') ?? false;
-
-function isServing({ turns }: { turns: readonly Slice[] }): boolean {
-  return turns.length < MAX_IDLE_SLICES || turns.slice(-MAX_IDLE_SLICES).some(({ report }) => report.ok > 0);
+function hasCpuHogs({ fault }: StudyConfiguration): boolean {
+  return fault?.kind.startsWith('cpu-contention') ?? false;
 }
 
-function sliceLengthMs(
-  { start_ns, end_ns, operations }: SliceReport,
-  workers: number,
-  minMs: number,
-): number {
-  const latencyMs = ((end_ns - start_ns) / 1e6) * (workers / Math.max(operations, workers));
-  return Math.round(Math.min(Math.max(minMs, REQUESTS_PER_SLICE * latencyMs), MAX_SLICE_MS));
+function isResponding({ slices }: Participant): boolean {
+  if (slices.length < MAX_IDLE_SLICES) return true;
+  return slices.slice(-MAX_IDLE_SLICES).some(({ report }) => report.ok > 0);
+}
+
+function minSliceLengthMs(runner: SliceRunner, operationType: OperationType): number {
+  if (runner.configuration.fault?.kind === 'cpu-limit' && operationType === 'write') return MIN_CPU_LIMIT_MS;
+  return Math.max(MIN_SLICE_MS[operationType], runner.minSliceMs ?? 0);
+}
+
+function sliceLengthMs(probe: SliceReport, workers: number, minMs: number): number {
+  const probeMs = (probe.end_ns - probe.start_ns) / 1e6;
+  const latencyMs = probeMs * (workers / Math.max(probe.operations, workers));
+  const wantedMs = Math.max(minMs, REQUESTS_PER_SLICE * latencyMs);
+  return Math.round(Math.min(wantedMs, MAX_SLICE_MS));
 }

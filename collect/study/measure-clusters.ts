@@ -1,46 +1,43 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
-import { rethrowBugs } from '../../src/common/environment-error.js';
 import { readLogs, writeLogs } from '../capture/logs.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { Cluster } from '../model/cluster.js';
-import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
 import { voterCountOf } from '../model/node-roles.js';
 import type { System } from '../model/system.js';
-import { hostCpu, otherCpuFractionBetween, ownCpuNs } from '../observe/host-cpu.js';
+import { type HostCpu, hostCpu, otherCpuFractionBetween, ownCpuNs } from '../observe/host-cpu.js';
 import {
   designOf,
   type NormalUsage,
   type OperationType,
   type Study,
   type StudyConfiguration,
-  severityOf,
 } from './configurations.js';
-import { shortPeriodMs } from './cpu-faults.js';
 import { type EndState, endStateOf } from './end-state.js';
-import { type HeldFault, prepareFault } from './faults.js';
+import type { HeldFault } from './faults.js';
 import type { Slice, SliceRunner } from './interleave.js';
 import { findRoles, type Roles } from './members.js';
+import { beginFault, type PreparedRun, prepareRun } from './prepare-run.js';
 import { startSlicedLoad } from './sliced-load.js';
-import { cpuNsOf, type MeasuredSlice, withUse } from './usage.js';
+import { cpuNsOf, type MeasuredSlice } from './usage.js';
 import { type LoadedCluster, warmUpBeforeFaults, warmUpWithFaults } from './warm-up.js';
 
-/** What a setting came to in one trial. */
+/** The result of one configuration in one trial. */
 export interface MeasuredRun extends EndState {
-  readonly setting: StudyConfiguration;
+  readonly configuration: StudyConfiguration;
   readonly severity: number | null;
   readonly roles: Roles;
   readonly target: Node | undefined;
-  readonly turns: readonly Slice<MeasuredSlice>[];
+  readonly slices: readonly Slice<MeasuredSlice>[];
   readonly evidence: readonly Measurement[];
   /** How its fault was injected. */
   readonly injector?: string | undefined;
   /** The CPUs to which it was confined. */
   readonly cpus?: string | undefined;
   readonly otherCpuFraction: number | null;
-  /** Has the folders `results` and `logs` of its cluster. */
+  /** Contains the folders `results` and `logs` of its cluster. */
   readonly folder: string;
 }
 
@@ -55,183 +52,171 @@ export interface MeasureOptions {
 export interface ConfiguredCluster {
   readonly name: string;
   readonly cluster: Cluster;
-  readonly settings: readonly StudyConfiguration[];
+  readonly configurations: readonly StudyConfiguration[];
 }
 
-type Loaded = ConfiguredCluster & LoadedCluster;
+/** Its load generator is running, and has stored all keys. */
+type ReadyCluster = ConfiguredCluster & LoadedCluster;
 
-/** A configuration on its cluster. `run` holds its fault for one slice, and `load` leaves that to the caller. */
-export interface PreparedRun extends SliceRunner<MeasuredSlice> {
-  readonly on: Loaded;
-  readonly target: Node | undefined;
-  readonly severity: number | null;
-  fault?: HeldFault;
-  failure?: MeasuredRun['failure'];
-  load(kind: SliceOrder['kind'], ms: number): Promise<MeasuredSlice>;
+export type SlicesByRun = Map<SliceRunner, Slice<MeasuredSlice>[]>;
+
+/** Applies the load to the runs: it decides in which order, and for how long. */
+export type Schedule = (runs: readonly PreparedRun[]) => Promise<SlicesByRun>;
+
+interface ScheduleResult {
+  readonly slicesByRun: SlicesByRun;
+  /** The fraction of the host's CPU time that other programs used meanwhile. */
+  readonly otherCpuFraction: number | null;
 }
 
-/** Puts the load on the runs, and returns the slices of each. */
-export type Schedule = (runs: readonly PreparedRun[]) => Promise<[SliceRunner, Slice<MeasuredSlice>[]][]>;
-
-const warmUpKindOf = ({ can }: System): OperationType => (can('reads') ? 'read' : 'write');
-
-/** Finds out what a healthy cluster uses. */
-export async function measureNormalUsage(
-  clusters: readonly ConfiguredCluster[],
-  options: MeasureOptions,
-): Promise<NormalUsage> {
-  const loaded = await allOrFirstError(clusters.map((cluster) => startLoad(cluster, options)));
-  const usual = await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), designOf(options.study), true);
-  for (const { load, name } of loaded) await load.end(await made(join(options.folder, name)));
-  return usual;
-}
-
-/** Stores the keys, warms up, injects the faults, follows the schedule, and checks that each cluster is still what it should be. */
+/** Measures the configurations of clusters that have just started. */
 export async function measureClusters(
-  clusters: readonly ConfiguredCluster[],
+  started: readonly ConfiguredCluster[],
   schedule: Schedule,
   options: MeasureOptions,
 ): Promise<MeasuredRun[]> {
-  const loaded = await allOrFirstError(clusters.map((cluster) => startLoad(cluster, options)));
-  const runs = await allOrFirstError(
-    loaded.flatMap((cluster) => cluster.settings.map((setting) => prepareRun(setting, cluster, options))),
-  );
-  const faults = runs.flatMap(({ fault }) => fault ?? []);
   const design = designOf(options.study);
-  const measure = async () => {
-    await warmUpBeforeFaults(loaded, warmUpKindOf(options.system), design, false);
-    await Promise.all(runs.map((run) => run.fault?.begin().catch((error) => failInjection(run, error))));
-    await warmUpWithFaults(loaded, warmUpKindOf(options.system), design);
-    const before = await readCpu(loaded, faults);
-    const slices = await schedule(runs.filter(({ failure }) => !failure));
-    const after = await readCpu(loaded, faults);
-    const otherCpuFraction = otherCpuFractionBetween(before.host, after.host, after.ownNs - before.ownNs);
-    const finishing = loaded.map(async (cluster) => {
-      const folder = join(options.folder, cluster.name);
-      const outcomes = await finishCluster(
-        cluster,
-        runs.filter(({ on }) => on === cluster),
-        new Map(slices),
-        folder,
-      );
-      return outcomes.map((outcome) => ({
-        ...outcome,
-        otherCpuFraction,
-        cpus: cluster.cluster.cpus ?? design.cpus,
-      }));
-    });
-    return (await allOrFirstError(finishing)).flat();
-  };
-  return measure().catch(async (error: unknown) => {
-    await Promise.allSettled(faults.map((fault) => fault.end()));
+  const warmUpType = warmUpOperationType(options.system);
+  const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
+  const runs = await prepareRuns(clusters, options);
+  try {
+    await warmUpBeforeFaults(clusters, warmUpType, design, false);
+    await Promise.all(runs.map(beginFault));
+    await warmUpWithFaults(clusters, warmUpType, design);
+    const result = await followSchedule(schedule, clusters, runs);
+    const measured = await allOrFirstError(
+      clusters.map((cluster) => finishCluster(cluster, runs, result, options)),
+    );
+    return measured.flat();
+  } catch (error) {
+    await Promise.allSettled(faultsOf(runs).map((fault) => fault.end()));
     throw error;
-  });
+  }
 }
 
-/** Takes the evidence, saves the cluster's files into `folder`, and lifts its faults. */
-async function finishCluster(
-  loaded: Loaded,
+/** Measures the CPU time and memory that a healthy cluster uses. */
+export async function measureNormalUsage(
+  started: readonly ConfiguredCluster[],
+  options: MeasureOptions,
+): Promise<NormalUsage> {
+  const { system, study, folder } = options;
+  const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
+  const normalUsage = await warmUpBeforeFaults(clusters, warmUpOperationType(system), designOf(study), true);
+  for (const cluster of clusters) await endLoad(cluster, join(folder, cluster.name));
+  return normalUsage;
+}
+
+function warmUpOperationType(system: System): OperationType {
+  return system.can('reads') ? 'read' : 'write';
+}
+
+async function startLoad(started: ConfiguredCluster, options: MeasureOptions): Promise<ReadyCluster> {
+  const { study, system, signal } = options;
+  const load = await startSlicedLoad(started.cluster, signal);
+  await load.run({ kind: 'write', workers: 1, ms: 0 }); // returns when the keys are stored
+  const voterCount = system.can('go-client') ? voterCountOf(designOf(study).nodes) : undefined;
+  const roles = await findRoles(started.cluster, system.can('leader'), voterCount);
+  return { ...started, load, roles };
+}
+
+function prepareRuns(
+  clusters: readonly ReadyCluster[],
+  { study, release }: MeasureOptions,
+): Promise<PreparedRun[]> {
+  const pendingRuns = clusters.flatMap((cluster) =>
+    cluster.configurations.map((configuration) => prepareRun(configuration, cluster, study, release)),
+  );
+  return allOrFirstError(pendingRuns);
+}
+
+async function followSchedule(
+  schedule: Schedule,
+  clusters: readonly ReadyCluster[],
   runs: readonly PreparedRun[],
-  slices: ReadonlyMap<SliceRunner, Slice<MeasuredSlice>[]>,
-  folder: string,
-): Promise<Omit<MeasuredRun, 'otherCpuFraction'>[]> {
-  const evidence = await Promise.all(runs.map(({ fault }) => fault?.measure()));
-  // a fault that cannot be lifted fails the trial, so that no later cluster inherits it
-  const liftFaults = () => allOrFirstError(runs.flatMap(({ fault }) => fault?.end() ?? []));
-  const endState = await endStateOf(loaded, liftFaults);
-  await loaded.load.end(await made(join(folder, 'results')));
-  await writeLogs(await made(join(folder, 'logs')), await readLogs(loaded.cluster));
-  await liftFaults();
-  return runs.map((run, i) => {
-    const turns = slices.get(run) ?? [];
-    const whyRemoved = run.fault?.whyRemoved();
-    const removal = whyRemoved ? ({ kind: 'lift_failed', reason: whyRemoved } as const) : undefined;
-    return {
-      ...run,
-      roles: loaded.roles,
-      turns,
-      evidence: evidence[i] ?? [],
-      injector: run.failure ? undefined : run.fault?.describe(),
-      newLeader: endState.newLeader,
-      failure: run.failure ?? removal ?? endState.failure ?? emptyReadsOf(turns),
-      folder,
-    };
-  });
+): Promise<ScheduleResult> {
+  const before = await readCpuTimes(clusters, faultsOf(runs));
+  const slicesByRun = await schedule(runs.filter((run) => !run.failure));
+  const after = await readCpuTimes(clusters, faultsOf(runs));
+  const otherCpuFraction = otherCpuFractionBetween(before.host, after.host, after.ownNs - before.ownNs);
+  return { slicesByRun, otherCpuFraction };
 }
 
-async function readCpu(loaded: readonly Loaded[], faults: readonly HeldFault[]) {
-  const ofFaults = await Promise.all(faults.map((fault) => fault.cpuNs()));
-  const ofClusters = await cpuNsOf(loaded.map(({ cluster }) => cluster));
-  const containersNs = ofFaults.reduce((sum, ns) => sum + ns, ofClusters);
-  const remoteCpu = await loaded[0]?.cluster.hostCpu?.();
+/** Returns the CPU time of the whole host so far, and the part of it that the study has used. */
+async function readCpuTimes(
+  clusters: readonly ReadyCluster[],
+  faults: readonly HeldFault[],
+): Promise<{ host: HostCpu; ownNs: number }> {
+  const faultTimesNs = await Promise.all(faults.map((fault) => fault.cpuNs()));
+  const clustersNs = await cpuNsOf(clusters.map(({ cluster }) => cluster));
+  const containersNs = faultTimesNs.reduce((sum, ns) => sum + ns, clustersNs);
+  const remoteCpu = await clusters[0]?.cluster.hostCpu?.();
   // this program takes no CPU time from another machine
   if (remoteCpu) return { host: remoteCpu, ownNs: containersNs };
   return { host: hostCpu(), ownNs: containersNs + ownCpuNs() };
 }
 
-async function startLoad(
-  started: ConfiguredCluster,
-  { study, system, signal }: MeasureOptions,
-): Promise<Loaded> {
-  const load = await startSlicedLoad(started.cluster, signal);
-  await load.run({ kind: 'write', workers: 1, ms: 0 }); // returns when the keys are stored
-  const voters = system.can('go-client') ? voterCountOf(designOf(study).nodes) : undefined;
-  return { ...started, load, roles: await findRoles(started.cluster, system.can('leader'), voters) };
+/** Collects the evidence of a cluster's faults, checks its nodes, saves its files, and lifts the faults. */
+async function finishCluster(
+  ready: ReadyCluster,
+  allRuns: readonly PreparedRun[],
+  { slicesByRun, otherCpuFraction }: ScheduleResult,
+  options: MeasureOptions,
+): Promise<MeasuredRun[]> {
+  const { cluster, roles } = ready;
+  const runs = allRuns.filter((run) => run.cluster === cluster);
+  const folder = join(options.folder, ready.name);
+  // a fault that cannot be lifted fails the trial, so that no later cluster inherits it
+  const liftFaults = () => allOrFirstError(faultsOf(runs).map((fault) => fault.end()));
+
+  const evidence = await Promise.all(runs.map((run) => run.fault?.measure()));
+  const endState = await endStateOf(ready, liftFaults);
+  await endLoad(ready, join(folder, 'results'));
+  await saveLogs(cluster, join(folder, 'logs'));
+  await liftFaults();
+
+  return runs.map((run, index) => {
+    const slices = slicesByRun.get(run) ?? [];
+    return {
+      configuration: run.configuration,
+      severity: run.severity,
+      target: run.target,
+      roles,
+      slices,
+      evidence: evidence[index] ?? [],
+      injector: run.failure ? undefined : run.fault?.describe(),
+      newLeader: endState.newLeader,
+      failure: run.failure ?? removedLimitFailure(run) ?? endState.failure ?? emptyReadsFailure(slices),
+      cpus: cluster.cpus ?? designOf(options.study).cpus,
+      otherCpuFraction,
+      folder,
+    };
+  });
 }
 
-const PERIODS_PER_SLICE = 12;
-
-async function prepareRun(
-  setting: StudyConfiguration,
-  on: Loaded,
-  { study, release }: MeasureOptions,
-): Promise<PreparedRun> {
-  const { cluster, roles } = on;
-  const { fault, workers } = setting;
-  const target = fault && roles[fault.role];
-  const severity = fault ? severityOf(fault, study.usual?.[release] ?? {}) : null;
-  const cpuPeriodMs =
-    study.unbroken && fault?.kind === 'cpu-limit' ? shortPeriodMs(severity ?? 1) : undefined;
-  const load = (kind: SliceOrder['kind'], ms: number) =>
-    withUse(cluster, () => on.load.run({ kind, workers, ms }));
-  const prepared: PreparedRun = {
-    setting,
-    on,
-    target,
-    severity,
-    load,
-    minSliceMs: cpuPeriodMs && PERIODS_PER_SLICE * cpuPeriodMs,
-    run: (kind, ms) => prepared.fault?.during(() => load(kind, ms)) ?? load(kind, ms),
-  };
-  try {
-    if (fault && target)
-      prepared.fault = await prepareFault(fault, {
-        cluster,
-        target,
-        leader: roles.leader,
-        severity: severity ?? 0,
-        release,
-        cpuPeriodMs,
-        hogCores: study.hogCpus,
-      });
-  } catch (error) {
-    failInjection(prepared, error);
-  }
-  return prepared;
+async function endLoad({ load }: ReadyCluster, resultsFolder: string): Promise<void> {
+  await mkdir(resultsFolder, { recursive: true });
+  await load.end(resultsFolder);
 }
 
-function failInjection(run: PreparedRun, error: unknown): void {
-  run.failure = { kind: 'inject_failed', reason: rethrowBugs(error).message };
+async function saveLogs(cluster: Cluster, logFolder: string): Promise<void> {
+  await mkdir(logFolder, { recursive: true });
+  await writeLogs(logFolder, await readLogs(cluster));
 }
 
-function emptyReadsOf(turns: readonly Slice[]): MeasuredRun['failure'] {
-  const count = turns.reduce((sum, { report }) => sum + report.empty_reads, 0);
+function faultsOf(runs: readonly PreparedRun[]): HeldFault[] {
+  return runs.map((run) => run.fault).filter((fault) => fault !== undefined);
+}
+
+function removedLimitFailure(run: PreparedRun): MeasuredRun['failure'] {
+  const reason = run.fault?.whyRemoved();
+  return reason ? { kind: 'lift_failed', reason } : undefined;
+}
+
+function emptyReadsFailure(slices: readonly Slice[]): MeasuredRun['failure'] {
+  const count = slices.reduce((sum, { report }) => sum + report.empty_reads, 0);
   if (count === 0) return undefined;
-  const reason = `${count} reads found no value, although all keys had been stored. Let read() ask a node that has all acknowledged writes, and give the store room for them`;
+  const reason =
+    `${count} reads found no value, although all keys had been stored. ` +
+    'Let read() ask a node that has all acknowledged writes, and give the store room for them';
   return { kind: 'driver_failed', reason };
-}
-
-async function made(folder: string): Promise<string> {
-  await mkdir(folder, { recursive: true });
-  return folder;
 }

@@ -1,4 +1,5 @@
-// Combines a study file with the options, which override it, and with our own study, which supplies what both leave out.
+// Turns a study file into the study that the collector runs. Command-line options override the file, and
+// collect/study.yml supplies the defaults.
 
 import { stringify } from 'yaml';
 import { UserError } from '../../src/common/errors.js';
@@ -18,132 +19,179 @@ export interface StudyOptions {
   writeSeconds?: number;
 }
 
-type Optional = 'title' | 'nodes' | 'kind';
+type OptionalField = 'title' | 'nodes' | 'kind';
 
-/** A study file that leaves nothing to a default. Without `nodes`, each system has its usual number. */
-export interface ResolvedStudy extends Pick<StudyFile, Optional>, Required<Omit<StudyFile, Optional>> {
+/** A study file that leaves nothing to a default. Without `nodes`, each system has its default number. */
+export interface ResolvedStudy
+  extends Pick<StudyFile, OptionalField>,
+    Required<Omit<StudyFile, OptionalField>> {
   client: StudyClient;
   dqlite: Required<NonNullable<StudyFile['dqlite']>>;
   crash: Required<NonNullable<StudyFile['crash']>>;
 }
 
-const ourStudy = () => readStudyFile(packagePath('collect/study.yml')) as ResolvedStudy;
+/** Where a study runs. */
+export interface StudyEnvironment {
+  /** The machine's CPUs, those of different physical cores first. */
+  cpus: readonly number[];
+  /** The default number of nodes of each system. */
+  nodeCounts: readonly number[];
+  /** Whether each node has its own host. Default: false. */
+  isOnHosts?: boolean;
+}
 
-/** @param file undefined for our own study */
+/** The numbers of workers on each latency-throughput curve. */
+interface Curves {
+  read: number[];
+  write: number[];
+  dqliteWrite: number[];
+}
+
+/**
+ * Gives every field its value.
+ * @param file undefined for the default study
+ */
 export function resolveStudy(
   file: StudyFile | undefined,
   options: StudyOptions,
   cpuCount: number,
 ): ResolvedStudy {
-  const ours = ourStudy();
-  const stated = file ?? { crash: ours.crash };
-  const workers = stated.workers ?? ours.workers;
-  const { client, kind } = resolveWorkload({ ...ours.client, ...stated.client }, options.kind ?? stated.kind);
-  const { curve, writeCurve, dqliteCurve } = resolveCurves(stated, ours, client);
-  const faults = options.faults ?? (stated.faults ?? ours.faults).map(parseFaultLevel);
-  const readFaults = stated.dqlite?.read_faults ?? (stated.faults ? [] : ours.dqlite.read_faults);
-  const { rate, mix } = ours.crash.client;
+  const defaults = readStudyFile(packagePath('collect/study.yml')) as ResolvedStudy;
+  // the leader crash of the default study has its own keys and values, which a user's study does not inherit
+  const stated = file ?? { crash: defaults.crash };
+  const clientSettings = { ...defaults.client, ...stated.client };
+  const { client, kind } = resolveWorkload(clientSettings, options.kind ?? stated.kind);
+  const curves = resolveCurves(stated, defaults, client);
+  const faults = options.faults ?? (stated.faults ?? defaults.faults).map(parseFaultLevel);
+  const readFaults = options.faults || client.mix ? [] : resolveReadFaults(stated, defaults);
   return {
     title: stated.title,
-    systems: options.systems ?? stated.systems ?? ours.systems,
+    systems: options.systems ?? stated.systems ?? defaults.systems,
     nodes: stated.nodes,
-    trials: options.trials ?? stated.trials ?? ours.trials,
-    cpus: stated.cpus ?? Math.min(Number(ours.cpus), cpuCount),
-    workers,
+    trials: options.trials ?? stated.trials ?? defaults.trials,
+    cpus: stated.cpus ?? Math.min(Number(defaults.cpus), cpuCount),
+    workers: stated.workers ?? defaults.workers,
     client,
     kind,
-    curve,
-    write_curve: writeCurve,
+    curve: curves.read,
+    write_curve: curves.write,
     faults: faults.map(formatFaultLevel),
-    read_seconds: stated.read_seconds ?? ours.read_seconds,
-    write_seconds: options.writeSeconds ?? stated.write_seconds ?? ours.write_seconds,
-    dqlite: { write_curve: dqliteCurve, read_faults: options.faults || client.mix ? [] : readFaults },
-    crash: { ...ours.crash, ...stated.crash, client: { ...client, rate, mix, ...stated.crash?.client } },
+    read_seconds: stated.read_seconds ?? defaults.read_seconds,
+    write_seconds: options.writeSeconds ?? stated.write_seconds ?? defaults.write_seconds,
+    dqlite: { write_curve: curves.dqliteWrite, read_faults: readFaults },
+    crash: resolveCrash(stated, defaults, client),
   };
 }
 
-/** A mix of one operation type is that `kind`, so that reads alone are interleaved. */
+/**
+ * Fits a resolved study file to its machines, in the form that the collector runs and stores.
+ * @throws UserError if the machine lacks the CPUs, or no cluster can have that many nodes
+ */
+export function toStudy(resolved: ResolvedStudy, environment: StudyEnvironment): Study {
+  const { trials, workers, client, curve, dqlite, crash } = resolved;
+  const cpus = chooseCpus(resolved.cpus, environment);
+  return {
+    trials,
+    seconds: { read: resolved.read_seconds, write: resolved.write_seconds },
+    unbroken: ['write'],
+    faults: parseFaults(resolved.faults, environment),
+    kind: client.mix ? 'write' : resolved.kind,
+    without: [],
+    design: {
+      nodes: nodeSettingsOf(resolved.nodes, environment.nodeCounts),
+      workers,
+      curve,
+      writeCurve: resolved.write_curve,
+      client,
+      dqlite: { writeCurve: dqlite.write_curve, readFaults: parseFaults(dqlite.read_faults, environment) },
+      crash,
+      cpus,
+    },
+    file: `# To measure this study again: npm run reproduce -- study.yml\n${toYaml(resolved)}`,
+  };
+}
+
+/** A mix with only one operation type becomes that `kind`, so that a read-only workload is interleaved. */
 function resolveWorkload(
   { mix, ...client }: NonNullable<StudyFile['client']>,
   kind: OperationType | undefined,
 ): Pick<ResolvedStudy, 'client' | 'kind'> {
   if (!mix || kind) return { client, kind };
   const { read = 0, write = 0 } = typeof mix === 'string' ? MIXES[mix] : mix;
-  if (read === 0 || write === 0) return { client, kind: read > 0 ? 'read' : 'write' };
-  const fraction = (part: number) => Number((part / (read + write)).toFixed(9));
-  return { client: { ...client, mix: { read: fraction(read), write: fraction(write) } } };
+  if (read === 0) return { client, kind: 'write' };
+  if (write === 0) return { client, kind: 'read' };
+  const toFraction = (weight: number) => Number((weight / (read + write)).toFixed(9));
+  const fractions = { read: toFraction(read), write: toFraction(write) };
+  return { client: { ...client, mix: fractions } };
 }
 
-/** A curve that the user states holds for all loads, unless a more specific one is stated too. */
-function resolveCurves(stated: StudyFile, ours: ResolvedStudy, { mix, policy }: StudyClient) {
+/** A curve that the user states applies to all workloads, unless a more specific one is stated too. */
+function resolveCurves(stated: StudyFile, defaults: ResolvedStudy, client: StudyClient): Curves {
   const statedWriteCurve = stated.write_curve ?? stated.curve;
-  const writeCurve = statedWriteCurve ?? ours.write_curve;
-  if (mix) {
+  const writeCurve = statedWriteCurve ?? defaults.write_curve;
+  if (client.mix) {
     const curve = stated.curve ?? writeCurve;
-    return { curve, writeCurve: curve, dqliteCurve: curve };
+    return { read: curve, write: curve, dqliteWrite: curve };
   }
-  const usualDqliteCurve = policy ? writeCurve : ours.dqlite.write_curve;
-  const dqliteCurve = stated.dqlite?.write_curve ?? statedWriteCurve ?? usualDqliteCurve;
-  return { curve: stated.curve ?? ours.curve, writeCurve, dqliteCurve };
-}
-
-interface Surroundings {
-  /** The machine's CPUs, those of different physical cores first. */
-  cpus: readonly number[];
-  /** How many nodes each system has by itself. */
-  nodeCounts: readonly number[];
-  /** Whether each node has its own host. Default: false. */
-  isOnHosts?: boolean;
-}
-
-/** Returns what the collector measures. @throws UserError if the machine lacks the CPUs, or no cluster has so many nodes */
-export function toStudy(resolved: ResolvedStudy, { cpus, nodeCounts, isOnHosts }: Surroundings): Study {
-  const { trials, workers, client, curve, dqlite, crash } = resolved;
-  if (resolved.cpus !== 'all' && resolved.cpus > cpus.length)
-    throw new UserError(
-      `cpus: expected at most the ${cpus.length} of ${isOnHosts ? 'the smallest host' : 'this machine'}, or all, received ${resolved.cpus}`,
-    );
-  const toLevel = (text: string) => (isOnHosts ? onOwnHost(parseFaultLevel(text)) : parseFaultLevel(text));
+  const defaultDqliteCurve = client.policy ? writeCurve : defaults.dqlite.write_curve;
   return {
-    trials,
-    seconds: { read: resolved.read_seconds, write: resolved.write_seconds },
-    unbroken: ['write'],
-    faults: resolved.faults.map(toLevel),
-    kind: client.mix ? 'write' : resolved.kind,
-    without: [],
-    design: {
-      nodes: nodeSettingsOf(resolved.nodes, nodeCounts),
-      workers,
-      curve,
-      writeCurve: resolved.write_curve,
-      client,
-      dqlite: { writeCurve: dqlite.write_curve, readFaults: dqlite.read_faults.map(toLevel) },
-      crash,
-      cpus: resolved.cpus === 'all' ? undefined : cpus.slice(0, resolved.cpus).join(),
-    },
-    file: `# To measure this study again: npm run reproduce -- study.yml\n${toYaml(resolved)}`,
+    read: stated.curve ?? defaults.curve,
+    write: writeCurve,
+    dqliteWrite: stated.dqlite?.write_curve ?? statedWriteCurve ?? defaultDqliteCurve,
   };
 }
 
-function nodeSettingsOf(
-  nodes: StudyFile['nodes'],
-  nodeCounts: Surroundings['nodeCounts'],
-): NodeSettings | undefined {
+/** A file that chooses its own faults gets no others by default. */
+function resolveReadFaults(stated: StudyFile, defaults: ResolvedStudy): string[] {
+  if (stated.dqlite?.read_faults) return stated.dqlite.read_faults;
+  return stated.faults ? [] : defaults.dqlite.read_faults;
+}
+
+/** The leader crash uses the study's client, but has its own request rate and mix. */
+function resolveCrash(
+  stated: StudyFile,
+  defaults: ResolvedStudy,
+  studyClient: StudyClient,
+): ResolvedStudy['crash'] {
+  const { rate, mix } = defaults.crash.client;
+  const client = { ...studyClient, rate, mix, ...stated.crash?.client };
+  return { ...defaults.crash, ...stated.crash, client };
+}
+
+/** Returns a list such as `0,2`, or undefined for all CPUs. */
+function chooseCpus(count: ResolvedStudy['cpus'], { cpus, isOnHosts }: StudyEnvironment): string | undefined {
+  if (count === 'all') return undefined;
+  if (count > cpus.length) {
+    const machine = isOnHosts ? 'the smallest host' : 'this machine';
+    throw new UserError(`cpus: expected at most the ${cpus.length} of ${machine}, or all, received ${count}`);
+  }
+  return cpus.slice(0, count).join();
+}
+
+function parseFaults(texts: readonly string[], { isOnHosts }: StudyEnvironment): FaultLevel[] {
+  const levels = texts.map(parseFaultLevel);
+  return isOnHosts ? levels.map(onOwnHost) : levels;
+}
+
+/** Returns undefined if each system keeps its default nodes. */
+function nodeSettingsOf(nodes: StudyFile['nodes'], nodeCounts: readonly number[]): NodeSettings | undefined {
   if (typeof nodes !== 'number') return nodes;
   if (nodeCounts.every((count) => count === nodes)) return undefined;
-  const { data } = nodeSettingsSchema.safeParse({ count: nodes, voters: nodes });
-  if (data) return data;
+  const result = nodeSettingsSchema.safeParse({ count: nodes, voters: nodes });
+  if (result.success) return result.data;
   throw new UserError(
-    `nodes: expected 3, 5, 7 or 9 for a built-in database, and for a driver the number that it lists, received ${nodes}`,
+    'nodes: expected 3, 5, 7 or 9 for a built-in database, ' +
+      `and for a driver the number that it lists, received ${nodes}`,
   );
 }
 
-/** A line for each field. */
+/** Writes each field on one line. */
 function toYaml(resolved: ResolvedStudy): string {
   const style = { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false } as const;
   const lines = Object.entries(resolved).map(([name, value]) => {
     if (value === undefined) return '';
-    return name === 'title' ? `title: ${JSON.stringify(value)}\n` : `${name}: ${stringify(value, style)}`;
+    if (name === 'title') return `title: ${JSON.stringify(value)}\n`;
+    return `${name}: ${stringify(value, style)}`;
   });
   return lines.join('');
 }

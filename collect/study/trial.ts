@@ -1,229 +1,234 @@
+// One trial of a study measures each configuration once. Reads are interleaved: the configurations alternate
+// in short slices. Writes get an unbroken run on a new cluster. docs/method.md explains why.
+
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { counted } from '../../src/common/counted.js';
-import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { shuffled } from '../../src/common/random.js';
-import { readLogs, StartError, writeLogs } from '../capture/logs.js';
-import type { Cluster, ClusterSpec } from '../model/cluster.js';
-import { CLIENT } from '../model/node.js';
-import type { Runtime } from '../model/runtime.js';
-import { KeptClusters } from '../run/kept-clusters.js';
+import { type ClusterOptions, type PlannedCluster, withClusters } from './clusters.js';
 import {
   configurationsOf,
   designOf,
   type NormalUsage,
+  type OperationType,
   type Study,
   type StudyConfiguration,
+  slicesPerRound,
 } from './configurations.js';
-import { clientSettingsOf, maxWorkers } from './design.js';
-import type { Undisturbed } from './disturbed.js';
+import type { RepeatIfDisturbed } from './disturbed.js';
 import { interleave } from './interleave.js';
 import {
-  type ConfiguredCluster,
   type MeasuredRun,
-  type MeasureOptions,
   measureClusters,
   measureNormalUsage,
   type Schedule,
+  type SlicesByRun,
 } from './measure-clusters.js';
-import { awaitMembers } from './members.js';
 import { runUnbroken } from './unbroken-run.js';
 
-/** The clusters that run side by side. Each gets new nodes, but may use the network of the one before it in its slot. */
-export class ClusterSlots {
-  private readonly kept: KeptClusters[] = [];
-
-  constructor(private readonly runtime: Pick<Runtime, 'up'>) {}
-
-  up(job: number, spec: ClusterSpec): Promise<Cluster> {
-    this.kept[job] ??= new KeptClusters({ up: (one) => this.runtime.up({ ...one, job }) });
-    return this.kept[job].up(spec, 'renewed');
-  }
-
-  async end(fromSlot = 0): Promise<void> {
-    await Promise.all(this.kept.slice(fromSlot).map((one) => one.end().catch(rethrowBugs)));
-  }
+export interface TrialOptions extends ClusterOptions {
+  readonly random: () => number;
+  readonly repeatIfDisturbed: RepeatIfDisturbed;
+  readonly onStage: (stage: string) => void;
 }
 
-export interface TrialOptions extends MeasureOptions {
-  readonly slots: ClusterSlots;
-  readonly seed: number;
-  readonly random: () => number;
-  /** Gets the logs of a trial that fails. */
-  readonly logFolder: string;
-  readonly undisturbed: Undisturbed;
-  readonly onStage: (stage: string) => void;
-  /** Called after the interleaved runs, and after each unbroken run. */
-  readonly onDone: (step: 'interleaved' | 'unbroken') => void;
+/** All interleaved runs together are one step, and each unbroken run is another. */
+export type TrialStep = 'interleaved' | 'unbroken';
+
+interface UnbrokenRun {
+  readonly operationType: OperationType;
+  readonly configuration: StudyConfiguration;
 }
 
 /** A fault has killed a node or replaced the leader, which spoils the other configurations on its cluster. */
 class SharedClusterChanged extends Error {}
 
-type PlannedCluster = Omit<ConfiguredCluster, 'cluster'>;
-
-export function findNormalUsage(options: TrialOptions): Promise<NormalUsage> {
-  options.onStage('measuring normal CPU and memory use');
-  return withClusters([{ name: 'usual', settings: [] }], options, (clusters) =>
-    measureNormalUsage(clusters, options),
-  );
-}
-
 /**
  * Measures each configuration of a system once, on new clusters.
- * @param jobs how many clusters can be up at a time
+ * @param maxClusters how many clusters can run at a time
  * @throws UserError if a configuration without a fault fails
  */
-export async function makeTrial(jobs: number, options: TrialOptions): Promise<MeasuredRun[]> {
-  const all = configurationsOf(options.system, options.study, jobs);
-  const interleaved = await interleavedRuns(all, jobs, options).catch(async (error: unknown) => {
+export async function makeTrial(
+  maxClusters: number,
+  options: TrialOptions,
+  onStepDone: (step: TrialStep) => void,
+): Promise<MeasuredRun[]> {
+  const { system, study, slots, random } = options;
+  const configurations = configurationsOf(system, study, maxClusters);
+
+  const runs = await measureInterleaved(configurations, maxClusters, options);
+  onStepDone('interleaved');
+
+  // Unbroken runs use one cluster at a time. Two loaded clusters would compete, which changes what a fault
+  // costs, and even idle clusters take CPU time and memory.
+  const unbrokenRuns = shuffled(plannedUnbrokenRuns(configurations, study), random);
+  if (unbrokenRuns.length > 0) await slots.end(1);
+  for (const [index, planned] of unbrokenRuns.entries()) {
+    const measured = await measureUnbroken(planned, index + 1, unbrokenRuns.length, options);
+    runs.push(...measured);
+    onStepDone('unbroken');
+  }
+  return runs;
+}
+
+/** Measures the CPU time and memory that the nodes use without a fault. */
+export function findNormalUsage(options: TrialOptions): Promise<NormalUsage> {
+  options.onStage('measuring normal CPU and memory use');
+  const plan: PlannedCluster = { name: 'usual', configurations: [] };
+  return withClusters([plan], options, (clusters) => measureNormalUsage(clusters, options));
+}
+
+async function measureInterleaved(
+  configurations: readonly StudyConfiguration[],
+  maxClusters: number,
+  options: TrialOptions,
+): Promise<MeasuredRun[]> {
+  const { study, release, folder, onStage } = options;
+  try {
+    return await measureInBatches(configurations, maxClusters, options);
+  } catch (error) {
     if (!(error instanceof SharedClusterChanged)) throw error;
-    options.study.isolated = [...(options.study.isolated ?? []), options.release];
-    options.onStage('a fault changed the baseline’s cluster, so each fault now gets its own');
-    await rm(options.folder, { recursive: true, force: true });
-    return interleavedRuns(all, jobs, options);
-  });
-  options.onDone('interleaved');
-  // idle clusters would still take CPU time and memory
-  if (plannedUnbrokenRuns(all, options.study).length > 0) await options.slots.end(1);
-  return [...interleaved, ...(await unbrokenRuns(all, options))];
+    study.isolated = (study.isolated ?? []).concat(release);
+    onStage('a fault changed the baseline’s cluster, so each fault now gets its own');
+    await rm(folder, { recursive: true, force: true });
+    return measureInBatches(configurations, maxClusters, options);
+  }
 }
 
-const slicedKinds = ({ unbroken = [] }: Study) =>
-  (['read', 'write'] as const).filter((kind) => !unbroken.includes(kind));
-
-export const interleavedConfigurations = (
-  all: readonly StudyConfiguration[],
-  study: Study,
-): StudyConfiguration[] => all.filter(({ turns }) => slicedKinds(study).some((kind) => turns[kind] > 0));
-
-/** Clusters for which there is no room follow the others, and are not interleaved with them. */
-async function interleavedRuns(
-  all: readonly StudyConfiguration[],
-  jobs: number,
+/** A batch has as many clusters as can run at a time. Only the clusters of one batch are interleaved. */
+async function measureInBatches(
+  configurations: readonly StudyConfiguration[],
+  maxClusters: number,
   options: TrialOptions,
 ): Promise<MeasuredRun[]> {
-  const { study, random, onStage } = options;
-  const kinds = slicedKinds(study);
-  const countSlices = (settings: readonly StudyConfiguration[]) =>
-    settings.flatMap(({ turns }) => kinds.map((kind) => turns[kind])).reduce((sum, count) => sum + count, 0);
-  const { workers } = designOf(study);
-  const isIsolated = study.isolated?.includes(options.release);
-  const clusterOf = ({ fault, name, cluster }: StudyConfiguration) => (fault && isIsolated ? name : cluster);
-  const waiting = [...groupBy(interleavedConfigurations(all, study), clusterOf)].map(([name, settings]) => ({
-    name,
-    settings,
-  }));
-  const outcomes: MeasuredRun[] = [];
+  const { study, random, onStage, repeatIfDisturbed } = options;
+  const waiting = planInterleavedClusters(configurations, options);
+  const runs: MeasuredRun[] = [];
   while (waiting.length > 0) {
-    // a slot keeps its network and its position in the firewall's rules, so a configuration must not keep its slot
-    const batch = shuffled(waiting.splice(0, jobs), random);
-    const timeShare = countSlices(batch.flatMap(({ settings }) => settings)) / countSlices(all);
-    const schedule: Schedule = async (runs) => {
-      const slices = [];
-      for (const kind of kinds) {
-        onStage(`interleaved ${kind}s`);
-        slices.push(
-          ...(await interleave(runs, { kind, seconds: timeShare * study.seconds[kind], workers, random })),
-        );
-      }
-      return slices;
-    };
+    // A slot keeps its network and its position in the firewall's rules. So a configuration must not always
+    // get the same slot.
+    const batch = shuffled(waiting.splice(0, maxClusters), random);
+    const batchConfigurations = batch.flatMap((plan) => plan.configurations);
+    const timeFraction = countSlices(batchConfigurations, study) / countSlices(configurations, study);
+    const schedule = interleavedSchedule(timeFraction, options);
     onStage(`starting ${counted(batch.length, 'cluster')}`);
-    outcomes.push(...(await options.undisturbed(() => measure(batch, schedule, options))));
+    const measured = await repeatIfDisturbed(() => measureOnNewClusters(batch, schedule, options));
+    runs.push(...measured);
   }
-  return outcomes;
+  return runs;
 }
 
-export const plannedUnbrokenRuns = (all: readonly StudyConfiguration[], { unbroken = [] }: Study) =>
-  unbroken.flatMap((kind) =>
-    all.filter(({ turns }) => turns[kind] > 0).map((setting) => ({ kind, setting })),
+function planInterleavedClusters(
+  configurations: readonly StudyConfiguration[],
+  { study, release }: TrialOptions,
+): PlannedCluster[] {
+  const isolatesFaults = study.isolated?.includes(release);
+  const byCluster = groupBy(interleavedConfigurations(configurations, study), ({ fault, name, cluster }) =>
+    fault && isolatesFaults ? name : cluster,
   );
+  return Array.from(byCluster, ([name, group]) => ({ name, configurations: group }));
+}
 
-/** One cluster at a time, in random order. Two loaded clusters would compete, which changes what a fault costs. */
-async function unbrokenRuns(
-  all: readonly StudyConfiguration[],
+/** @param timeFraction the fraction of the trial's measuring time that this batch gets */
+function interleavedSchedule(timeFraction: number, { study, random, onStage }: TrialOptions): Schedule {
+  const { workers } = designOf(study);
+  return async (runs) => {
+    const slicesByRun: SlicesByRun = new Map();
+    for (const operationType of interleavedOperationTypes(study)) {
+      onStage(`interleaved ${operationType}s`);
+      const seconds = timeFraction * study.seconds[operationType];
+      const measured = await interleave(runs, { operationType, seconds, workers, random });
+      for (const [run, slices] of measured) slicesByRun.set(run, slices);
+    }
+    return slicesByRun;
+  };
+}
+
+function measureUnbroken(
+  { operationType, configuration }: UnbrokenRun,
+  runNumber: number,
+  runCount: number,
   options: TrialOptions,
 ): Promise<MeasuredRun[]> {
-  const { study, random, onStage } = options;
-  const { mix } = designOf(study).client;
-  const rarerFraction = mix ? Math.min(mix.read, mix.write) : 1;
-  const planned = shuffled(plannedUnbrokenRuns(all, study), random);
-  const outcomes: MeasuredRun[] = [];
-  for (const [i, { kind, setting }] of planned.entries()) {
-    const operations = mix ? 'mixed' : `${kind}s`;
-    const order = mix ? 'mixed' : kind;
-    onStage(`${operations} ${i + 1} of ${planned.length}, ${setting.name}`);
-    const schedule: Schedule = async ([run]) => {
-      if (!run) return [];
-      const load = () => runUnbroken((ms) => run.load(order, ms), order, study.seconds[kind], rarerFraction);
-      return [[run, await (run.fault?.during(load) ?? load())]];
-    };
-    const cluster = {
-      name: `run${i + 1}`,
-      settings: [{ ...setting, name: `${setting.name}-${operations}` }],
-    };
-    outcomes.push(...(await options.undisturbed(() => measure([cluster], schedule, options))));
-    options.onDone('unbroken');
-  }
-  return outcomes;
+  const { study, onStage, repeatIfDisturbed } = options;
+  const workloadName = designOf(study).client.mix ? 'mixed' : `${operationType}s`;
+  onStage(`${workloadName} ${runNumber} of ${runCount}, ${configuration.name}`);
+  const plan: PlannedCluster = {
+    name: `run${runNumber}`,
+    configurations: [{ ...configuration, name: `${configuration.name}-${workloadName}` }],
+  };
+  const schedule = unbrokenSchedule(operationType, study);
+  return repeatIfDisturbed(() => measureOnNewClusters([plan], schedule, options));
 }
 
-function measure(
-  planned: readonly PlannedCluster[],
+function unbrokenSchedule(operationType: OperationType, study: Study): Schedule {
+  const { mix } = designOf(study).client;
+  const workload = mix ? 'mixed' : operationType;
+  const rarerFraction = mix ? Math.min(mix.read, mix.write) : 1;
+  const seconds = study.seconds[operationType];
+  return async ([run]) => {
+    if (!run) return new Map(); // its fault could not be injected
+    const applyLoad = () =>
+      runUnbroken((ms) => run.applyLoad(workload, ms), workload, seconds, rarerFraction);
+    const slices = run.fault ? await run.fault.during(applyLoad) : await applyLoad();
+    return new Map([[run, slices]]);
+  };
+}
+
+function measureOnNewClusters(
+  plans: readonly PlannedCluster[],
   schedule: Schedule,
   options: TrialOptions,
 ): Promise<MeasuredRun[]> {
-  return withClusters(planned, options, async (clusters) => {
-    const outcomes = await measureClusters(clusters, schedule, options);
-    for (const { settings } of planned.filter((plan) => plan.settings.some(({ fault }) => fault))) {
-      const healthy = outcomes.filter(({ setting }) => settings.includes(setting) && !setting.fault);
-      if (healthy.some((outcome) => outcome.newLeader || outcome.failure)) throw new SharedClusterChanged();
+  return withClusters(plans, options, async (clusters) => {
+    const runs = await measureClusters(clusters, schedule, options);
+    const faultFreeRuns = runs.filter((run) => !run.configuration.fault);
+    if (plans.some((plan) => hasFaultSpoiledCluster(plan, faultFreeRuns))) throw new SharedClusterChanged();
+    for (const { failure } of faultFreeRuns) {
+      if (failure) throw new UserError(`without a fault, ${failure.reason}`);
     }
-    const { failure } = outcomes.find(({ setting, failure }) => failure && !setting.fault) ?? {};
-    if (failure) throw new UserError(`without a fault, ${failure.reason}`);
-    return outcomes;
+    return runs;
   });
 }
 
-async function withClusters<T>(
-  planned: readonly PlannedCluster[],
-  { study, system, release, slots, seed, signal, logFolder }: TrialOptions,
-  use: (clusters: ConfiguredCluster[]) => Promise<T>,
-): Promise<T> {
-  const design = designOf(study);
-  const nodes = { nodeSettings: design.nodes, volumeMB: design.nodes?.volume_MB };
-  const work = { workload: 'reads', workers: maxWorkers(design), durationS: 1 } as const;
-  const load = { ...work, settings: clientSettingsOf(system, design), ratePerS: null, seed, isSliced: true };
-  const started: Cluster[] = [];
-  let isIntact = false;
-  try {
-    const starts = planned.map(async (plan, job) => {
-      const cluster = await slots.up(job, { ...work, ...nodes, release, driver: CLIENT, load, signal });
-      started.push(cluster);
-      if (system.can('go-client')) await awaitMembers(cluster, design.nodes, signal);
-      return { ...plan, cluster };
-    });
-    const result = await use(await allOrFirstError(starts));
-    requireHosts(started);
-    isIntact = true;
-    return result;
-  } catch (error) {
-    if (error instanceof StartError) await writeLogs(logFolder, error.logs);
-    for (const [i, cluster] of started.entries())
-      await writeLogs(join(logFolder, `cluster${i + 1}`), await readLogs(cluster));
-    requireHosts(started);
-    throw error;
-  } finally {
-    await Promise.all(started.map((cluster) => cluster.down(isIntact).catch(rethrowBugs)));
-  }
+function hasFaultSpoiledCluster(
+  { configurations }: PlannedCluster,
+  faultFreeRuns: readonly MeasuredRun[],
+): boolean {
+  const hasFault = configurations.some((configuration) => configuration.fault);
+  const runsOnCluster = faultFreeRuns.filter((run) => configurations.includes(run.configuration));
+  return hasFault && runsOnCluster.some((run) => run.newLeader || run.failure);
 }
 
-/** What a lost host did to a run must not be stored as the effect of its fault. */
-function requireHosts(clusters: readonly Cluster[]): void {
-  const reason = clusters.map((cluster) => cluster.whyHostLost?.()).find(Boolean);
-  if (reason) throw new UserError(reason);
+export function plannedUnbrokenRuns(
+  configurations: readonly StudyConfiguration[],
+  { unbroken = [] }: Study,
+): UnbrokenRun[] {
+  return unbroken.flatMap((operationType) =>
+    configurations
+      .filter((configuration) => slicesPerRound(configuration, operationType) > 0)
+      .map((configuration) => ({ operationType, configuration })),
+  );
+}
+
+export function interleavedConfigurations(
+  configurations: readonly StudyConfiguration[],
+  study: Study,
+): StudyConfiguration[] {
+  return configurations.filter((configuration) => countSlices([configuration], study) > 0);
+}
+
+/** Counts the slices of one round, over all interleaved operation types. */
+function countSlices(configurations: readonly StudyConfiguration[], study: Study): number {
+  let count = 0;
+  for (const operationType of interleavedOperationTypes(study)) {
+    for (const configuration of configurations) count += slicesPerRound(configuration, operationType);
+  }
+  return count;
+}
+
+function interleavedOperationTypes({ unbroken = [] }: Study): OperationType[] {
+  const operationTypes: OperationType[] = ['read', 'write'];
+  return operationTypes.filter((operationType) => !unbroken.includes(operationType));
 }

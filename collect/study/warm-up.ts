@@ -32,9 +32,9 @@ export async function warmUpBeforeFaults(
   design: Design,
   setsLimits: boolean,
 ): Promise<NormalUsage> {
-  const ofWrites: MeasuredSlice[] = [];
+  const writeSlices: MeasuredSlice[] = [];
   for (const { cluster, load } of all)
-    ofWrites.push(
+    writeSlices.push(
       await withUse(cluster, () => load.run({ kind: 'write', workers: design.workers, ms: WRITES_MS })),
     );
   const atEnd = await together(
@@ -46,17 +46,17 @@ export async function warmUpBeforeFaults(
   const meanOver = (amountOf: (roles: Roles, i: number) => number | null | undefined) =>
     all.reduce((sum, { roles }, i) => sum + (amountOf(roles, i) ?? 0), 0) / all.length;
   const usages = (await Promise.all(all.map(({ cluster }) => cluster.usage()))).flat();
-  const usual: NormalUsage = {
+  const normalUsage: NormalUsage = {
     clusterMB: usages.reduce((sum, { memory_bytes }) => sum + (memory_bytes ?? 0), 0) / all.length / MIB,
   };
   for (const role of ['leader', 'follower', 'node'] as const) {
     if (!all[0]?.roles[role]) continue;
-    usual[role] = {
-      cpus: meanOver((roles, i) => ofWrites[i]?.use.coresOf(roles[role])),
+    normalUsage[role] = {
+      cpus: meanOver((roles, i) => writeSlices[i]?.use.coresOf(roles[role])),
       MB: meanOver((roles, i) => atEnd[i]?.use.memoryOf(roles[role])) / MIB,
     };
   }
-  return usual;
+  return normalUsage;
 }
 
 /** Under a memory limit, the kernel must first learn which pages are in use. */

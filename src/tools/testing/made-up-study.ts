@@ -34,7 +34,7 @@ const MANIFEST = 'src/tools/testing/fixtures/small-campaign/load-registers-20s-w
 const HEADER =
   'operation,attempt,client,op,key,argument,result,intended_ns,sent_ns,done_ns,outcome,reason,error,node,final';
 
-/** Writes the captures of a trial whose settings took turns, into `folder/captures`. */
+/** Writes the captures of a trial with interleaved configurations, into `folder/captures`. */
 export async function writeStudyTrial(
   folder: string,
   all: readonly MadeUpSetting[],
@@ -45,7 +45,7 @@ export async function writeStudyTrial(
   for (const name of ['results', 'logs']) mkdirSync(join(source, name), { recursive: true });
   const lines = [HEADER];
   const [leader, follower] = ['raft1', 'raft3'].map((name) => ({ name, address: { host: name, port: 1 } }));
-  const turns = all.map((): MeasuredRun['turns'][number][] => []);
+  const slices = all.map((): MeasuredRun['slices'][number][] => []);
   let nowMs = 0;
   for (const kind of ['read', 'write'] as const)
     for (let round = 1; round <= ROUNDS; round++)
@@ -78,7 +78,7 @@ export async function writeStudyTrial(
           serverCores: 0.3,
         };
         const times = { start_ns: nowMs * 1e6, end_ns: (nowMs + endMs) * 1e6 };
-        turns[i]?.push({
+        slices[i]?.push({
           kind: isMixed ? 'mixed' : kind,
           round,
           ms: sliceMs,
@@ -93,7 +93,7 @@ export async function writeStudyTrial(
     join(source, 'results/client.json'),
     `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
   );
-  const outcomes = all.map(
+  const runs = all.map(
     ({ setting, severity = null, lacksEvidence, failure, replacesLeader }, i): MeasuredRun => {
       const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
       const evidence =
@@ -101,11 +101,11 @@ export async function writeStudyTrial(
           ? [{ metric: 'exit_code', node: target.name, before: null, during: 137, threshold: 0 } as const]
           : [];
       return {
-        setting,
+        configuration: setting,
         severity,
         roles: { leader, follower },
         target,
-        turns: turns[i] ?? [],
+        slices: slices[i] ?? [],
         evidence,
         failure,
         newLeader: replacesLeader ? follower : undefined,
@@ -116,9 +116,9 @@ export async function writeStudyTrial(
   );
   const { run } = JSON.parse(readFileSync(packagePath(MANIFEST), 'utf8'));
   await writeCaptures(
-    outcomes,
+    runs,
     join(folder, 'captures'),
-    ({ setting: { name, scenario, workers, fault }, severity }) => ({
+    ({ configuration: { name, scenario, workers, fault }, severity }) => ({
       ...run,
       client_settings: JSON.stringify({ keys: 10_000, value_bytes: 1024, policy: 'one-writer' }),
       ...columns,

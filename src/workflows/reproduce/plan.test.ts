@@ -161,7 +161,7 @@ test('a study is only continued with the design that it began with', async () =>
   await assert.rejects(resume(study, MINE, { faults: [{ kind: 'crash' }] }), /--faults/);
 });
 
-test('a study from before study files is continued with its options, and keeps its trials', async () => {
+test('a study from before study files is resumed with the options that it began with', async () => {
   const begun = { trials: 2, seconds: { read: 48, write: 20 }, unbroken: ['write'], without: [] };
   assert.equal((await resume(begun)).study?.trials, 2);
   const options = { kind: 'read', faults: [{ kind: 'crash' }] } as const;
@@ -173,7 +173,7 @@ test('a study from before study files is continued with its options, and keeps i
   await assert.rejects(resume(begun, undefined, { writeSeconds: 6 }), /--write-seconds/);
 });
 
-test('--full and --today make whole runs, one after the other', async () => {
+test('--full and --today plan scenarios instead of a study', async () => {
   const runsOf = async (options: PlanOptions) =>
     (await planOf(undefined, options)).campaign({ scenarios: ['a'], faults: [] });
   assert.deepEqual(await runsOf({ full: true }), { durationS: 60, trials: 3, scenarios: ['a'] });
@@ -185,13 +185,17 @@ test('--full and --today make whole runs, one after the other', async () => {
   });
 });
 
-test('a campaign that an earlier release began gets no study, and no runs side by side', async () => {
+test('a campaign that an earlier release began keeps its own plan', async () => {
   const { study, jobs, scenarios } = await resume(undefined);
   assert.deepEqual([study, jobs, scenarios], [undefined, undefined, []]);
 });
 
-test('on hosts, CPU hogs hit one host, and the stored study file still runs on one machine', async () => {
+test('on hosts, CPU hogs hit one host', async () => {
   const { study } = await campaignOf('faults: [cpu-contention:2]', { hosts: 'hosts.yml' });
   assert.deepEqual(study.faults, [{ kind: 'cpu-contention-host', amount: 2 }]);
+});
+
+test('a study file that was stored on hosts still runs on one machine', async () => {
+  const { study } = await campaignOf('faults: [cpu-contention:2]', { hosts: 'hosts.yml' });
   assert.match(study.file ?? '', /cpu-contention:2/);
 });

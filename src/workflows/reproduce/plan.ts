@@ -5,8 +5,14 @@ import type { Campaign } from '../../../collect/campaign/campaign.js';
 import { systemOf } from '../../../collect/model/system.js';
 import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP } from '../../../collect/reading/read-scenario.js';
 import type { Study } from '../../../collect/study/configurations.js';
-import { resolveStudy, type StudyOptions, toStudy } from '../../../collect/study/resolve.js';
-import { readStudyFile } from '../../../collect/study/study-file.js';
+import {
+  type ResolvedStudy,
+  resolveStudy,
+  type StudyEnvironment,
+  type StudyOptions,
+  toStudy,
+} from '../../../collect/study/resolve.js';
+import { readStudyFile, type StudyFile } from '../../../collect/study/study-file.js';
 import { UserError } from '../../common/errors.js';
 import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
 import type { Plan } from '../measure.js';
@@ -30,7 +36,7 @@ const SHORT = { durationS: 10, trials: 1 };
 
 export interface PlanOptions extends Omit<StudyOptions, 'systems'> {
   full?: boolean;
-  /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
+  /** Whether to replace the workload of 2022 with reads and writes on a fixed schedule (open loop). */
   today?: boolean;
   runtime?: StartingRuntime;
   /** The path of a hosts file. */
@@ -39,22 +45,32 @@ export interface PlanOptions extends Omit<StudyOptions, 'systems'> {
 
 export type CampaignPlan = Omit<Plan, 'name' | 'seed'>;
 
-/** The campaign that is in a folder. */
-type Begun = Pick<Campaign, 'study'> & { folder: string };
+/** A stopped or finished campaign that is already in the output folder. */
+export type ExistingCampaign = Pick<Campaign, 'study'> & { folder: string };
 
 export interface ReproductionPlan extends Selection {
-  /** Of the campaign and its folders. */
+  /** The name of the campaign and its folders. */
   readonly name: string;
   readonly title?: string | undefined;
   readonly systems: Systems;
-  /** Undefined if any will do. */
+  /** Undefined if any runtime will do. */
   readonly runtime: StartingRuntime | undefined;
   readonly notes: readonly string[];
   /**
+   * Plans the campaign, once the machines are set up.
    * @param possible what the machines can run
-   * @throws UserError if another study has begun
+   * @throws UserError if the existing campaign has a different study
    */
-  campaign(possible: Selection, begun?: Begun): CampaignPlan;
+  campaign(possible: Selection, existing?: ExistingCampaign): CampaignPlan;
+}
+
+/** The study that the user asks for, with the inputs that it was resolved from. */
+interface StudyRequest {
+  readonly file: StudyFile | undefined;
+  readonly options: PlanOptions;
+  readonly resolved: ResolvedStudy;
+  readonly systems: Systems;
+  readonly environment: StudyEnvironment;
 }
 
 /**
@@ -68,81 +84,121 @@ export async function planReproduction(
 ): Promise<ReproductionPlan> {
   const [path, secondPath] = args.filter((arg) => /\.ya?ml$/i.test(arg));
   if (secondPath) throw new UserError(`expected one study file, received ${path} and ${secondPath}`);
-  const named = args.filter((arg) => arg !== path);
-  if (options.full || options.today) return planWholeRuns(await readStudySystems(named, '.'), options, path);
+  const systemArgs = args.filter((arg) => arg !== path);
+  if (options.full || options.today) {
+    const systems = await readStudySystems(systemArgs, '.');
+    return planFixedScenarios(systems, options, path);
+  }
+  return planStudy(path, systemArgs, options, cpus);
+}
 
+async function planStudy(
+  path: string | undefined,
+  systemArgs: string[],
+  options: PlanOptions,
+  cpus: readonly number[],
+): Promise<ReproductionPlan> {
   const file = path ? readStudyFile(path) : undefined;
-  const resolved = resolveStudy(
-    file,
-    { ...options, ...(named.length > 0 && { systems: named }) },
-    cpus.length,
-  );
-  const systems = await readStudySystems(resolved.systems, path && named.length === 0 ? dirname(path) : '.');
-  const isDqlite = isOnlyDqlite(systems);
+  const hasSystemArgs = systemArgs.length > 0;
+  const overrides = hasSystemArgs ? { ...options, systems: systemArgs } : options;
+  const resolved = resolveStudy(file, overrides, cpus.length);
+
+  // paths in a study file are relative to that file, and those on the command line to the working directory
+  const baseFolder = path && !hasSystemArgs ? dirname(path) : '.';
+  const systems = await readStudySystems(resolved.systems, baseFolder);
   const runtime = chooseRuntime(systems, options);
-  const surroundings = { cpus, nodeCounts: nodeCountsOf(systems), isOnHosts: runtime === 'hosts' };
-  const study = toStudy(resolved, surroundings);
-  /** What the user does not state again stays as it began. */
-  const continuing = (begun: Study): Study => {
-    const trials = options.trials ?? file?.trials ?? begun.trials;
-    const write_seconds = file ? resolved.write_seconds : (options.writeSeconds ?? begun.seconds.write);
-    return toStudy({ ...resolved, trials, write_seconds }, surroundings);
-  };
+  const environment = { cpus, nodeCounts: nodeCountsOf(systems), isOnHosts: runtime === 'hosts' };
+  const study = toStudy(resolved, environment);
+  const { scenarios, faults } = selectionOf(study);
   return {
-    name: path ? nameOfFile(path) : ['quick', systemsName(systems)].filter(Boolean).join('-'),
+    name: path ? nameFromFile(path) : nameFromSystems(systems),
     title: resolved.title,
     systems,
     runtime,
-    ...selectionOf(study),
+    scenarios,
+    faults,
     notes: limitsOfStacks(systems, study),
-    campaign(possible, begun) {
-      if (!begun) return studyPlan(systems, study, possible);
-      if (options.writeSeconds && !begun.study?.unbroken)
-        throw otherStudyError(begun.folder, '--write-seconds');
-      if (!begun.study && (file || options.faults || options.kind))
-        throw otherStudyError(begun.folder, 'its design');
-      // a campaign of whole runs, which an earlier release has made, goes on with its own plan
-      if (!begun.study) return { ...SHORT, trials: options.trials ?? 1, scenarios: [] };
-      const wanted = continuing(begun.study);
-      requireSameStudy(wanted, begun.study, begun.folder);
-      const plan = studyPlan(systems, wanted, possible);
-      // an earlier release may have planned other scenarios. Other systems may have changed, and then start anew
-      return isDqlite && !file ? { ...plan, scenarios: [] } : plan;
+    campaign(possible, existing) {
+      if (!existing) return studyPlan(systems, study, possible);
+      return planResumption(existing, { file, options, resolved, systems, environment }, possible);
     },
   };
 }
 
-function planWholeRuns(systems: Systems, options: PlanOptions, path: string | undefined): ReproductionPlan {
+/** A plan without scenarios continues with those that the existing campaign has stored. */
+function planResumption(
+  existing: ExistingCampaign,
+  request: StudyRequest,
+  possible: Selection,
+): CampaignPlan {
+  const { file, options, systems } = request;
+  if (options.writeSeconds && !existing.study?.unbroken)
+    throw otherStudyError(existing.folder, '--write-seconds');
+  if (!existing.study) {
+    // an earlier release made this campaign, of scenarios alone
+    if (file || options.faults || options.kind) throw otherStudyError(existing.folder, 'its design');
+    return { durationS: SHORT.durationS, trials: options.trials ?? 1, scenarios: [] };
+  }
+
+  const study = resumedStudy(existing.study, request);
+  requireSameStudy(study, existing.study, existing.folder);
+  const plan = studyPlan(systems, study, possible);
+  // An earlier release may have planned other scenarios for dqlite. Other systems need theirs in the plan,
+  // because they start anew if they have changed.
+  return isOnlyDqlite(systems) && !file ? { ...plan, scenarios: [] } : plan;
+}
+
+/** The number of trials and the length of write runs keep their values, unless the user states them again. */
+function resumedStudy(stored: Study, { file, options, resolved, environment }: StudyRequest): Study {
+  const trials = options.trials ?? file?.trials ?? stored.trials;
+  const writeSeconds = file ? resolved.write_seconds : (options.writeSeconds ?? stored.seconds.write);
+  return toStudy({ ...resolved, trials, write_seconds: writeSeconds }, environment);
+}
+
+/** Plans --full and --today, which run scenarios instead of a study. */
+function planFixedScenarios(
+  systems: Systems,
+  options: PlanOptions,
+  path: string | undefined,
+): ReproductionPlan {
+  requireNoStudyArguments(systems, options, path);
   const { full, today, trials } = options;
-  if (!isOnlyDqlite(systems))
-    throw new UserError(
-      `--${full ? 'full' : 'today'} only works with dqlite: leave it out. For narrower intervals, raise --trials`,
-    );
-  if (path || options.faults || options.kind || options.writeSeconds)
-    throw new UserError(
-      `--full and --today have fixed scenarios: leave out ${path ?? '--faults, --kind and --write-seconds'}`,
-    );
-  const lengths = full ? FULL : SHORT;
+  const { durationS, trials: defaultTrials } = full ? FULL : SHORT;
+  const baseName = full ? 'full' : 'quick';
   return {
-    name: `${full ? 'full' : 'quick'}${today ? '-today' : ''}`,
+    name: today ? `${baseName}-today` : baseName,
     systems,
     runtime: chooseRuntime(systems, options),
     faults: [],
     scenarios: today ? SCENARIOS_OPEN_LOOP : SCENARIOS_2022,
     notes: [],
-    campaign: ({ scenarios }, begun) =>
-      begun
-        ? { ...lengths, trials: trials ?? 1, scenarios: [] }
-        : { ...lengths, trials: trials ?? lengths.trials, scenarios },
+    campaign(possible, existing) {
+      if (existing) return { durationS, trials: trials ?? 1, scenarios: [] };
+      return { durationS, trials: trials ?? defaultTrials, scenarios: possible.scenarios };
+    },
   };
 }
 
-/** Returns undefined if any will do. */
+function requireNoStudyArguments(systems: Systems, options: PlanOptions, path: string | undefined): void {
+  if (!isOnlyDqlite(systems)) {
+    const flag = options.full ? '--full' : '--today';
+    throw new UserError(
+      `${flag} only works with dqlite: leave it out. For narrower intervals, raise --trials`,
+    );
+  }
+  if (path || options.faults || options.kind || options.writeSeconds) {
+    const unwanted = path ?? '--faults, --kind and --write-seconds';
+    throw new UserError(`--full and --today have fixed scenarios: leave out ${unwanted}`);
+  }
+}
+
+/** Returns undefined if any runtime will do. */
 function chooseRuntime(systems: Systems, { runtime, hosts }: PlanOptions): StartingRuntime | undefined {
   if (hosts && runtime) throw new UserError('--hosts and --runtime cannot be combined: leave out --runtime');
   if (hosts && systems.files.length > 0)
     throw new UserError(
-      `${systems.files[0]} is a driver, but --hosts only runs built-in databases: leave out --hosts, and run the command on one Linux machine`,
+      `${systems.files[0]} is a driver, but --hosts only runs built-in databases: ` +
+        'leave out --hosts, and run the command on one Linux machine',
     );
   if (hosts) return 'hosts';
   if (isOnlyDqlite(systems)) return runtime;
@@ -151,9 +207,14 @@ function chooseRuntime(systems: Systems, { runtime, hosts }: PlanOptions): Start
 }
 
 /** The prefix keeps a file such as sweeps.yml away from the dataset data/sweeps. */
-function nameOfFile(path: string): string {
+function nameFromFile(path: string): string {
   const { name } = parse(path);
   return name === 'study' ? name : `study-${shortName(name)}`;
+}
+
+function nameFromSystems(systems: Systems): string {
+  const suffix = systemsName(systems);
+  return suffix ? `quick-${suffix}` : 'quick';
 }
 
 function nodeCountsOf({ releases, stacks }: Systems): number[] {

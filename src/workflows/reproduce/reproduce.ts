@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { readCampaign } from '../../../collect/campaign/campaign.js';
+import { type Campaign, readCampaign } from '../../../collect/campaign/campaign.js';
 import { requireEnoughHosts } from '../../../collect/campaign/machines.js';
 import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
 import { localResources } from '../../../collect/observe/resources.js';
@@ -7,6 +7,7 @@ import { findCapacity } from '../../../collect/runtimes/capacity.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
+import type { IngestReport } from '../../ingest/ingest.js';
 import { describeIngest } from '../../ingest/report.js';
 import { withDataset } from '../../open/dataset.js';
 import { setUpSwap } from '../../setup/setup.js';
@@ -14,8 +15,8 @@ import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { drawDataset } from '../draw.js';
 import { setupFingerprints } from '../fingerprint.js';
 import { draftCampaign, type Folders, hasBegun, measureOnce } from '../measure.js';
-import { type PlanOptions, planReproduction } from './plan.js';
-import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
+import { type ExistingCampaign, type PlanOptions, planReproduction, type ReproductionPlan } from './plan.js';
+import { addSwapIfNeeded, type Setup, setUpRuntime } from './set-up.js';
 import { isOnlyDqlite } from './study.js';
 import { summarise } from './summary.js';
 
@@ -36,97 +37,143 @@ export interface Reproduction {
   readonly summary: string;
 }
 
+interface CheckedPlan {
+  readonly plan: ReproductionPlan;
+  /** The campaign as it would be on machines that can inject every fault. */
+  readonly draft: Campaign;
+  /** Undefined if it is not known yet. */
+  readonly memoryBytes: number | undefined;
+}
+
+interface PreparedCampaign {
+  readonly plan: ReproductionPlan;
+  readonly setup: Setup;
+  readonly name: string;
+  readonly folders: Folders;
+  /** Digests of the user's drivers and builds. If one has changed, earlier runs are not reused. */
+  readonly fingerprints: Record<string, string>;
+}
+
 /**
- * Sets the machine up, runs a campaign, and makes a dataset, figures and a summary. If the load is that of 2022, the summary also has the
- * results of 2022. Unless `fresh` is set, a stopped campaign is resumed, and a finished one is reused.
- * @param args a study file, drivers and names of built-in databases. Default: our own study
+ * Sets the machine up, runs a campaign, and makes a dataset, figures and a summary. With the workload of
+ * 2022, the summary also has the results of 2022. Unless `fresh` is set, a stopped campaign is resumed, and a
+ * finished one is reused.
+ * @param args a study file, drivers and names of built-in databases. Default: collect/study.yml
  */
 export async function reproduce(args: readonly string[], options: ReproduceOptions): Promise<Reproduction> {
-  const { out, fresh, network, hosts } = options;
-  const { plan, draft } = await checkPlan(args, options);
-  const { systems } = plan;
+  const { plan, draft } = await planAndCheck(args, options);
 
   sayPhase('set-up');
-  const setup = await setUpRuntime(plan, hosts);
+  const setup = await setUpRuntime(plan, options.hosts);
   if (setup.notice) say(setup.notice);
-  const fingerprints = await setupFingerprints(systems.stacks);
-  for (const [build, { content }] of Object.entries(draft.builds ?? {})) fingerprints[build] = content;
-
+  const fingerprints = await fingerprintSystems(plan, draft);
   const name = setup.runtime === DEFAULT_RUNTIME ? plan.name : `${plan.name}-${setup.runtime}`;
-  const folders = out
-    ? { campaign: join(out, 'campaign'), dataset: join(out, 'dataset') }
-    : { campaign: `data/${name}-captures`, dataset: `data/${name}` };
-  const figuresFolder = out ? join(out, 'figures') : `figures/${name}`;
+  const folders = outputFolders(name, options.out);
 
   sayPhase('campaign');
-  const begun = fresh ? undefined : await findBegun(folders, out && name);
-  const { possible, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup);
-  if (swapNotice) say(swapNotice);
-  const measure = async () => {
-    const campaign = {
-      ...plan.campaign(possible, begun),
-      name,
-      title: plan.title,
-      runtime: setup.runtime,
-      seed: SEED,
-      network,
-      hosts,
-    };
-    const condition = Object.keys(fingerprints).length > 0 ? ', unless a stack or build has changed' : '';
-    if (begun) say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
-    const request = isOnlyDqlite(systems) ? undefined : { systems: systems.names, fingerprints };
-    return measureOnce(campaign, folders, fresh, request);
-  };
-  const report = await measure().finally(() => hasAddedSwap && setUpSwap(null));
+  const { report, swapNotice } = await measureCampaign({ plan, setup, name, folders, fingerprints }, options);
 
   sayPhase('dataset');
   say(describeIngest(report, folders.dataset).trimEnd());
 
   sayPhase('figures');
-  return {
-    datasetFolder: folders.dataset,
-    figuresFolder,
-    figures: await drawDataset(folders.dataset, figuresFolder),
-    notices: [setup.notice, swapNotice].flatMap((notice) => notice || []),
-    summary: await withDataset(folders.dataset, summarise),
-  };
+  const figures = await drawDataset(folders.dataset, folders.figures);
+  const summary = await withDataset(folders.dataset, summarise);
+  const notices = [setup.notice, swapNotice].filter((notice) => notice !== '');
+  return { datasetFolder: folders.dataset, figuresFolder: folders.figures, figures, notices, summary };
 }
 
 /** Returns what `reproduce` would measure, as text. Starts and installs nothing. */
 export async function dryRun(args: readonly string[], options: PlanOptions): Promise<string> {
-  const { draft, memoryBytes } = await checkPlan(args, options);
+  const { draft, memoryBytes } = await planAndCheck(args, options);
   return describeCampaign(draft, memoryBytes ?? localResources.freeMemoryBytes());
 }
 
-/** @throws UserError for what a system, or its machines, do not allow */
-async function checkPlan(args: readonly string[], options: PlanOptions) {
+/** @throws UserError if a system or its machines cannot run the plan */
+async function planAndCheck(args: readonly string[], options: PlanOptions): Promise<CheckedPlan> {
   const { cpus, memoryBytes } = await findCapacity(options);
   const plan = await planReproduction(args, options, cpus);
   for (const note of plan.notes) say(`Note: ${note}`);
-  const campaign = { ...plan.campaign(plan), name: plan.name, seed: SEED };
-  const draft = await draftCampaign(campaign, plan.systems.stacks);
+
+  const fullCampaign = plan.campaign({ scenarios: plan.scenarios, faults: plan.faults });
+  const draft = await draftCampaign({ ...fullCampaign, name: plan.name, seed: SEED }, plan.systems.stacks);
   if (options.hosts) requireEnoughHosts(draft, options.hosts);
   if (memoryBytes !== undefined) requireMemory(draft, memoryBytes);
   return { plan, draft, memoryBytes };
 }
 
-/** @param name what the campaign must be called, if the user chose its folder */
-async function findBegun(folders: Folders, name: string | undefined) {
-  if (!hasBegun(folders)) return undefined;
-  const { study, name: begunName } = await readCampaign(folders.campaign);
-  if (name && begunName !== name)
+async function fingerprintSystems(plan: ReproductionPlan, draft: Campaign): Promise<Record<string, string>> {
+  const fingerprints = await setupFingerprints(plan.systems.stacks);
+  for (const [name, build] of Object.entries(draft.builds ?? {})) fingerprints[name] = build.content;
+  return fingerprints;
+}
+
+function outputFolders(name: string, out: string | undefined): Folders & { figures: string } {
+  if (!out) return { campaign: `data/${name}-captures`, dataset: `data/${name}`, figures: `figures/${name}` };
+  return { campaign: join(out, 'campaign'), dataset: join(out, 'dataset'), figures: join(out, 'figures') };
+}
+
+/** Runs or resumes the campaign, and makes its dataset. Swap that is added for it is removed afterwards. */
+async function measureCampaign(
+  prepared: PreparedCampaign,
+  options: ReproduceOptions,
+): Promise<{ report: IngestReport; swapNotice: string }> {
+  const { plan, setup, name, folders, fingerprints } = prepared;
+  const existing = await findCampaignToResume(prepared, options);
+  const { possible, hasAddedSwap, swapNotice = '' } = await addSwapIfNeeded(setup);
+  if (swapNotice) say(swapNotice);
+  try {
+    const campaign = {
+      ...plan.campaign(possible, existing),
+      name,
+      title: plan.title,
+      runtime: setup.runtime,
+      seed: SEED,
+      network: options.network,
+      hosts: options.hosts,
+    };
+    if (existing) sayRunsAreReused(prepared);
+    const request = isOnlyDqlite(plan.systems) ? undefined : { systems: plan.systems.names, fingerprints };
+    const report = await measureOnce(campaign, folders, options.fresh, request);
+    return { report, swapNotice };
+  } finally {
+    if (hasAddedSwap) await setUpSwap(null);
+  }
+}
+
+/** @throws UserError if the folder that the user chose has another campaign */
+async function findCampaignToResume(
+  { name, folders }: PreparedCampaign,
+  { fresh, out }: ReproduceOptions,
+): Promise<ExistingCampaign | undefined> {
+  if (fresh || !hasBegun(folders)) return undefined;
+  const stored = await readCampaign(folders.campaign);
+  if (out && stored.name !== name)
     throw new UserError(
-      `${dirname(folders.campaign)} has the campaign ${begunName}, not ${name}: choose another --out, or add --fresh`,
+      `${dirname(folders.campaign)} has the campaign ${stored.name}, not ${name}: ` +
+        'choose another --out, or add --fresh',
     );
-  if (study && !study.unbroken)
+  warnAboutEarlierMethod(stored);
+  return { study: stored.study, folder: folders.campaign };
+}
+
+function warnAboutEarlierMethod({ study }: Campaign): void {
+  if (!study) return;
+  if (!study.unbroken)
     say(
-      'NOTE: 0.5.0 began this study, so its writes are measured in slices, which biases them. For the present method, add --fresh',
+      'NOTE: 0.5.0 began this study, so its writes are measured in slices, ' +
+        'which biases them. For the present method, add --fresh',
     );
-  if (study?.hogCpus)
+  if (study.hogCpus)
     say(
-      'NOTE: an earlier release began this study, so only its runs with CPU hogs are confined to two CPUs, which biases them. For the present method, add --fresh',
+      'NOTE: an earlier release began this study, so only its runs with CPU hogs are confined to two CPUs, ' +
+        'which biases them. For the present method, add --fresh',
     );
-  return { study, folder: folders.campaign };
+}
+
+function sayRunsAreReused({ folders, fingerprints }: PreparedCampaign): void {
+  const condition = Object.keys(fingerprints).length > 0 ? ', unless a stack or build has changed' : '';
+  say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
 }
 
 export function sayPhase(title: string): void {

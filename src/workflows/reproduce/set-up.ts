@@ -14,7 +14,7 @@ import type { ReproductionPlan } from './plan.js';
 import type { Selection } from './study.js';
 
 /** How the campaign can run, and what of it. */
-interface Setup extends Selection {
+export interface Setup extends Selection {
   readonly runtime: StartingRuntime;
   /** Empty if the nodes run on this machine. */
   readonly remoteMachines: readonly MachineFacts[];

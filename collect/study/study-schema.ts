@@ -1,0 +1,62 @@
+// The fields of a study file. docs/reference/study.md describes them, and resolve.ts fills in defaults.
+
+import { z } from '../../src/common/bundled/zod.js';
+import { MIXES } from '../../src/vocabulary/workloads.js';
+import { clientSchema } from '../model/client-settings.js';
+import { nodeSettingsSchema } from '../model/node-settings.js';
+import { oneOrMore } from '../reading/scenario.js';
+import { MIN_RUN_S } from './unbroken-run.js';
+
+const workers = z.int().min(1).max(256);
+/** Also accepts a single value, as a list of one. */
+const listOf = <T extends z.ZodType>(value: T) => z.preprocess((input) => [input].flat(), z.array(value));
+const mix = z.union([
+  z.enum(Object.keys(MIXES) as (keyof typeof MIXES)[]),
+  z
+    .strictObject({ read: z.number().min(0).default(0), write: z.number().min(0).default(0) })
+    .refine(({ read, write }) => read + write > 0, 'expected more than 0 for read or write'),
+]);
+
+/**
+ * A study runs a closed loop over preloaded keys. A slice waits for its last request, so requests
+ * need a timeout.
+ */
+const studyClient = clientSchema
+  .omit({ arrivals: true, rate: true, spacing: true, fresh_keys: true, final_reads: true })
+  .extend({ mix: mix.optional(), operation_timeout_s: z.number().positive().optional() });
+const crashClient = clientSchema.extend({ mix: mix.optional(), rate: z.number().min(1).optional() });
+const nodeSettings = nodeSettingsSchema.omit({ newcomers: true });
+const dqlite = z.strictObject({ write_curve: listOf(workers), read_faults: listOf(z.string()) }).partial();
+const crash = z.strictObject({ trials: z.int().min(1).max(100), workers, client: crashClient }).partial();
+
+export const studySchema = z
+  .strictObject({
+    title: z.string().min(1),
+    systems: oneOrMore(z.string().min(1)),
+    nodes: z.union([z.int().min(1), nodeSettings]),
+    trials: z.int().min(1).max(10_000),
+    cpus: z.union([z.int().min(1), z.literal('all')]),
+    workers,
+    client: studyClient,
+    kind: z.enum(['read', 'write']),
+    curve: listOf(workers),
+    write_curve: listOf(workers),
+    faults: listOf(z.string()),
+    read_seconds: z.number().positive().max(3600),
+    write_seconds: z.number().min(MIN_RUN_S).max(3600),
+    dqlite,
+    crash,
+  })
+  .partial();
+
+/** The field names at each path, for suggestions after a typing error. */
+export const FIELD_NAMES = {
+  '': Object.keys(studySchema.shape),
+  nodes: Object.keys(nodeSettings.shape),
+  client: Object.keys(studyClient.shape),
+  'client.mix': ['read', 'write'],
+  dqlite: Object.keys(dqlite.shape),
+  crash: Object.keys(crash.shape),
+  'crash.client': Object.keys(crashClient.shape),
+  'crash.client.mix': ['read', 'write'],
+};
