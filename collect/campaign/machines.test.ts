@@ -1,7 +1,10 @@
 // Simulated hosts share one kernel, which would hide a reading from the wrong host. These machines all differ.
 
 import assert from 'node:assert/strict';
-import { test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { RecordedMachine } from '../../src/vocabulary/machines.js';
 import { containerNodes } from '../containers/container-nodes.js';
 import { Containers } from '../containers/containers.js';
@@ -10,12 +13,13 @@ import { MECHANICS } from '../faults/index.js';
 import type { FaultContext } from '../faults/parts/fault.js';
 import { clientSchema } from '../model/client-settings.js';
 import { nodeNamed } from '../model/node.js';
+import type { PlannedRun } from '../model/planned-run.js';
 import type { ReadFile } from '../observe/cgroup.js';
 import { localResources } from '../observe/resources.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';
-import { machineColumns, needsOverlay, resourcesOf } from './machines.js';
+import { machineColumns, needsOverlay, requireEnoughHosts, resourcesOf } from './machines.js';
 
 const GIB = 2 ** 30;
 const HOSTS = [
@@ -129,4 +133,39 @@ test.for([
     seed: 0,
   });
   assert.equal(needsOverlay({ runs }), expected);
+});
+
+function checkHosts(context: TestContext, roles: string[], runs: Partial<PlannedRun>[]): void {
+  const hosts = roles.map((role, i) => ({
+    name: `h${i}`,
+    ssh: `h${i}.example`,
+    address: `192.0.2.${i + 1}`,
+    role,
+  }));
+  const file = join(temporaryFolder(context), 'hosts.yml');
+  writeFileSync(file, JSON.stringify({ hosts }));
+  requireEnoughHosts({ runs: runs as PlannedRun[] }, file);
+}
+
+test('a host for each node and one for the load generator are enough', (context) => {
+  assert.doesNotThrow(() => checkHosts(context, ['node', 'node', 'node', 'client'], [RUN]));
+});
+
+test('each node of the largest cluster needs a host', (context) => {
+  const fiveNodes = { ...RUN, nodeSettings: { count: 5, voters: 5 } } as const;
+  assert.throws(
+    () => checkHosts(context, ['node', 'node', 'node', 'node', 'client'], [RUN, fiveNodes]),
+    /hosts\.yml: expected a host for each of 5 nodes, found 4\. Add hosts/,
+  );
+});
+
+test('the load generator needs a host with the role client', (context) => {
+  assert.throws(
+    () => checkHosts(context, ['node', 'node', 'node', 'node'], [RUN]),
+    /hosts\.yml: expected a host for the load generator.*role: client/,
+  );
+});
+
+test('runs without a client need no host for it', (context) => {
+  assert.doesNotThrow(() => checkHosts(context, ['node', 'node', 'node'], [{ release: 'trixie' }]));
 });

@@ -8,9 +8,11 @@ import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { type ClusterSpec, LimitRemoved } from '../model/cluster.js';
 import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
+import type { MachineFacts } from '../model/runtime.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
-import { designOf, withFault, withoutFault } from '../study/configurations.js';
+import { designOf, type Study, withFault, withoutFault } from '../study/configurations.js';
+import { hostFacts } from './host-facts.js';
 import { runStudy } from './run-study.js';
 import { clustersThatFit } from './study-size.js';
 
@@ -95,6 +97,8 @@ function studyIn(
     limitsCpu = false,
     removesLimit = false,
     isUnstable = false,
+    hostLoss = undefined as string | undefined,
+    remoteMachines = [] as MachineFacts[],
     design = designOf({}),
     machine = fakeMachine(),
   } = {},
@@ -120,7 +124,7 @@ function studyIn(
   const runs = [
     { run_id: 'whole', release: 'memory', stack, workload: 'registers', durationS: 1, faults: [] },
   ];
-  const campaign = { name: 'test', seed: 5, runtime: 'compose', runs, study };
+  const campaign = { name: 'test', seed: 5, runtime: 'compose', runs };
   const jobs: unknown[] = [];
   const crashedJobs: unknown[] = [];
   const notes: string[] = [];
@@ -156,13 +160,15 @@ function studyIn(
         isDeposed ||= isUnstable;
         return () => {};
       };
-      return { ...cluster, limitCpu, signal, hostCpu, watchLeader, down: async () => events.push('down') };
+      const down = async () => events.push('down');
+      return { ...cluster, limitCpu, signal, hostCpu, watchLeader, down, whyHostLost: () => hostLoss };
     },
   };
   mkdirSync(join(folder, 'captures'));
   const options = {
     runtime,
     machine,
+    remoteMachines,
     retries: 0,
     progress: progressInto(notes),
     signal: new AbortController().signal,
@@ -174,7 +180,10 @@ function studyIn(
     notes,
     events,
     clusters,
-    run: (trials: number) => runStudy(campaign as never, { ...study, trials }, folder, options as never),
+    run(trials: number, changes: Partial<Study> = {}) {
+      const changed = { ...study, trials, ...changes };
+      return runStudy({ ...campaign, study: changed } as never, changed, folder, options as never);
+    },
   };
 }
 
@@ -336,6 +345,55 @@ test('with a nearly full disk, no cluster starts', async (context) => {
   const { run, jobs } = studyIn(temporaryFolder(context), { machine: fakeMachine({ diskBytes: 400e6 }) });
   await assert.rejects(run(1), /less than 500 MB are free/);
   assert.deepEqual(jobs, []);
+});
+
+const HOST_LOSS = 'the connection to host b was lost';
+
+test('a trial during which a host is lost is not stored', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run } = studyIn(folder, { hostLoss: HOST_LOSS });
+  await assert.rejects(run(1), /trial 1 failed .*host b was lost/);
+  assert.deepEqual(readdirSync(join(folder, 'captures')), []);
+});
+
+test('the error about a lost host says how to resume', async (context) => {
+  const { run } = studyIn(temporaryFolder(context), { hostLoss: HOST_LOSS });
+  await assert.rejects(run(1), /host b was lost\n.*finished trials are kept.*run your command again/);
+});
+
+test('a lost host is reported instead of the failure that it caused', async (context) => {
+  const { run } = studyIn(temporaryFolder(context), { hostLoss: HOST_LOSS, isForgetful: true });
+  await assert.rejects(run(1), /trial 1 failed .*host b was lost/);
+});
+
+const HOST_WITHOUT_SWAP: MachineFacts = {
+  name: 'b',
+  role: 'node',
+  columns: { ...hostFacts(), host_swap_bytes: 0 },
+  freeMemoryBytes: 8e9,
+  cpuset: undefined,
+};
+const MEMORY_STUDY = { settings: [withFault({ kind: 'memory-limit', role: 'node', amount: 30 })] };
+
+test('a study with memory limits does not continue on a host without swap', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, events } = studyIn(folder, { remoteMachines: [HOST_WITHOUT_SWAP] });
+  mkdirSync(join(folder, 'captures/turns-memory-t1'));
+  await assert.rejects(run(2, MEMORY_STUDY), /memory limits, but there is no swap on host b.*\nTo continue/);
+  assert.deepEqual(events, []);
+});
+
+test('a finished study with memory limits needs no swap', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run } = studyIn(folder, { remoteMachines: [HOST_WITHOUT_SWAP] });
+  mkdirSync(join(folder, 'captures/turns-memory-t1'));
+  await assert.doesNotReject(run(1, MEMORY_STUDY));
+});
+
+test('a study without memory limits needs no swap', async (context) => {
+  const folder = temporaryFolder(context);
+  await studyIn(folder, { remoteMachines: [HOST_WITHOUT_SWAP] }).run(1);
+  assert.equal(captureOf(folder, 'no-fault').result, 'complete');
 });
 
 test('4 GB have room for the nine clusters of dqlite', () => {
