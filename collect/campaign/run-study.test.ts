@@ -403,3 +403,11 @@ test('4 GB have room for the nine clusters of dqlite', () => {
 test('one cluster runs even if memory seems too small for it', () => {
   assert.equal(clustersThatFit(2000, 1e9), 1);
 });
+
+test('a study that 0.5.0 began stores its slices of both reads and writes', async (context) => {
+  const folder = temporaryFolder(context);
+  const settings = [{ ...withoutFault(9), turns: { read: 1, write: 1 } }];
+  await studyIn(folder).run(1, { unbroken: undefined, settings });
+  const slices = captureOf(folder, 'no-fault').read('slices.csv');
+  assert.deepEqual(slices.match(/read|write/g), ['read', 'read', 'read', 'write', 'write', 'write']);
+});

@@ -139,7 +139,10 @@ function interleavedSchedule(timeFraction: number, { study, random, onStage }: T
       onStage(`interleaved ${operationType}s`);
       const seconds = timeFraction * study.seconds[operationType];
       const measured = await interleave(runs, { operationType, seconds, workers, random });
-      for (const [run, slices] of measured) slicesByRun.set(run, slices);
+      for (const [run, slices] of measured) {
+        const earlierSlices = slicesByRun.get(run) ?? [];
+        slicesByRun.set(run, earlierSlices.concat(slices));
+      }
     }
     return slicesByRun;
   };
