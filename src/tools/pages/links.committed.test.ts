@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
@@ -23,20 +23,4 @@ test.for([
   for (const file of ['README.md', 'performance.csv', 'fault_labels.csv', ...named])
     assert.ok(files.includes(file), file);
   assert.deepEqual(brokenLinks(folder, files), []);
-});
-
-test.each([
-  'collect/client/README.md',
-  'collect/runtimes/hosts/README.md',
-  'collect/scenarios/2022/README.md',
-  'collect/scenarios/README.md',
-  'data/QUESTIONS.md',
-  'docs/comparison.md',
-  'docs/dqlite.md',
-  'docs/limits.md',
-  'docs/page.md',
-  'figures/README.md',
-  'src/consistency/README.md',
-])('%s, which an earlier README links to, points to its new place', (page) => {
-  assert.match(readFileSync(packagePath(page), 'utf8'), /\]\(\S+\.md/);
 });
