@@ -78,6 +78,7 @@ test('the guide to figures', async (context) => {
   for (const cell of blocksOf('figures', 'js')) await runCell(cell, cwd);
   for (const file of [
     'my-figures/leader-latency',
+    'my-figures/timeline',
     'figs/tail',
     'figures/example/baseline',
     'figures/study/reads-by-fault',
@@ -127,7 +128,7 @@ const HISTORY = ['invoke', 'ok']
   .join('');
 
 test('the guide to measurements', async (context) => {
-  const [totals = '', mapping = ''] = blocksOf('measurements', 'csv');
+  const [totals = '', series = '', mapping = ''] = blocksOf('measurements', 'csv');
   const [lost = ''] = blocksOf('reference/import', 'csv');
   const runs = ['base-4', 'base-16', 'backup-1', 'backup-2'].map((name, i) => [
     `runs/${name}.csv`,
@@ -139,6 +140,7 @@ test('the guide to measurements', async (context) => {
     'lost.csv': lost,
     'mapping.csv': mapping,
     'totals.csv': totals,
+    'throughput.csv': series,
     'logs/baseline-8-threads.txt': ycsb(4000),
     'logs/leader-crash-8-threads.txt': ycsb(2000),
     'store/latest/history.edn': HISTORY,
