@@ -10,16 +10,15 @@ afterAll(closeCommitted);
 
 const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 
-/** The mean disruptions of the comparison. Every trial must have come back. */
-async function meanDisruptions(scenario: string): Promise<string[]> {
-  const rows = await (await openCommitted('shipped/failover')).query<{ database: string; mean: number }>(
-    `SELECT database, if(bool_and(recovered), avg(disruption_s), NULL) AS mean FROM impact JOIN runs USING (run_id)
-     WHERE ${USABLE} AND scenario = '${scenario}' GROUP BY database`,
+/** The outages after a leader crash in the comparison, in seconds. All ten trials must have recovered. */
+async function crashOutages(database: string): Promise<number[]> {
+  const rows = await (await openCommitted('shipped/failover')).query<{ outage: number; recovered: boolean }>(
+    `SELECT disruption_s AS outage, recovered FROM impact JOIN runs USING (run_id)
+     WHERE ${USABLE} AND scenario = 'killed' AND database = '${database}'`,
   );
-  return ['dqlite', 'etcd'].map((name) => {
-    const { mean } = rows.find(({ database }) => database === name)!;
-    return `${mean.toFixed(mean < 10 ? 1 : 0)} s`;
-  });
+  assert.equal(rows.length, 10);
+  assert.ok(rows.every(({ recovered }) => recovered));
+  return rows.map(({ outage }) => outage);
 }
 
 async function slowFollowerWrites(dataset: string, database: string) {
@@ -46,7 +45,11 @@ testNumbersOnPage('README.md', FINDINGS, {
     ];
     return rows.map(({ ratio }) => `${Math.round(100 * ratio)} %`);
   },
-  '**A leader crash': () => meanDisruptions('killed'),
+  '**A leader crash': async () => {
+    const dqlite = (await crashOutages('dqlite')).map(Math.round);
+    const etcd = (await crashOutages('etcd')).map(Math.ceil);
+    return [`${Math.min(...dqlite)} to ${Math.max(...dqlite)} s`, `${Math.max(...etcd)} s`];
+  },
   '**Requests need a timeout': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
   ],
