@@ -66,7 +66,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       await lost('handed-over', 'unknown_writes > 0'),
     ],
     'a cluster of its own': async () => [await lost('removed-node-returns')],
-    'of what the cluster can do': async () => [
+    'The offered load': async () => [
       await rangeOf('leader-lost', 'offered_per_s', '(SELECT run_id FROM runs)', "campaign <> 'capacity'"),
       QUOTED,
     ],
@@ -79,7 +79,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
     ],
   },
   faults: {
-    'Writes take turns': async () => {
+    'Writes are serialized': async () => {
       const [late, slow] = [
         await writes('faults', 'network-delay', 10),
         await writes('faults', 'disk-slow', 5),
@@ -90,7 +90,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       );
       return ['10 ms', `${Math.round(took)} ms`, late.served, '5 ms', slow.served, slow.offered];
     },
-    'fit into a second': async () => {
+    '**Longer delays': async () => {
       const took = Math.round(
         await medianWriteMs(
           'faults',
@@ -125,7 +125,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       (await writes('sweeps', 'network-loss', 10)).served,
       '10 %',
     ],
-    'Writes take turns, so': async () => {
+    'even a mild fault': async () => {
       const all =
         "kind = 'write' AND target_role = 'leader' AND (fault = 'network-delay' AND severity = 5 OR fault = 'network-loss' AND severity = 5 OR fault = 'cpu-limit' AND severity = 0.05)";
       return [
@@ -180,7 +180,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
         await countRuns('partial-failures', chain),
       ];
     },
-    'leads on for some seconds': async () => [
+    '**Under more writes': async () => [
       await recoveryRange(
         'partial-failures',
         'without_service_s',

@@ -13,7 +13,7 @@ testNumbersOnPage(
   {
     '**LXD**': QUOTED,
     '**Juju 4**': QUOTED,
-    'Own programs': QUOTED,
+    '“Your own program”': QUOTED,
     '**Short timeouts**': async () => {
       const [row] = await (await openCommitted('settings')).query<{ set: string }>(
         "SELECT any_value(client_settings) AS set FROM runs WHERE campaign = 'leader-lost-short-timeouts'",
