@@ -4,7 +4,7 @@ import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
-import { openClientDataset } from '../tools/testing/open-client.js';
+import { openClientDataset, openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { runCli } from '../tools/testing/run-cli.js';
 import { datasetInfo } from './dataset-info.js';
 
@@ -35,6 +35,19 @@ test('info fits 100 columns without breaking a scenario name', async () => {
   const text = await datasetInfo(packagePath('data/shipped/study'));
   assert.doesNotMatch(text, /.{101}/);
   assert.match(text, /^network-delay-follower /m);
+});
+
+test('info uses the singular for one run and one CPU hog', async (context) => {
+  const run = {
+    fault: 'cpu-contention',
+    target_role: 'leader',
+    severity: 1,
+    severity_unit: 'burners',
+  } as const;
+  const data = await openDatasetOfLoads(context, { busy: { durationS: 2, perS: 10, run } });
+  const text = await datasetInfo(data.folder);
+  assert.match(text, /^1 run, /m);
+  assert.match(text, / 1 CPU hog /);
 });
 
 test('info says so if no run has a date', async (context) => {

@@ -32,8 +32,8 @@ export async function datasetInfo(folder: string): Promise<string> {
   });
 }
 
-function setupLines({ what, value = null }: FindingsRow): string {
-  return `${wrapColumns(`${what}: ${cellText(value)}`, TERMINAL_COLUMNS - 2).join('\n  ')}\n`;
+function setupLines({ item, value = null }: FindingsRow): string {
+  return `${wrapColumns(`${item}: ${cellText(value)}`, TERMINAL_COLUMNS - 2).join('\n  ')}\n`;
 }
 
 /** The commands are not wrapped, so that they can be pasted. */

@@ -18,7 +18,7 @@ const ANY_KIND_STYLE = { name: 'requests', dash: [1, 1] };
 export default figure<LoopPair[]>({
   name: 'closed-loop',
   order: 230,
-  title: 'What a closed loop hides of a fault',
+  title: 'The same fault in an open and a closed loop',
   question: 'How much of a fault goes unseen if clients wait for each response before they send again?',
   query: loopPairs,
   spec,

@@ -25,7 +25,7 @@ export interface DangerZone extends SweepPlot {
 export default figure<DangerZone>({
   name: 'danger-zone',
   order: 240,
-  title: 'How hard a fault must be to hurt',
+  title: 'Requests served in time, by fault severity',
   question: 'At which severity of a fault are reads no longer served, and at which are writes?',
   namesDatabase: true,
   query: async (data, options) => {

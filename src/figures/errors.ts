@@ -37,7 +37,7 @@ export default figure<ErrorAnswer>({
   name: 'errors',
   order: 160,
   title: 'Late and failed requests',
-  question: 'What becomes of requests while a fault lasts: in time, late, refused, in doubt or never sent?',
+  question: 'How many requests are late, refused, in doubt or never sent during a fault?',
   namesDatabase: true,
   query: async (data, options) => ({ ...(await errorRows(data)), choices: choicesIn(options) }),
   spec,

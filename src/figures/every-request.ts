@@ -46,7 +46,7 @@ const MIN_GAP_S = 0.5;
 const everyRequest = figure<RequestPlot>({
   name: 'every-request',
   order: 10,
-  title: 'Every request, by how long it took',
+  title: 'Latency of every request',
   question: 'How long do requests take while a node is slow or lost?',
   ofRun: true,
   namesDatabase: true,

@@ -34,7 +34,7 @@ interface RunUse {
 export default figure<RunUse>({
   name: 'evidence',
   order: 170,
-  title: 'What each node used during a run',
+  title: 'Resource use of each node during a run',
   question: 'Did each fault take effect on the node that it was meant for?',
   ofRun: true,
   query: async (data, { run: name }) => {

@@ -25,7 +25,7 @@ export default figure<LoadPlot>({
   name: 'load-curve',
   order: 12,
   title: 'Throughput and latency by load',
-  question: 'At which load does throughput stop growing, and waiting begin?',
+  question: 'At which load does throughput stop growing, and latency start to rise?',
   namesDatabase: true,
   query: async (data, options) => {
     const plot = await loadPlot(data, {}, 'mean_ms');

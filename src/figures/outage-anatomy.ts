@@ -135,7 +135,7 @@ function caption({ outages, omitted, choices }: Anatomy): CaptionParts {
     },
     findings,
     notes: [
-      lacksRecovery ? 'A trial that did not recover counts in no mean, and its bar ends with the run.' : '',
+      lacksRecovery ? 'A trial that did not recover is not averaged, and its bar ends with the run.' : '',
       lacksFailover ? 'Faults are as stated on import; the failover time was not measured.' : '',
       omitted.length > 0 ? `Not drawn: ${omitted.join('; ')}.` : '',
     ],

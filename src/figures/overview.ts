@@ -58,7 +58,7 @@ export default figure<Overview>({
   name: 'overview',
   order: 1,
   title: 'Throughput and latency, without a fault and with one on the leader or a follower',
-  question: 'What does the cluster serve, and what do faults of the leader and of a follower cost?',
+  question: 'How fast is the cluster, and how do faults on the leader and on a follower affect it?',
   query,
   namesDatabase: true,
   isWide: () => true,

@@ -49,7 +49,7 @@ export default figure<Beside2022>({
   name: 'published',
   order: 6.5,
   title: 'Effects of faults, in 2022 and here',
-  question: 'Which effects that were published in 2022 are found again?',
+  question: 'Which of the effects published in 2022 are reproduced?',
   namesDatabase: true,
   query: async (data, options) => {
     const { curve, faults: all } = await repetitionOf2022(data);

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { Configuration } from '../results/derived/configurations.js';
-import { faultAndRoleLabel, faultLabels } from './labels.js';
+import { faultName } from '../results/performance/names.js';
+import { configurationLabel, faultAndRoleLabel, faultLabels } from './labels.js';
 
 const group = (own: Partial<Configuration>) =>
   ({
@@ -90,12 +91,29 @@ test('a fault on all nodes has no role, although its run says “leader”', () 
   assert.deepEqual(all.map(faultLabels(all, faultAndRoleLabel)), ['Power cut', 'Rolling restart']);
 });
 
-test('a severity without an effect is labelled as the control', () => {
+test('a severity without an effect is labelled “injector only”', () => {
   const slow = (severity: number) => group({ fault: 'disk-slow', severity, severity_unit: 'ms' });
   assert.deepEqual(named([slow(0.001), slow(20)]), [
-    'Process stall at disk writes, control',
+    'Process stall at disk writes, injector only',
     'Process stall at disk writes, 20 ms',
   ]);
+});
+
+test('the column setting keeps the released name of a zero level', () => {
+  const zeroLevel = group({ fault: 'disk-slow', severity: 0.001, severity_unit: 'ms' });
+  const setting = faultName(zeroLevel);
+  assert.equal(setting, 'Process stall at disk writes, leader, control');
+  assert.equal(
+    configurationLabel({ ...zeroLevel, setting }),
+    'Process stall at disk writes, injector only, leader',
+  );
+});
+
+test('the label of CPU hogs on one host names them once', () => {
+  const hogs = group({ fault: 'cpu-contention-host', severity: 2, severity_unit: 'burners' });
+  const setting = faultName(hogs);
+  assert.equal(setting, 'CPU contention on its host, leader, 2 CPU hogs');
+  assert.equal(configurationLabel({ ...hogs, setting }), '2 CPU hogs on its host, leader');
 });
 
 test('a label says “client’s too” only after the setting of the nodes', () => {

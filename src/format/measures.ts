@@ -106,8 +106,8 @@ const DECLARED = {
     missing: ({ leaderless, source }) => {
       if (leaderless)
         return { text: NOT_MEASURED, why: 'the system has no leader, or its stack does not name it' };
-      if (source === 'imported') return { text: NOT_MEASURED, why: 'nobody watched the leader' };
-      return { text: 'no new leader', why: 'no other node came to lead', isUsual: true };
+      if (source === 'imported') return { text: NOT_MEASURED, why: 'the leader was not monitored' };
+      return { text: 'no new leader', why: 'no other node became the leader', isUsual: true };
     },
   },
   lost_writes: {

@@ -1,3 +1,4 @@
+import { counted } from '../common/counted.js';
 import type { DataPackage } from '../dataset/datapackage.js';
 import type { Dataset } from '../dataset/open.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
@@ -11,7 +12,7 @@ export async function datasetContents(dataset: Dataset, description: DataPackage
   const counts = await dataset.query<{ n: number; what: string }>(
     `select count(*) as n, 'runs' as what from runs union all select count(*), 'operations of dqlite-benchmark' from operations
        union all select count(*), 'attempts of the client' from attempts where run_id not in (${OWN_RUNS})
-       union all select count(*), 'requests of an own load' from attempts where run_id in (${OWN_RUNS})
+       union all select count(*), 'requests of an external load generator' from attempts where run_id in (${OWN_RUNS})
        union all select count(*), 'intervals of time series' from series
        union all select count(*), 'events' from events union all select count(*), 'samples' from samples`,
   );
@@ -22,7 +23,8 @@ export async function datasetContents(dataset: Dataset, description: DataPackage
   );
   // datasets store the unit “CPU hogs” as `burners`
   const scenarios = await dataset.query<TableRow>(
-    `with units as (select distinct scenario, fault, severity, replace(severity_unit, 'burner', 'CPU hog') as unit from runs)
+    `with units as (select distinct scenario, fault, severity,
+         replace(severity_unit, 'burners', if(severity = 1, 'CPU hog', 'CPU hogs')) as unit from runs)
        select scenario, fault,
          (select string_agg(format('{:.12g} {}', severity, unit), ', ' order by severity, unit) from units
           where scenario = runs.scenario and fault = runs.fault) as severities,
@@ -39,10 +41,12 @@ export async function datasetContents(dataset: Dataset, description: DataPackage
   );
   const bytes = description.resources.reduce((sum, resource) => sum + resource.bytes, 0);
   const formatCount = (n: number) => n.toLocaleString('en-US');
-  const recorded = counts.filter(({ n }) => n > 0).map(({ n, what }) => `${formatCount(n)} ${what}`);
+  const recorded = counts
+    .filter(({ n }) => n > 0)
+    .map(({ n, what }) => counted(n, what.replace(/s\b/, ''), what));
   const leftOutLines = leftOut.map(
     ({ n, runs }) =>
-      `${formatCount(n)} operations of ${formatCount(runs)} runs are not stored, only their results in results/`,
+      `${formatCount(n)} operations of ${counted(runs, 'run')} are not stored, only their results in results/`,
   );
   const tables: TableRow[][] = [
     scenarios.map(({ stated, ...row }) => (stated ? { ...row, confirmed: 'as stated' } : row)),

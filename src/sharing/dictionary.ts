@@ -26,7 +26,7 @@ export function packedDictionary(files: readonly { name: string; path: string }[
     files.filter(({ name }) => name === table.name).map(({ path }) => ({ ...table, file: path })),
   );
   const page = dictionary(tables);
-  return `# What every column means
+  return `# Data dictionary
 
 \`datapackage.json\` (Data Package v2) has the same descriptions for programs, with the length and SHA-256 of each file.
 
@@ -74,7 +74,7 @@ select setting, kind, avg(columns(['throughput_per_s', 'mean_ms', 'p99_ms'])::do
 
 function tableIndex(tables: readonly TableDef[]): string {
   const rows = tables.map(({ name, file, row }) => `| [${name}](#${name}) | \`${file}\` | ${row} |`);
-  return ['| table | file | a row is |', '| --- | --- | --- |', ...rows].join('\n');
+  return ['| table | file | each row is |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
 function tableSections(tables: readonly TableDef[]): string {
@@ -94,7 +94,7 @@ function tableSection(table: TableDef): string {
   const key = table.key ? ` The key is ${codeList(table.key)}.` : '';
   return `## ${table.name}
 
-\`${table.file}\`: a row is ${table.row}. Rows are in the order of ${codeList(table.sortedBy)}.${key}
+\`${table.file}\`: a row is ${table.row}. Rows are sorted by ${codeList(table.sortedBy)}.${key}
 
 ${columnTable(table.columns)}
 `;

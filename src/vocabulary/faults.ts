@@ -45,7 +45,7 @@ const FAULT_ENTRIES = {
     evidence: ['burner_cpu_time', 'cpu_left'],
   },
   'cpu-contention-host': {
-    label: 'CPU hogs on its host',
+    label: 'CPU contention on its host',
     done: 'on one host with %s',
     about: 'CPU hogs run on the node’s host, and on no other; it needs --hosts',
     unit: 'burners',
@@ -374,10 +374,13 @@ interface FaultSeverity {
   readonly severity_share?: number | null | undefined;
 }
 
-/**
- * Returns a severity in words, such as `3 CPU hogs`, or an empty string if the fault has no severity. Returns `control` for the severity
- * of a control experiment, in which the tool that injects the fault runs but has no effect.
- */
+/** Names the severity at which a fault's injector runs but has no effect. */
+const ZERO_LEVEL_LABEL = 'injector only';
+
+/** The column `setting` and comparison.csv keep the released name of the zero level. */
+export const withStoredZeroLevel = (text: string): string => text.replace(ZERO_LEVEL_LABEL, 'control');
+
+/** Returns a severity in words, such as `3 CPU hogs`, or an empty string if the fault has no severity. */
 export function severityWords({
   fault,
   severity,
@@ -387,7 +390,7 @@ export function severityWords({
   if (share != null && severity === null) return `${100 * share} %`;
   if (share != null) return `${100 * share} % = ${severityWords({ fault, severity, severity_unit: unit })}`;
   if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
-  if (severity === faultDescription(fault)?.controlSeverity) return 'control';
+  if (severity === faultDescription(fault)?.controlSeverity) return ZERO_LEVEL_LABEL;
   const amount = AMOUNT_FORMAT.format(severity);
   if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;
   if (unit === 'bytes_per_s') return `${bytes(severity)}/s`;

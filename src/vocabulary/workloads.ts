@@ -75,10 +75,10 @@ const OTHER_WORKLOADS = {
   [SLICED_WORKLOAD]: {
     about:
       'a client outside of the cluster reads or writes preloaded keys, or mixes both. Reads alone run in short slices between those of other runs',
-    label: 'Stored keys',
+    label: 'Preloaded keys',
     ...CLIENT_WORKLOAD,
   },
-  [OWN_WORKLOAD]: { about: 'a load that this project did not make', label: 'Own load' },
+  [OWN_WORKLOAD]: { about: 'an external load generator', label: 'Own load' },
   kvwrite: { about: 'only writes, which is the default of dqlite-benchmark', label: 'Writes' },
   unknown: {
     about: 'the workload of an imported run that has no row in the --mapping file',

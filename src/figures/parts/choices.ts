@@ -36,7 +36,10 @@ const spelling = (name: string) =>
   name
     .toLowerCase()
     .replace(/\sa\ssecond/g, '/s')
-    .replace(/[\s,:_-]/g, '');
+    .replace(/[\s,:_-]/g, '')
+    // the labels of earlier releases still match
+    .replace('injectoronly', 'control')
+    .replace('preloadedkeys', 'storedkeys');
 
 /** Ignores case and separators: a label that is broken into two lines has lost its comma. */
 export function isAmong(name: string, names: readonly string[]): boolean {

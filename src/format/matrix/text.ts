@@ -57,7 +57,7 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
       ? 'Area: requests not served within 1 s (0 to 100 %), over time'
       : 'Area: trials in which it lasted so long (0 to 100 %)',
     withoutEnd(cells).length > 0 &&
-      `${STILL_DOWN}: the run ${MEASURES.disruption_s.bound?.why}, and is in no mean`,
+      `${STILL_DOWN}: the run ${MEASURES.disruption_s.bound?.why}, and is not averaged`,
     lossy.length > 0 && `lost: acknowledged writes that are gone${inTrials}`,
     lost && `${BOUND_SIGN}: a run ${lost.measure.bound?.why}`,
     cells.some(({ words }) => words.lost.endsWith('unreadable')) &&

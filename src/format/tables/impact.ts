@@ -17,13 +17,13 @@ const OTHER_TIMES = ESTIMATED_TIMES.filter((name) => name !== 'disruption_s');
 
 export const impactTable: FindingsTable = {
   title: 'Downtime and lost writes',
-  about: `The outage is for how long reads or writes failed, or took over 1 s. Each time is the mean of the trials, with their range in brackets. “not recovered”: a run ${MEASURES.disruption_s.bound?.why}; it is counted, and is in no mean but that of the failover time. Downtime adds up, for each second after the fault, the fraction of requests that did not succeed within 1 s. A closed loop has none: see its longest time without a response. Failover time lasts until another node led. “≥” before lost writes: a run ${MEASURES.lost_writes.bound?.why}. Writes are checked in the runs whose requests are stored, or were when their results were computed. A fault is left out if it kept the leader, lost no write, and cost less than ${MIN_OUTAGE_S} s.`,
+  about: `The outage is the time during which reads or writes failed or took over 1 s. Each time is the mean of the trials, with their range in brackets. “not recovered”: a run ${MEASURES.disruption_s.bound?.why}; it is counted, but excluded from all means except the failover time. Downtime adds up, for each second after the fault, the fraction of requests that did not succeed within 1 s. A closed loop has none: see its longest time without a response. Failover time lasts until another node is the leader. “≥” before lost writes: a run ${MEASURES.lost_writes.bound?.why}. Writes are checked in the runs whose requests are stored, or were when their results were computed. A fault is left out if it kept the leader, lost no write, and cost less than ${MIN_OUTAGE_S} s.`,
   rows: async (data) => {
     const all = (await impacts(data)).filter(isWorthTelling);
     const labelOf = faultLabels(all);
     return all.map((one) => ({
       fault: `${labelOf(one)}${one.trials.some(isStated) ? ', as stated' : ''}`,
-      'on the': one.target_role,
+      target: one.target_role,
       trials: one.trials.length,
       [headingOf('disruption_s')]: formatMeanOutage(one, { withRange: true }) ?? null,
       ...Object.fromEntries(

@@ -24,9 +24,9 @@ export const FINDINGS_TABLES = {
   recovery: impactTable, // pages have this name in their markers
   series: seriesTable,
   severities: {
-    title: 'How hard a fault must be to hurt',
+    title: 'Late requests by fault severity',
     about:
-      'A request is late if it did not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads late” and “writes late” have the fraction that was late during the fault. The last two columns have the fraction that was late between the lift and the end of the run.',
+      'A request is late if it did not succeed within 1 s of its scheduled time. “reads late” and “writes late” are the fractions that were late during the fault. “afterwards” is from the end of the fault to the end of the run.',
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
@@ -41,15 +41,15 @@ export const FINDINGS_TABLES = {
             hasSeveralMixes && mixOf(one),
             settingOf(one),
           ),
-          'on the': one.target_role,
-          'for, s': one.for_s,
+          target: one.target_role,
+          'duration, s': one.for_s,
           trials,
           'reads late': lateCell(read?.during),
           'writes late': lateCell(write?.during),
           'requests late': lateCell(request?.during),
-          'reads late after the lift': lateCell(read?.after),
-          'writes late after the lift': lateCell(write?.after),
-          'requests late after the lift': lateCell(request?.after),
+          'reads late afterwards': lateCell(read?.after),
+          'writes late afterwards': lateCell(write?.after),
+          'requests late afterwards': lateCell(request?.after),
         })),
       );
     },
@@ -85,13 +85,13 @@ export const FINDINGS_TABLES = {
   'known-bugs': {
     title: 'Known bugs of dqlite',
     about:
-      'These bugs are known from dqlite’s documentation and issue trackers. “in dqlite” gives the affected versions, and a link to the bug. The campaign must find the bug in every affected release, and in no other. “found” says in how many runs the bug was recognised: by an error that a client got, by the kind of inconsistency, or by the last lines in the log of a node that crashed.',
+      'These bugs are known from dqlite’s documentation and issue trackers. The campaign must find the bug in every affected release, and in no other. “found” says in how many runs the bug was recognised: by an error that a client got, by the kind of inconsistency, or by the last lines in the log of a node that crashed.',
     rows: async (data) => {
       const judged = await knownBugs(data);
       if (judged.length === 0) throw new MissingData('no run of a scenario that provokes a known bug');
       return judged.map(({ bug, counts, isAsExpected }) => ({
         bug: bug.about,
-        'in dqlite': bug.source,
+        'affected versions': bug.source,
         scenario: `\`${bug.scenario}\``,
         expected: bug.releases.join(', '),
         found: counts.map(({ release, withBug, total }) => `${release} ${withBug} of ${total}`).join(', '),
@@ -102,7 +102,7 @@ export const FINDINGS_TABLES = {
   writes: {
     title: 'Writes of the 2022 benchmark',
     about:
-      'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. The column “refused” counts the writes that dqlite rejected because another write was in progress. The benchmark then goes on with another key.',
+      'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. The column “refused” counts the writes that dqlite rejected because another write was in progress. The benchmark then continues with another key.',
     rows: async (data) => {
       const faults = new Map((await allRuns(data)).map((run) => [run.run_id, formatFaultVariant(run)]));
       const runs = (await runWrites(data)).filter(({ tried }) => tried > 0);

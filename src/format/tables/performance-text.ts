@@ -142,8 +142,8 @@ async function leftOutLines(data: Queryable, all: readonly ConfigurationSummary[
 
 function whyLeftOut(run: Row<'runs'>): string {
   if (run.status !== 'complete') return joinWithCommas(run.status, run.status_reason);
-  if (run.repeated) return 'another run stands for it';
+  if (run.repeated) return 'replaced by another run';
   if (run.scenario === CALIBRATION_SCENARIO) return 'only measured the capacity';
   if (run.fault_confirmed === false) return 'the fault was not confirmed';
-  return 'no request in the time that counts, or too few trials confirmed the fault';
+  return 'no request in the measurement window, or too few trials confirmed the fault';
 }

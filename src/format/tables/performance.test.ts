@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { csvHeader } from '../../compat/table-headings.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { SLOW_DISK } from '../../tools/testing/slow-disk.js';
@@ -9,9 +10,16 @@ import { performanceText } from './performance-text.js';
 const data = await openDatasetOfLoads(afterFile, SLOW_DISK);
 
 test('a share is the mean of a fault over the mean of its baseline', async () => {
-  const writes = (await ratiosTable.rows(data)).find((row) => row['of'] === 'writes');
+  const writes = (await ratiosTable.rows(data)).find((row) => row['operation'] === 'writes');
   assert.match(String(writes?.['throughput']), /^50% \(/);
   assert.match(String(writes?.['mean latency']), /^3.0× \(/);
+});
+
+test('the CSV download of the ratios keeps its released header', async () => {
+  const [row = {}] = await ratiosTable.rows(data);
+  const headings = Object.keys(row).slice(0, 4);
+  assert.deepEqual(headings, ['fault', 'target', 'operation', 'trials']);
+  assert.deepEqual(csvHeader('faults', headings), ['fault', 'on the', 'of', 'trials']);
 });
 
 test('the summary has the means, and names a run that is in none', async () => {

@@ -19,7 +19,7 @@ import { formatRatio, ratioUnitOf } from '../ratio.js';
 import type { FindingsRow, FindingsTable } from './table.js';
 
 const LATENCY_NOTE =
-  'Mean latency is of the requests that succeeded. A percentile counts the others as the slowest, and says “failed” if it falls on one of them. Imported totals are as their load tool counted them.';
+  'Mean latency covers successful requests only. A percentile counts the others as the slowest, and says “failed” if it falls on one of them. Imported totals are shown as their load tool reported them.';
 
 export const meansTable: FindingsTable = {
   title: 'Throughput and latency of each configuration',
@@ -31,8 +31,8 @@ export const meansTable: FindingsTable = {
 };
 
 export const ratiosTable: FindingsTable = {
-  title: 'What each fault costs while it lasts',
-  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault was also measured with its injector set to do nothing, that is its baseline. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
+  title: 'Performance relative to the baseline',
+  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault was also measured with its injector set to do nothing (“injector only”), that is its baseline. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
   rows: async (data) => {
     const all = (await configurationSummaries(data)).filter(hasRatios).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);
@@ -41,8 +41,8 @@ export const ratiosTable: FindingsTable = {
     );
     return all.map((one) => ({
       fault: labelOf(one),
-      'on the': one.target_role,
-      of: `${one.kind}s`,
+      target: one.target_role,
+      operation: `${one.kind}s`,
       trials: one.rows.length,
       throughput: shareCell(one, 'throughput_per_s'),
       ...Object.fromEntries(latencies.map((name) => [LATENCY_LABELS[name], shareCell(one, name)])),
@@ -62,8 +62,8 @@ function meanCells(one: ConfigurationSummary): FindingsRow {
     return formatFailed(one, name) ?? (mean ? number(mean.value) : NOT_MEASURED);
   };
   return {
-    setting: configurationLabel(one),
-    of: `${one.kind}s`,
+    configuration: configurationLabel(one),
+    operation: `${one.kind}s`,
     trials: one.rows.length,
     'per second': cell('throughput_per_s'),
     'failed per second': cell('failed_per_s'),

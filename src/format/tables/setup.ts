@@ -22,9 +22,9 @@ const lengthS = (run: Row<'runs'>): number =>
 
 /** The setup description of `dataset info`, the README and the report. If the runs differ, a row lists all values. */
 export const setupTable: FindingsTable = {
-  title: 'What was measured, and on what',
+  title: 'Setup',
   about:
-    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. If requests were left out to save space, their results had been computed before.',
+    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. If requests were left out to save space, their results were computed first.',
   rows: async (data) => {
     const runs = (await allRuns(data)).filter(({ repeated: wasReplaced }) => !wasReplaced);
     const distinct = (value: (run: Row<'runs'>) => string | number | null) =>
@@ -46,7 +46,7 @@ export const setupTable: FindingsTable = {
     const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
     return Object.entries({
       Runs: runs.length,
-      'Not complete': count(({ status }) => status !== 'complete'),
+      'Incomplete runs': count(({ status }) => status !== 'complete'),
       'Fault not confirmed': ifMeasured(
         count((run) => run.fault_confirmed === false && run.status !== 'failed'),
       ),
@@ -55,7 +55,7 @@ export const setupTable: FindingsTable = {
         count(isDisturbed),
       ),
       ...(measured.some((run) => isStack(run) && !isOwnLoad(run)) && {
-        [`The load fell over ${MAX_LOAD_LAG_MS} ms behind its schedule`]: count((run) =>
+        [`Load generator over ${MAX_LOAD_LAG_MS} ms behind schedule`]: count((run) =>
           hasFlag(run, 'load_behind'),
         ),
       }),
@@ -64,13 +64,13 @@ export const setupTable: FindingsTable = {
       ...describeSystems(runs),
       ...describeWorkloads(runs),
       Trials: listValues(runs, ({ campaign }) => trialsByCampaign.get(campaign)),
-      'Length of a run':
+      'Run length':
         new Set(lengths).size > MAX_LENGTHS
           ? `${Math.min(...lengths)} to ${Math.max(...lengths)} s`
           : distinct((run) => (run.duration_s > 0 ? `${lengthS(run)} s` : null)),
       ...describeMachines(runs, await conditionsByRun(data)),
-      'Origin of the runs': distinct(({ source }) => (source === 'measured' ? 'measured' : 'imported')),
-    }).map(([what, value]) => ({ what, value }));
+      Source: distinct(({ source }) => (source === 'measured' ? 'measured' : 'imported')),
+    }).map(([item, value]) => ({ item, value }));
   },
 };
 

@@ -7,7 +7,7 @@ import { FINDINGS_TABLES } from './index.js';
 test('the severities of a fault stand from the mildest to the hardest', async () => {
   const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.faults.rows);
   const faults = rows
-    .filter((row) => row['on the'] === 'follower' && row['of'] === 'reads')
+    .filter((row) => row['target'] === 'follower' && row['operation'] === 'reads')
     .map(({ fault }) => String(fault));
   assert.deepEqual(
     [...new Set(faults.flatMap((fault) => /^CPU limit, \S+ CPU/.exec(fault) ?? []))],
@@ -22,7 +22,7 @@ test.for(['reference', 'shipped/2022'])(
       Promise.all([FINDINGS_TABLES.faults.rows(data), FINDINGS_TABLES.claims.rows(data)]),
     );
     const hogs = faults.find(
-      (row) => row['on the'] === 'leader' && String(row['fault']).includes('3 CPU hogs'),
+      (row) => row['target'] === 'leader' && String(row['fault']).includes('3 CPU hogs'),
     );
     assert.deepEqual(
       claims.filter(({ ratio }) => ratio === '3 CPU hogs').map(({ here }) => here),
@@ -41,7 +41,7 @@ test('a claim compares within a session, because the machine was twice as fast i
 test('an old baseline counts with all three trials, although two are only stored in the windows of faults', async () => {
   const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.performance.rows);
   assert.equal(
-    rows.find(({ setting }) => String(setting).startsWith('No fault, kvreadwrite'))?.['trials'],
+    rows.find(({ configuration }) => String(configuration).startsWith('No fault, kvreadwrite'))?.['trials'],
     3,
   );
 });

@@ -114,7 +114,7 @@ async function verdictsLine(data: Dataset): Promise<string> {
   if (counts.length === 0) return '';
   const lost = formatSomeLost([...(await impactByRun(data)).values()]);
   // a run is valid in spite of a loss that its system allows, so the verdicts alone would hide it
-  return `Runs by their verdict on consistency: ${counts.join(', ')}.${lost ? ` ${lost}; a run is still valid if its system allows that.` : ''}`;
+  return `Consistency verdicts: ${counts.join(', ')}.${lost ? ` ${lost}; a run is still valid if its system allows that.` : ''}`;
 }
 
 async function figureSection(name: string, data: Dataset): Promise<string | undefined> {

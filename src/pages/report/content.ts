@@ -108,7 +108,7 @@ export async function mainTableId(data: Dataset): Promise<'faults' | 'performanc
 }
 
 const RUNS_NOTE =
-  'All runs of the dataset. Rates and latencies are those of the table `performance`: while the fault lasted, and without the phase that fills the store. A run that is in no mean has none, such as an incomplete one. The fault of an imported run is taken as stated.';
+  'All runs of the dataset. Rates and latencies are those of the table `performance`: while the fault lasted, and without the phase that fills the store. They are empty for runs that the means exclude, such as incomplete ones. The fault of an imported run is taken as stated.';
 
 /** Returns the table “Every run”. */
 export async function runTable(data: Dataset): Promise<Tabular> {
@@ -145,7 +145,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         run: run.run_id,
         scenario: run.scenario,
         fault: faultLabel(trials.get(run.run_id) ?? run),
-        'on the': run.target_role === 'none' ? null : run.target_role,
+        target: run.target_role === 'none' ? null : run.target_role,
         workers: run.workers,
         workload: run.workload,
         release: releaseOf(run),

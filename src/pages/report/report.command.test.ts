@@ -72,7 +72,7 @@ test('the table of all runs tells what happened in each, with reads and writes a
   const expected = {
     run: 'bad',
     scenario: 'frozen',
-    'on the': 'leader',
+    target: 'leader',
     workers: 8,
     'what clients saw': 'writes down for 2.0 s',
     'downtime, s': 1,

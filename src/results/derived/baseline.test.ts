@@ -13,7 +13,7 @@ const slow = (severity: number, target_role: 'leader' | 'follower' = 'follower')
   ...{ scenario: `disk-slow-${target_role}`, fault: 'disk-slow', severity, severity_unit: 'ms', target_role },
 });
 
-test('a slow disk is compared with its control, and the control with no fault', () => {
+test('a slow disk is compared with its zero level, and the zero level with no fault', () => {
   const [idle, slower, leader] = [slow(0.001), slow(5), slow(0.001, 'leader')];
   const all = [...groups, leader, slower, idle];
   assert.equal(baselineOf(slower, all), idle);

@@ -13,7 +13,7 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
 
 /**
  * Finds the configuration that a fault is compared with. It takes the first of these that exists:
- * 1. A control: the same fault with the same client settings, at a severity that does nothing. A control is never compared with a control.
+ * 1. Its zero level: the same fault and client settings, at a severity that does nothing. A zero level itself skips this step.
  * 2. A configuration without a fault, with the same client settings.
  * 3. A configuration without a fault whose client makes the same load, even if its time-outs differ.
  * For 2 and 3, only configurations with the same `driver_role` count, unless there are none. Among imported runs, the nearest rate wins.
@@ -22,8 +22,10 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   const candidates = comparableWith(one, all);
   const hasSameClient = (other: T) => other.client_settings === one.client_settings;
   const hasSameFault = (other: T) => FAULT_COLUMNS.every((name) => other[name] === one[name]);
-  const control = candidates.find((other) => isControl(other) && hasSameClient(other) && hasSameFault(other));
-  if (control && !isControl(one)) return control;
+  const zeroLevel = candidates.find(
+    (other) => isControl(other) && hasSameClient(other) && hasSameFault(other),
+  );
+  if (zeroLevel && !isControl(one)) return zeroLevel;
   const healthy = candidates.filter(({ fault }) => fault === NO_FAULT);
   // the rate of an imported run is in none of its settings
   const distance = ({ offered_per_s: rate }: T) => Math.abs((rate ?? 0) - (one.offered_per_s ?? 0));

@@ -3,7 +3,13 @@
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
-import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
+import {
+  CONTROL_FAULT,
+  faultDescription,
+  NO_FAULT,
+  severityWords,
+  withStoredZeroLevel,
+} from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
@@ -61,7 +67,7 @@ export function namedRole({
 /** The start of the column `setting`. */
 export function faultName(one: Configuration): string {
   const isBareNumber = one.severity !== null && one.severity_unit === null;
-  const severity = isBareNumber ? String(one.severity) : severityWords(one);
+  const severity = isBareNumber ? String(one.severity) : withStoredZeroLevel(severityWords(one));
   return join(formatFaultVariant(one), namedRole(one), severity);
 }
 

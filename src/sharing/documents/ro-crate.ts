@@ -56,7 +56,7 @@ const DESCRIPTIONS: Record<string, string> = {
   [PACKAGE_FILE]: 'Every table with its columns, types, length and SHA-256 (Data Package v2)',
   'README.md': 'What is in this dataset',
   'index.html': 'The results and each run, for a browser',
-  'DICTIONARY.md': 'What every column means',
+  'DICTIONARY.md': 'Data dictionary',
   LICENSE: 'The licence of the data',
   'CITATION.cff': 'How to cite this dataset',
   'croissant.json': 'The files and their columns, for programs that read Croissant',

@@ -66,7 +66,7 @@ function restartsTable({ onAllNodes, returns }: Comparison): string {
   const rows = cuts.map((cut) => ({
     system: databaseLabel(cut),
     ...disruption(cut),
-    'its lost writes': lostOfAllText(cut.runs),
+    'lost writes': lostOfAllText(cut.runs),
     'all servers up': backByItselfText(cut, returns),
     ...disruption(onAllNodes.find((one) => one !== cut && one.database === cut.database)!),
   }));
@@ -109,13 +109,13 @@ function byDatabase<Run extends OfDatabase>(runs: readonly Run[], textOf: (runs:
 function shortTimeoutsTable(all: readonly Impact[]): string {
   const short = all.filter(({ node_settings }) => JSON.parse(node_settings ?? '{}').timeouts === 'short');
   return markdownTable([
-    { what: headingOf('disruption_s'), ...byDatabase(short, ([one]) => outageCell(one!)) },
-    { what: headingOf('failover_s'), ...byDatabase(short, ([one]) => timeText(one, 'failover_s')) },
+    { metric: headingOf('disruption_s'), ...byDatabase(short, ([one]) => outageCell(one!)) },
+    { metric: headingOf('failover_s'), ...byDatabase(short, ([one]) => timeText(one, 'failover_s')) },
   ]);
 }
 
 const SLOW_LEADER_ROWS = {
-  'another node leads': (runs: LivingLeader[]) =>
+  'leader replaced': (runs: LivingLeader[]) =>
     `${runs.filter(({ replaced }) => replaced).length} of ${runs.length}`,
   // a percentile of latency would only repeat the length of the fault where writes queue until it ends
   'writes that succeed within 1 s': (runs: LivingLeader[]) =>
@@ -126,8 +126,8 @@ function slowLeaderTable(all: readonly LivingLeader[]): string {
   return markdownTable(
     ['cpu-starved', 'slow-disk'].flatMap((name) =>
       Object.entries(SLOW_LEADER_ROWS).map(([seen, textOf], i) => ({
-        'what happens': i === 0 ? loadScenario(`databases/${name}`).title : '',
-        'what is seen': seen,
+        fault: i === 0 ? loadScenario(`databases/${name}`).title : '',
+        metric: seen,
         ...byDatabase(
           all.filter(({ scenario }) => scenario === name),
           textOf,

@@ -41,8 +41,8 @@ function waitRows(
       ];
     };
     return {
-      'what happens': i === 0 ? label : '',
-      what: headingOf(measure),
+      fault: i === 0 ? label : '',
+      metric: headingOf(measure),
       ...Object.fromEntries(columns.map(cell)),
     };
   });

@@ -78,6 +78,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/vocabulary/',
     'src/dataset/',
     'src/results/',
+    'src/compat/table-headings.ts',
     'src/open/dataset.ts',
     'src/format/',
     'src/figures/',

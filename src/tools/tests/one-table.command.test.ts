@@ -65,13 +65,14 @@ const shownName = ({ setting }: Group) =>
 
 /** Checks the rows that name a setting, or a fault on a role. Returns the number of values. */
 function checkRows(rows: Cells[], all: Group[]): number {
-  const ofSpeed = rows.filter((row) => row['of'] && (row['setting'] || row['on the']));
+  const ofSpeed = rows.filter((row) => row['operation'] && (row['configuration'] || row['target']));
   return ofSpeed.flatMap((row) => {
     const isFault = (one: Group) =>
-      one.target_role === row['on the'] &&
+      one.target_role === row['target'] &&
       plain(row['fault']!).startsWith(labelOf(one).replace('CPU contention, ', ''));
     const group = all.find(
-      (one) => `${one.kind}s` === row['of'] && (shownName(one) === row['setting'] || isFault(one)),
+      (one) =>
+        `${one.kind}s` === row['operation'] && (shownName(one) === row['configuration'] || isFault(one)),
     );
     assert.ok(group, JSON.stringify(row));
     const cells = Object.entries(row).filter(([name, text]) => columnNamed(name) && /^[\d×]/.test(text));
@@ -174,8 +175,8 @@ async function assertOneTable(
     summary: checkRows(
       rowsInText(await run('summary', '--data', folder, '--format', 'markdown'), / ?\| ?/).map((row) => ({
         ...row,
-        of: row['type']!,
-        setting: row['configuration']!.replace(/ \\\[.*/, ''),
+        operation: row['type']!,
+        configuration: row['configuration']!.replace(/ \\\[.*/, ''),
       })),
       all,
     ),
@@ -229,7 +230,7 @@ test('the data of the five plots', async (context) => {
     ['crash', 'throughput', 'Host failure, follower'],
   ] as const) {
     const column = of === 'throughput' ? 'throughput_per_s' : 'mean_ms';
-    const claim = readme.find((row) => row['ratio'] === share && row['of'] === of);
+    const claim = readme.find((row) => row['ratio'] === share && row['metric'] === of);
     assertSays(claim?.['here'] ?? '', meanOf(setting, column) / meanOf(baseline, column), share);
   }
 

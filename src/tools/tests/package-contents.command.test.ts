@@ -58,7 +58,7 @@ test('a study of speed opens with its plots and shares, and one of failover with
   const openingOf = (page: string) => `${/<img src="(.*?)"/.exec(page)?.[1]} ${/^## .*/m.exec(page)}`;
   assert.match(
     openingOf(read('theirs/README.md')),
-    /(overview|baseline|leader-throughput)\.png ## What each fault costs/,
+    /(overview|baseline|leader-throughput)\.png ## Performance relative to the baseline/,
   );
   const failover = await openDatasetOfLoads(context, fiveLosses({ postgres: {} }));
   assert.match(openingOf(await packedPage(failover.folder, new Map())), /every-request\.png ## Downtime/);
