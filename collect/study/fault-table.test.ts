@@ -21,7 +21,7 @@ test.for([
   ['network-delay:', /positive number of ms/],
   ['network-delay:5%', /positive number of ms/],
   ['network-delay:2s', /number of ms .* without another unit/],
-  ['memory-limit:150%', /percentage of normal use/],
+  ['memory-limit:150%', /percentage of fault-free usage/],
 ] as const)('--faults %s is refused', ([text, message]) => {
   assert.throws(() => parseFaultLevel(text), message);
 });

@@ -70,7 +70,7 @@ export function parseFaultLevel(text: string): FaultLevel {
   if (value > 0 && value >= min && value <= max && (!isInteger || Number.isInteger(value)))
     return isShare ? { kind, share: value / 100 } : { kind, amount: value };
   throw new UserError(
-    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}, without another unit${shareOf ? ', or a percentage of normal use such as 50%' : ''}`,
+    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}, without another unit${shareOf ? ', or a percentage of fault-free usage such as 50%' : ''}`,
   );
 }
 
@@ -89,7 +89,7 @@ export function onOwnHost(level: FaultLevel): FaultLevel {
 /** Puts each fault on the roles that the system has. An injector that costs time by itself also gets its zero level. */
 export function onRoles(levels: readonly FaultLevel[], { can }: System): StudyFault[] {
   const zeroLevels = levels.flatMap(({ kind }) => {
-    const amount = FAULTS[kind].controlSeverity;
+    const amount = FAULTS[kind].zeroLevelSeverity;
     return amount === undefined ? [] : { kind, amount };
   });
   const faults = [...levels, ...zeroLevels].flatMap((level) => {

@@ -30,9 +30,9 @@ export const impact = result({
     amount(
       'failover_s?',
       's',
-      'Until another node led; null if none did, or if nobody watched, as in an imported run',
+      'Time until another node became the leader; null if none did, or if the leader was not monitored, as in an imported run',
     ),
-    boolean('recovered?', 'Whether ending is back. Otherwise the times are lower bounds'),
+    boolean('recovered?', 'Whether service recovered (ending = back). Otherwise the times are lower bounds'),
     count('failed?', 'Requests that did not succeed'),
     count(
       'in_doubt?',
@@ -47,7 +47,7 @@ export const impact = result({
     amount(
       'disruption_s?',
       's',
-      'For how long reads or writes failed. A second is bad if over 5 % of its reads, or of its writes, did not succeed within 1 s, above the fraction before the fault. Bad seconds join across one good one',
+      'The outage: the time during which reads or writes were late or failed. A second is bad if over 5 % of its reads, or of its writes, did not succeed within 1 s, above the fraction before the fault. A single good second does not end an outage',
     ),
     double(
       'reads_hit?',
@@ -63,7 +63,7 @@ export const impact = result({
     amount(
       'back_s?',
       's',
-      'Until the outage was over for good; 0 without one, and null if service did not recover',
+      'Time until the last outage ended; 0 without one, and null if service did not recover',
     ),
     boolean('until_lift?', 'Whether the outage lasted until the fault was lifted, and ended then'),
     boolean(
@@ -80,7 +80,7 @@ export const impact = result({
     ),
     varchar(
       'ending?',
-      `The time after the outage, beside the time before the fault. ${legendOf(ENDINGS)}`,
+      `Service after the outage, compared with before the fault. ${legendOf(ENDINGS)}`,
       ENDING,
     ),
     double('share_before?', 'The fraction of the requests that were late or failed before the fault'),
@@ -88,7 +88,7 @@ export const impact = result({
     amount(
       'latency_before_ms?',
       'ms',
-      'The mean latency of the requests in time, in the median second before the fault',
+      'The mean latency of the requests that were not late, in the median second before the fault',
     ),
     amount('latency_after_ms?', 'ms', 'The same after the outage'),
     amount(

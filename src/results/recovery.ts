@@ -25,7 +25,7 @@ export const recovery = result({
     duration('until_s', 'Time from the fault until the end of the workload'),
     duration('lift_s', 'Until the fault was lifted'),
     duration('leader_lost_s', 'Until the leader was lost; a leader that only answers late is not lost'),
-    duration('new_leader_s', 'Until another node led'),
+    duration('new_leader_s', 'Until another node became the leader'),
     duration('first_read_s', 'Until the first success of a read that was due after the fault'),
     duration('first_write_s', 'Until the first success of a write that was due after the fault'),
     duration(

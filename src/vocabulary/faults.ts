@@ -28,7 +28,7 @@ interface FaultDescription {
   /** Whether the tool that injects the fault uses CPU time itself, as strace does. This raises the run's `other_cpu_fraction`. */
   readonly usesCpu?: true;
   /** A severity at which the injecting tool runs, but has no effect. Runs with it are the baseline for the other severities. */
-  readonly controlSeverity?: number;
+  readonly zeroLevelSeverity?: number;
   /** The fault is confirmed if one of these measurements passes its threshold. */
   readonly evidence: readonly [EvidenceMetric, ...EvidenceMetric[]];
 }
@@ -261,7 +261,7 @@ const FAULT_ENTRIES = {
       'the node’s process stalls for a given time at each write of its log, so reads wait too; for a slow device, use disk-throttle',
     unit: 'ms',
     usesCpu: true,
-    controlSeverity: 0.001,
+    zeroLevelSeverity: 0.001,
     evidence: ['write_time'],
   },
   'disk-full': {
@@ -390,7 +390,7 @@ export function severityWords({
   if (share != null && severity === null) return `${100 * share} %`;
   if (share != null) return `${100 * share} % = ${severityWords({ fault, severity, severity_unit: unit })}`;
   if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
-  if (severity === faultDescription(fault)?.controlSeverity) return ZERO_LEVEL_LABEL;
+  if (severity === faultDescription(fault)?.zeroLevelSeverity) return ZERO_LEVEL_LABEL;
   const amount = AMOUNT_FORMAT.format(severity);
   if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;
   if (unit === 'bytes_per_s') return `${bytes(severity)}/s`;

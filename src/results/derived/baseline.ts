@@ -23,9 +23,9 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   const hasSameClient = (other: T) => other.client_settings === one.client_settings;
   const hasSameFault = (other: T) => FAULT_COLUMNS.every((name) => other[name] === one[name]);
   const zeroLevel = candidates.find(
-    (other) => isControl(other) && hasSameClient(other) && hasSameFault(other),
+    (other) => isZeroLevel(other) && hasSameClient(other) && hasSameFault(other),
   );
-  if (zeroLevel && !isControl(one)) return zeroLevel;
+  if (zeroLevel && !isZeroLevel(one)) return zeroLevel;
   const healthy = candidates.filter(({ fault }) => fault === NO_FAULT);
   // the rate of an imported run is in none of its settings
   const distance = ({ offered_per_s: rate }: T) => Math.abs((rate ?? 0) - (one.offered_per_s ?? 0));
@@ -46,8 +46,8 @@ export function loadCurveKey(one: Configuration): string {
 }
 
 /** Whether the fault is injected at a severity that does nothing, which shows the side effects of injecting it. */
-export function isControl({ fault, severity }: Pick<Configuration, 'fault' | 'severity'>): boolean {
-  return severity !== null && severity === faultDescription(fault)?.controlSeverity;
+export function isZeroLevel({ fault, severity }: Pick<Configuration, 'fault' | 'severity'>): boolean {
+  return severity !== null && severity === faultDescription(fault)?.zeroLevelSeverity;
 }
 
 /** Returns the client's settings as a key, without the time-outs, and without `final_reads`, which only come after the workload. */

@@ -78,11 +78,11 @@ export const ESTIMATES = {
     ),
     double('chance?', 'P-value; the null hypothesis is that the ratio equals the limit that the claim sets'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
-    double('min?', 'For the measures of impact: the least value of a trial'),
-    double('max?', 'For the measures of impact: the greatest value of a trial'),
+    double('min?', 'For the measures of impact: the minimum over the trials'),
+    double('max?', 'For the measures of impact: the maximum over the trials'),
     boolean(
       'lower_bound?',
-      'For the measures of impact: whether service recovered in no trial. The time is then of all trials, and only tells how long they went on',
+      'For the measures of impact: whether service recovered in no trial. The time then covers all trials, and only reflects their length',
     ),
   ],
 } as const satisfies TableDef;

@@ -3,7 +3,7 @@ import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, geometricEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/run-filters.js';
-import { baselineOf, isControl } from '../derived/baseline.js';
+import { baselineOf, isZeroLevel } from '../derived/baseline.js';
 import { type Configuration, configurations, inOneSession } from '../derived/configurations.js';
 import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
@@ -84,7 +84,7 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
     return { ...withoutCurve, cdf: cdfOf(mean, mean.kind), tail: tailOf(mean, mean.kind) };
   });
   const faults = all
-    .filter((mean) => mean.fault !== NO_FAULT && mean.fault !== CONTROL_FAULT && !isControl(mean))
+    .filter((mean) => mean.fault !== NO_FAULT && mean.fault !== CONTROL_FAULT && !isZeroLevel(mean))
     .map((fault) => {
       const healthy = all.filter(
         (mean) => mean.fault === NO_FAULT && mean.kind === fault.kind && isMeasured(mean),

@@ -12,7 +12,7 @@ const FAILURES_LAST = 'Requests that did not succeed count as the slowest; null 
 export const PERFORMANCE = {
   name: 'performance',
   file: 'performance.csv',
-  row: 'a trial of a configuration, for its reads or its writes. The mean over the rows of a configuration and kind is a bar',
+  row: 'one trial of a configuration, for one operation type. A bar in a figure is the mean over these trials',
   key: ['run_id', 'kind'],
   sortedBy: ['run_id', 'kind'],
   columns: [
@@ -21,11 +21,11 @@ export const PERFORMANCE = {
     integer('block?', 'As in runs'),
     varchar(
       'setting',
-      'The fault, and all else in which the dataset’s runs differ, in one name. Its rows differ only by chance',
+      'The name of the configuration: its fault, and every parameter that varies in the dataset',
     ),
     varchar(
       'baseline?',
-      'The configuration that a fault is compared with. It is of the same campaign and machine',
+      'The configuration that a fault is compared with. It comes from the same campaign and machine',
     ),
     varchar('database', 'As in runs'),
     varchar('release?', 'As debian_release in runs'),
@@ -48,7 +48,7 @@ export const PERFORMANCE = {
     amount(
       'seconds?',
       's',
-      'The time that counts: while the fault lasted, and without the phase that fills the store',
+      'The measurement window: while the fault lasted, and without the phase that fills the store',
     ),
     amount('throughput_per_s?', '1/s', 'Requests that succeeded, however late'),
     amount('failed_per_s?', '1/s', 'Requests that failed, were never sent, or got no response'),
@@ -57,7 +57,7 @@ export const PERFORMANCE = {
     amount('p99_ms?', 'ms', `99th percentile of latency. ${FAILURES_LAST}`),
     varchar(
       'note?',
-      'What a reader must know, separated by semicolons: a limit that was never reached, a trend, a disturbed run',
+      'Caveats, separated by semicolons: a limit that was never reached, a trend, a disturbed run',
     ),
     integer(
       'block_id?',

@@ -4,7 +4,7 @@ import { databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { mainSetup, USABLE } from '../core/run-filters.js';
-import { isControl } from '../derived/baseline.js';
+import { isZeroLevel } from '../derived/baseline.js';
 import { outageS, type RunImpact, worstRunFirst } from '../derived/impacts.js';
 import { allRuns } from './run.js';
 
@@ -39,7 +39,7 @@ const MIN_OUTAGE_SHARE = 0.5;
 /** @throws MissingData if no run can be shown over time */
 export const exampleRuns = cached(async (data): Promise<Examples> => {
   const all = await candidates(data);
-  const eventful = all.filter((one) => (one.fault !== NO_FAULT && !isControl(one)) || one.lost_writes);
+  const eventful = all.filter((one) => (one.fault !== NO_FAULT && !isZeroLevel(one)) || one.lost_writes);
   const drawable = eventful.filter(({ can_draw }) => can_draw);
   const ranked =
     drawable.length > 0

@@ -6,7 +6,7 @@ import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
-import { isControl } from '../derived/baseline.js';
+import { isZeroLevel } from '../derived/baseline.js';
 import { configurations, levelKey } from '../derived/configurations.js';
 import { type Impact, impactByRun, impacts, worstFirst } from '../derived/impacts.js';
 import { losesLeaderOrPeer } from '../derived/leader-losses.js';
@@ -66,7 +66,7 @@ export async function singleRuns(data: Queryable, names: readonly string[]): Pro
 /** All of a few request logs. Otherwise, one fault on several systems, or the worst faults of one system. */
 export function typicalConfigurations(all: readonly Impact[]): Impact[] {
   if (all.length <= MAX_IMPORTED && all.every(isOwnLoad)) return bySystem(all).flat();
-  const faults = prefer(all, (candidate) => candidate.fault !== NO_FAULT && !isControl(candidate));
+  const faults = prefer(all, (candidate) => candidate.fault !== NO_FAULT && !isZeroLevel(candidate));
   const underLoad = prefer(faults, ({ inject_at_s }) => (inject_at_s ?? 0) > 0);
   const ranked = underLoad.toSorted(
     (a, b) => worstFirst(a, b) || severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity),

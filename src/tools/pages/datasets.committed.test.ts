@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { isControl } from '../../results/derived/baseline.js';
+import { isZeroLevel } from '../../results/derived/baseline.js';
 import { claims } from '../../results/performance/claims.js';
 import { measuredSummaries } from '../../results/performance/summaries.js';
 import { UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
@@ -247,7 +247,7 @@ for (const name of COMMITTED_DATASETS) {
 
 test('what a slow follower costs writes', async () => {
   const all = await measuredSummaries(await openCommitted('slow-follower'));
-  const writes = all.filter((one) => one.kind === 'write' && one.baseline && !isControl(one));
+  const writes = all.filter((one) => one.kind === 'write' && one.baseline && !isZeroLevel(one));
   assert.ok(writes.length > 0);
   for (const { ratios } of writes) assert.ok(ratios.p50_ms!.value < 1.11 && ratios.p99_ms!.value <= 1.5);
   assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);

@@ -7,7 +7,7 @@ import { formatMeanOutage } from '../../../format/outage.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import { cached, MissingData, orEmpty, type Queryable } from '../../../results/core/query.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
-import { isControl } from '../../../results/derived/baseline.js';
+import { isZeroLevel } from '../../../results/derived/baseline.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { type LeaderOutage, leaderOutages } from '../../../results/derived/impacts.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
@@ -67,7 +67,7 @@ async function readOutages(data: Queryable): Promise<LeaderOutage[]> {
 }
 
 function hasFault(configuration: Configuration): boolean {
-  return configuration.fault !== NO_FAULT && !isControl(configuration);
+  return configuration.fault !== NO_FAULT && !isZeroLevel(configuration);
 }
 
 /** Describes an outage once for each origin of its runs. A merged dataset can have several. */

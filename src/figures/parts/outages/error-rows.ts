@@ -6,7 +6,7 @@ import { systemLabels } from '../../../format/labels.js';
 import { formatFaultVariant } from '../../../format/phrases.js';
 import { formatUnmeasured } from '../../../format/unmeasured-faults.js';
 import { keepOneDatabase, mainSetup } from '../../../results/core/run-filters.js';
-import { isControl } from '../../../results/derived/baseline.js';
+import { isZeroLevel } from '../../../results/derived/baseline.js';
 import {
   type OutcomeUnit,
   type RequestOutcomes,
@@ -45,7 +45,7 @@ export async function errorRows(data: Queryable): Promise<ErrorRows> {
   const isMain = (run: Pick<RequestOutcomes, 'workload' | 'debian_release'>) =>
     run.workload === main.workload && run.debian_release === main.debian_release;
   const all = await requestOutcomes(data);
-  const candidates = keepOneDatabase(all).filter((row) => isMain(row) && !isControl(row));
+  const candidates = keepOneDatabase(all).filter((row) => isMain(row) && !isZeroLevel(row));
   const allFaults = candidates.filter(({ fault }) => fault !== NO_FAULT);
   const faults = mostHarmfulFaults(allFaults);
   if (faults.length === 0)
