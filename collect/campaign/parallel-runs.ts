@@ -4,7 +4,7 @@ import type { Findings } from '../run/findings.js';
 import type { KeptClusters } from '../run/kept-clusters.js';
 import { makeRun, type RunOptions } from '../run/run.js';
 import { type CampaignContext, captureFolderOf, loadOf, temporaryFolderOf } from './run-context.js';
-import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
+import { machineJobs, mustRunAlone, runInParallel, runsToRepeatAlone } from './side-by-side.js';
 
 export interface ParallelResult {
   readonly findings: Findings;
@@ -34,11 +34,11 @@ export class ParallelRuns {
     const { clusters, progress, runtime, jobs } = this.context;
     await clusters.end();
     progress.start(first, 1, batch.length);
-    const results = await sideBySide(
+    const results = await runInParallel(
       runtime,
       batch.map((run) => (ownClusters, batchOptions) => this.runInBatch(run, ownClusters, batchOptions)),
     );
-    const overloaded = jobs === 'auto' ? crowdedOf(results.map((result) => result.findings)) : [];
+    const overloaded = jobs === 'auto' ? runsToRepeatAlone(results.map((result) => result.findings)) : [];
     for (const { run, findings } of results)
       this.pendingResults.set(run, { findings, wasOverloaded: overloaded.includes(findings) });
   }

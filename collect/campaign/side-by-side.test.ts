@@ -4,7 +4,7 @@ import { test } from 'vitest';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
-import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
+import { machineJobs, mustRunAlone, runInParallel, runsToRepeatAlone } from './side-by-side.js';
 
 test('no load begins until each cluster is up, or has failed to start', async () => {
   const told: string[] = [];
@@ -14,7 +14,7 @@ test('no load begins until each cluster is up, or has failed to start', async ()
     if (job === 2) throw new Error('not ready');
     return {} as Cluster;
   };
-  const results = await sideBySide(
+  const results = await runInParallel(
     { up },
     [0, 1, 2].map((job) => async (clusters, { whenUp }) => {
       const cluster = await clusters
@@ -40,8 +40,8 @@ test('if the machine was too busy for one run, all beside it are made again; a f
     { ...calm, other_cpu_fraction: 0.58 },
     { failure: 'engine_failed', other_cpu_fraction: null } as const,
   ];
-  assert.deepEqual(crowdedOf([calm, busy]), [calm, busy]);
-  assert.deepEqual(crowdedOf([calm, failed]), [failed]);
+  assert.deepEqual(runsToRepeatAlone([calm, busy]), [calm, busy]);
+  assert.deepEqual(runsToRepeatAlone([calm, failed]), [failed]);
 });
 
 test('a power cut has no run beside it, whose sync would save its writes', () => {

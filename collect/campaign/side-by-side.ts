@@ -44,7 +44,7 @@ export function mustRunAlone(
  * Returns the runs of a batch that must be made again alone. If the machine was too busy for one, it was for all: their faults came at the
  * same time, and a long run only looks calm because it went on after the others had ended.
  */
-export function crowdedOf<T extends Pick<Findings, 'failure' | 'other_cpu_fraction'>>(
+export function runsToRepeatAlone<T extends Pick<Findings, 'failure' | 'other_cpu_fraction'>>(
   batch: readonly T[],
 ): T[] {
   const wasBusy = batch.some(({ other_cpu_fraction }) => (other_cpu_fraction ?? 0) > CROWDED_SHARE);
@@ -55,7 +55,7 @@ export function crowdedOf<T extends Pick<Findings, 'failure' | 'other_cpu_fracti
  * Makes runs at the same time, each on a cluster of its own. `whenUp` resolves once all are up, or have failed to start, because a cluster
  * that starts takes CPU time from the failover of another.
  */
-export async function sideBySide<T>(runtime: Pick<Runtime, 'up'>, jobs: readonly Job<T>[]): Promise<T[]> {
+export async function runInParallel<T>(runtime: Pick<Runtime, 'up'>, jobs: readonly Job<T>[]): Promise<T[]> {
   const arrive: (() => void)[] = [];
   const allUp = Promise.all(jobs.map(() => new Promise<void>((resolve) => arrive.push(resolve))));
   const samplers = new Set<Sampler>();

@@ -237,7 +237,7 @@ export function designOf({ design, faults }: Pick<Study, 'design' | 'faults'>): 
 /** Returns a fault's severity in its own unit. A fraction of normal usage gives two significant digits. */
 export function severityOf(fault: StudyFault, normalUsage: NormalUsage): number | null {
   const fraction = fault.share;
-  const resource = STUDY_FAULTS[fault.kind].shareOf;
+  const resource = STUDY_FAULTS[fault.kind].fractionOf;
   if (!fraction || !resource) return fault.amount ?? null;
   const normalAmount = normalUsage[fault.role]?.[resource] ?? 0;
   return Math.max(MIN_CPUS, Number((fraction * normalAmount).toPrecision(2)));

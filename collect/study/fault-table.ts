@@ -23,9 +23,9 @@ export interface StudyFault extends FaultLevel {
 
 interface Entry {
   /** The level if the user names none. */
-  readonly usual?: Omit<FaultLevel, 'kind'>;
-  /** What a share is of. Default: a level must be an amount. */
-  readonly shareOf?: 'cpus' | 'MB';
+  readonly defaultLevel?: Omit<FaultLevel, 'kind'>;
+  /** What a percentage is of. Default: a level must be an amount. */
+  readonly fractionOf?: 'cpus' | 'MB';
   /** Whether it leaves nothing behind, so that it can be switched on for one slice of the baseline's cluster. */
   readonly isSwitched?: true;
   /** Default: both roles. A leader that is taken away gives an outage, and no rate. */
@@ -36,16 +36,16 @@ interface Entry {
 
 const ENTRIES = {
   // hogs load the whole host. Their runs are stored with the role that 2022 gave them
-  'cpu-contention': { usual: { amount: 3 }, isSwitched: true, onlyOn: 'leader', stem: 'slow-cpu' },
-  'cpu-contention-host': { usual: { amount: 3 }, isSwitched: true },
-  'cpu-limit': { usual: { amount: 0.1 }, shareOf: 'cpus', isSwitched: true },
-  'memory-limit': { usual: { share: 0.5 }, shareOf: 'MB', stem: 'memory' },
-  'network-delay': { usual: { amount: 10 } },
-  'network-jitter': { usual: { amount: 10 } },
-  'network-loss': { usual: { amount: 5 } },
-  'network-rate': { usual: { amount: 100_000 } },
-  'disk-throttle': { usual: { amount: 100_000 } },
-  'disk-slow': { usual: { amount: 20 } },
+  'cpu-contention': { defaultLevel: { amount: 3 }, isSwitched: true, onlyOn: 'leader', stem: 'slow-cpu' },
+  'cpu-contention-host': { defaultLevel: { amount: 3 }, isSwitched: true },
+  'cpu-limit': { defaultLevel: { amount: 0.1 }, fractionOf: 'cpus', isSwitched: true },
+  'memory-limit': { defaultLevel: { share: 0.5 }, fractionOf: 'MB', stem: 'memory' },
+  'network-delay': { defaultLevel: { amount: 10 } },
+  'network-jitter': { defaultLevel: { amount: 10 } },
+  'network-loss': { defaultLevel: { amount: 5 } },
+  'network-rate': { defaultLevel: { amount: 100_000 } },
+  'disk-throttle': { defaultLevel: { amount: 100_000 } },
+  'disk-slow': { defaultLevel: { amount: 20 } },
   crash: { onlyOn: 'follower' },
   pause: { onlyOn: 'follower' },
   'network-cut': { onlyOn: 'follower' },
@@ -60,17 +60,18 @@ export function parseFaultLevel(text: string): FaultLevel {
   const kinds = Object.keys(ENTRIES) as StudyFaultKind[];
   const kind = kinds.find((known) => known === name || known === kindLabelled(name));
   if (!kind) throw unknownName('fault for a study', name, kinds);
-  const [{ usual, shareOf }, { unit }] = [STUDY_FAULTS[kind], FAULTS[kind]];
-  if (level === undefined) return { kind, ...usual };
+  const { defaultLevel, fractionOf } = STUDY_FAULTS[kind];
+  const { unit } = FAULTS[kind];
+  if (level === undefined) return { kind, ...defaultLevel };
   if (!unit) throw new UserError(`${text}: ${kind} has no level, so write ${kind}`);
   const bare = level.toLowerCase().endsWith(unit.toLowerCase()) ? level.slice(0, -unit.length) : level;
-  const value = Number(shareOf || unit === 'percent' ? bare.replace(/%$/, '') : bare);
-  const isShare = shareOf !== undefined && level.endsWith('%');
-  const { min = 0, max, isInteger = false } = isShare ? { max: 100 } : SEVERITY_LIMITS[unit];
+  const value = Number(fractionOf || unit === 'percent' ? bare.replace(/%$/, '') : bare);
+  const isPercentage = fractionOf !== undefined && level.endsWith('%');
+  const { min = 0, max, isInteger = false } = isPercentage ? { max: 100 } : SEVERITY_LIMITS[unit];
   if (value > 0 && value >= min && value <= max && (!isInteger || Number.isInteger(value)))
-    return isShare ? { kind, share: value / 100 } : { kind, amount: value };
+    return isPercentage ? { kind, share: value / 100 } : { kind, amount: value };
   throw new UserError(
-    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}, without another unit${shareOf ? ', or a percentage of fault-free usage such as 50%' : ''}`,
+    `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}, without another unit${fractionOf ? ', or a percentage of fault-free usage such as 50%' : ''}`,
   );
 }
 

@@ -34,7 +34,7 @@ export function describeLeftOut(
 
 /** Tells what a user of the folder could not expect: files of other figures or of earlier data, and captions that pdflatex cannot set. */
 export function describeFolder(job: FigureJob, outcomes: readonly FigureOutcome[]): string {
-  const links = job.withFormerNames ? aliasesOf(outcomes) : [];
+  const links = job.includesAliases ? aliasesOf(outcomes) : [];
   const outdated = outdatedFigures(job, outcomes);
   return [
     ...links.flatMap(([name, drawn]) =>

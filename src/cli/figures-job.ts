@@ -53,7 +53,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     dataset: datasetName(data, database),
     otherDatasetOf: (figure) => datasetNameUnless(data, figure),
     hasAllFigures: wantsAllFigures(files, options),
-    withFormerNames: files.length === 0 && !options.only,
+    includesAliases: files.length === 0 && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), resultsFile),
     open: (figure) => datasets.open(folderOf(figure), database),
     optionsOf: (figure) => ({ datasetNote: datasetNoteOf(figure) }),

@@ -4,7 +4,7 @@ import { absoluteEstimates, ratioEstimates } from '../compat/estimates/read.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { summary } from './derived/summary.js';
-import { measures } from './performance/run-measures.js';
+import { runMetrics } from './performance/run-measures.js';
 
 // Each second has 50 reads of 1 ms and 50 writes of 5 ms. The fault lasts from 5 to 9 s, and requests are refused until 8 s. A refusal is
 // faster than any success, so it would improve every result that took it for one.
@@ -103,7 +103,9 @@ test('estimates have the share that failed, and a throughput without it', async 
 });
 
 test('in a comparison, failed requests wait until the end of the fault', async () => {
-  const writes = (await measures(data)).find(({ run_id, kind }) => run_id === 'writes' && kind === 'write')!;
+  const writes = (await runMetrics(data)).find(
+    ({ run_id, kind }) => run_id === 'writes' && kind === 'write',
+  )!;
   assert.deepEqual([writes.onTime, writes.median_ms], [0.25, 4000]);
   assert.ok(writes.censored.includes('median_ms'));
 });

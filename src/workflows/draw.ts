@@ -21,7 +21,7 @@ export async function drawDataset(
     return await renderFigures({
       chosen: chooseFigures(await figuresOf(data), []),
       hasAllFigures: true,
-      withFormerNames: true,
+      includesAliases: true,
       exceptNames: formerNames === 'all' ? [] : misleadingNames(shown),
       sourceOf: () => sourceOf(folder),
       theme: 'light',

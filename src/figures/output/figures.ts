@@ -25,7 +25,7 @@ export interface FigureJob extends PagesJob {
   open(figure: Figure): Promise<Queryable>;
   chosen: readonly Figure[];
   /** Whether aliases become links to the figures' files. Papers may still include these older names. */
-  withFormerNames?: boolean;
+  includesAliases?: boolean;
   /** Aliases that get no link. */
   exceptNames?: readonly string[];
   /** A figure is not drawn again if `out` has its files under the same key. Without a key, it always is. */
@@ -124,7 +124,7 @@ interface AliasLink {
 }
 
 function aliasLinks(job: FigureJob, outcomes: readonly FigureOutcome[]): AliasLink[] {
-  if (!job.withFormerNames) return [];
+  if (!job.includesAliases) return [];
   const aliases = aliasesOf(outcomes).filter(([alias]) => !job.exceptNames?.includes(alias));
   return aliases.map(([alias, { figure, files }]) => ({
     name: fileStem({ ...figure, name: alias }, job),

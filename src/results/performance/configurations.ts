@@ -109,7 +109,7 @@ export function isBelowLimit({ fault, fault_confirmed }: Trial): boolean {
  * Finds the baseline of a configuration, which must come from the same campaign and machine. It prefers the
  * baseline of the same session, and otherwise takes the one with the most trials.
  */
-export function baselineAmong<T extends MeasuredConfiguration>(
+export function baselineOnSameMachine<T extends MeasuredConfiguration>(
   configuration: MeasuredConfiguration,
   candidates: readonly T[],
 ): T | undefined {

@@ -9,7 +9,7 @@ import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import { comparableDurationS, trials } from '../derived/trials.js';
 import { NAMED_SHARES, STORED_SHARES } from '../latencies.js';
-import { baselineAmong } from './configurations.js';
+import { baselineOnSameMachine } from './configurations.js';
 import { type ConfigurationSummary, configurationSummaries, isMeasured } from './summaries.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
@@ -89,7 +89,10 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
       const healthy = all.filter(
         (mean) => mean.fault === NO_FAULT && mean.kind === fault.kind && isMeasured(mean),
       );
-      return { ...fault, baseline: baselineAmong(fault, healthy) ?? baselineOf(fault, healthy) ?? null };
+      return {
+        ...fault,
+        baseline: baselineOnSameMachine(fault, healthy) ?? baselineOf(fault, healthy) ?? null,
+      };
     });
   if (faults.some((fault) => fault.baseline && hasCurve(fault))) return faults;
   throw new MissingData(

@@ -48,6 +48,6 @@ export function trendNote(share: number): string {
 }
 
 /** The leader of dqlite and cowsql answers reads alone. In other systems, followers may confirm or serve them. */
-export function isTrueOf({ database }: Trial, note: string): boolean {
+export function noteAppliesTo({ database }: Trial, note: string): boolean {
   return note !== NOTES.idle || ['dqlite', 'cowsql'].includes(database ?? 'dqlite');
 }

@@ -7,11 +7,15 @@ import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
-import { baselineAmong, type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
+import {
+  baselineOnSameMachine,
+  type MeasuredConfiguration,
+  measuredConfigurations,
+} from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import { type Measured, measuredByRun } from './measured.js';
 import { configurationNames } from './names.js';
-import { hasOutage, isTrueOf, notesOfRun, trendNote } from './notes.js';
+import { hasOutage, noteAppliesTo, notesOfRun, trendNote } from './notes.js';
 import type { PerformanceRow } from './table.js';
 import { type TrendFinder, trendFinder } from './trend.js';
 
@@ -54,7 +58,7 @@ function numberBlocks(configurations: readonly MeasuredConfiguration[]): Map<str
 }
 
 function configurationRows(configuration: MeasuredConfiguration, inputs: TableInputs): PerformanceRow[] {
-  const baseline = baselineAmong(configuration, inputs.configurations);
+  const baseline = baselineOnSameMachine(configuration, inputs.configurations);
   const names = inputs.namesOf(configuration);
   const baselineName = baseline ? inputs.namesOf(baseline).setting : null;
   const sharedNotes = comparabilityNotes(configuration, baseline, inputs.configurations);
@@ -106,6 +110,6 @@ function measurementNotes(
 
 /** Drops duplicates, and notes that do not apply to the run's system. Null if no note is left. */
 function joinNotes(run: Trial, notes: readonly string[]): string | null {
-  const applicable = [...new Set(notes)].filter((note) => isTrueOf(run, note));
+  const applicable = [...new Set(notes)].filter((note) => noteAppliesTo(run, note));
   return applicable.join(NOTE_SEPARATOR) || null;
 }

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
-import { measures } from './run-measures.js';
+import { runMetrics } from './run-measures.js';
 
-const entries = await measures(await openClientDataset(afterFile));
+const entries = await runMetrics(await openClientDataset(afterFile));
 
 /** The measures of the first trial of a scenario. */
 function firstTrial(scenario: string, kind: 'read' | 'write') {

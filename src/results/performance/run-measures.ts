@@ -52,7 +52,7 @@ interface RunResults {
 }
 
 /** Returns an entry for each run and operation type, including the runs that failed. */
-export const measures = cached(async (data): Promise<MeasuredValues[]> => {
+export const runMetrics = cached(async (data): Promise<MeasuredValues[]> => {
   const results = await readRunResults(data);
   const summaries = await configurationSummaries(data);
   return summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);

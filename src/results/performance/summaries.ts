@@ -6,7 +6,7 @@ import { NOTES } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { type AttemptedConfiguration, attemptedConfigurations } from './attempted.js';
-import { baselineAmong } from './configurations.js';
+import { baselineOnSameMachine } from './configurations.js';
 import { type BlockValue, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
 import { notesOnMeans, notesOnPairing } from './summary-notes.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
@@ -74,13 +74,13 @@ function findBaseline(
   const candidates = summaries.filter(({ kind }) => kind === summary.kind);
   const measured = candidates.filter(isMeasured);
   const [firstRow] = summary.rows;
-  if (!firstRow) return baselineAmong(summary, measured);
+  if (!firstRow) return baselineOnSameMachine(summary, measured);
 
   const namedInRow = measured.find(({ setting }) => setting === firstRow.baseline);
   if (namedInRow) return namedInRow;
 
   const failed = candidates.filter((candidate) => !isMeasured(candidate));
-  return baselineAmong(summary, failed);
+  return baselineOnSameMachine(summary, failed);
 }
 
 /** Changes the summary in place, because it may itself be the baseline of another. */

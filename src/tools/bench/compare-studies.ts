@@ -1,7 +1,7 @@
 import { packagePath } from '../../common/paths.js';
 import { createRandom, shuffled } from '../../common/random.js';
 import { withDataset } from '../../open/dataset.js';
-import { measures } from '../../results/performance/run-measures.js';
+import { runMetrics } from '../../results/performance/run-measures.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { judge, type Point } from '../../workflows/compare/judge.js';
 import { commonConditions } from '../../workflows/compare/sides.js';
@@ -14,7 +14,7 @@ export async function simulateStudies(
   pairs: number,
   trials = 5,
 ): Promise<{ falseAlarms: number; misses: number }> {
-  const all = await withDataset(packagePath(STUDY), measures);
+  const all = await withDataset(packagePath(STUDY), runMetrics);
   const runs = all.filter(({ configuration }) => configuration.trials.length >= 2 * trials);
   const points = commonConditions({ name: 'A', runs }, { name: 'B', runs }).flatMap(
     (condition) => condition.points,

@@ -7,7 +7,7 @@ import { createRandom } from '../../common/random.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../open/dataset.js';
 import { configurationKey } from '../../results/derived/configurations.js';
-import { type MeasuredValues, measures } from '../../results/performance/run-measures.js';
+import { type MeasuredValues, runMetrics } from '../../results/performance/run-measures.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { judge, type Point } from '../../workflows/compare/judge.js';
 import { simulateStudies } from './compare-studies.js';
@@ -34,7 +34,7 @@ export async function run(): Promise<void> {
   // in a campaign file, the setting `trials` is the number of blocks
   const { trials: plannedBlocks, scenarios } = campaign as { trials: number; scenarios: string[] };
   const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
-  const measured = await withDataset(packagePath(DATASET), measures);
+  const measured = await withDataset(packagePath(DATASET), runMetrics);
   const runs = measured.map((run) => ({ ...run, served: run.onTime ?? run.served }));
   const configurations = [
     ...groupBy(runs, ({ configuration }) => configurationKey(configuration)).values(),

@@ -15,7 +15,7 @@ import { openDataset, withDataset } from '../../open/dataset.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
 import { reportSections } from '../../pages/report/content.js';
 import { summary } from '../../results/derived/summary.js';
-import { measures } from '../../results/performance/run-measures.js';
+import { runMetrics } from '../../results/performance/run-measures.js';
 import { judge } from '../../workflows/compare/judge.js';
 import { commonConditions, ofDataset } from '../../workflows/compare/sides.js';
 import { cellTextsIn, curvesIn } from '../testing/drawn-marks.js';
@@ -270,7 +270,7 @@ test('two datasets of closed loops are compared by their longest gaps', async (c
   const side = async (name: string, gapS: number) => {
     const trials = [0, 1, 2].map((i) => [`t${i}`, { workers: 1, ms: stall(4, 4 + gapS + i / 20) }]);
     const options = { scenario: 'reboot', fault: 'reboot', injectAt: 3.9 };
-    return ofDataset(name, await measures(await open(context, Object.fromEntries(trials), options)));
+    return ofDataset(name, await runMetrics(await open(context, Object.fromEntries(trials), options)));
   };
   const conditions = commonConditions(await side('before', 2), await side('after', 6));
   const points = conditions.flatMap((condition) => condition.points);

@@ -14,7 +14,7 @@ import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { datasetPage } from '../../pages/readme/dataset-page.js';
 import { summaryOfRuns } from '../../pages/report/summary.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';
-import { measures } from '../../results/performance/run-measures.js';
+import { runMetrics } from '../../results/performance/run-measures.js';
 import { allRuns } from '../../results/runs/run.js';
 import { commonConditions, ofRelease } from '../../workflows/compare/sides.js';
 import type { MadeUpLoad } from '../testing/made-up-client.js';
@@ -106,7 +106,7 @@ test('all systems stand under the same five losses, also two with one label, and
 });
 
 test('two stacks are compared by the names of their files', async (context) => {
-  const all = await measures(await openMixed(context));
+  const all = await runMetrics(await openMixed(context));
   assert.equal(commonConditions(ofRelease(all, 'w1'), ofRelease(all, 'majority')).length, 5);
 });
 

@@ -6,7 +6,7 @@ import { withDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
 import { leaderOutages } from '../../results/derived/impacts.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
-import { measures } from '../../results/performance/run-measures.js';
+import { runMetrics } from '../../results/performance/run-measures.js';
 import { allRuns } from '../../results/runs/run.js';
 import type { FigureData } from './figures.js';
 import { type Setup, setupOf } from './setups.js';
@@ -67,7 +67,7 @@ function withResults(
 
 function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
-    runs: await measures(data),
+    runs: await runMetrics(data),
     runRows: await allRuns(data),
     faults: await faultsOf(data),
     curves: await loadCurves(data),

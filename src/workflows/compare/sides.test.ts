@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { measures } from '../../results/performance/run-measures.js';
+import { runMetrics } from '../../results/performance/run-measures.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { commonConditions, ofDataset, ofRelease } from './sides.js';
 
-const all = await measures(await openClientDataset(afterFile));
+const all = await runMetrics(await openClientDataset(afterFile));
 
 /** The same runs, as if another release or build had made them. */
 const built = (debian_release: string, dqlite_version: string | null = null) =>

@@ -74,7 +74,7 @@ async function whyImpossible(fault: FaultKind, runtime: Runtime): Promise<string
 
 /** @param failure why the default runtime could not be used */
 function formatNotice(runtime: StartingRuntime, reasons: readonly string[], failure?: UserError): string {
-  const leftOut = reasons.length > 0 ? `Scenarios left out:\n${indent(reasons.join('\n'))}\n` : '';
+  const leftOut = reasons.length > 0 ? `Left out:\n${indent(reasons.join('\n'))}\n` : '';
   if (runtime !== 'process') return leftOut.trimEnd();
   const reason = failure
     ? `, because ${DEFAULT_RUNTIME} cannot be used:\n${indent(failure.message)}\n`

@@ -62,21 +62,21 @@ function severityCurves(plot: RolePlot): RoleCurves | undefined {
   if (bySystem(own).every(({ length }) => length <= maxBars)) return undefined;
   const means = [...own, ...withSeverityCurve(plot.counterparts ?? [])];
   const drawn = { ...plot, means };
-  const [title = '', ...otherTitles] = new Set(means.map((mean) => severityTitle(mean, plot.choices)));
+  const [title = '', ...otherTitles] = new Set(means.map((summary) => severityTitle(summary, plot.choices)));
   const against = otherTitles.length > 0 ? 'severity' : uncapitalize(title);
   return { against, isRelative: showsRatios(drawn), means, rows: severityRows(drawn), names: [] };
 }
 
 function parameterCurves(plot: RolePlot): RoleCurves | undefined {
   const { choices, statistic } = plot;
-  const labelOf = (mean: ConfigurationSummary) => finalLabel(mean, faultLabel(mean), plot);
+  const labelOf = (summary: ConfigurationSummary) => finalLabel(summary, faultLabel(summary), plot);
   const sweep =
     parameterSweep(plot.means, choices) && parameterSweep(withBaselines(plot.means), choices, labelOf);
   if (!sweep) return undefined;
   return {
     against: relabel(choices, sweep.title),
     isRelative: false,
-    means: plot.means.filter((mean) => sweep.points.some((point) => point.mean === mean)),
+    means: plot.means.filter((summary) => sweep.points.some((point) => point.mean === summary)),
     rows: parameterRows(sweep, [statistic], choices),
     names: sweepNames(sweep),
   };
@@ -84,8 +84,8 @@ function parameterCurves(plot: RolePlot): RoleCurves | undefined {
 
 /** Undefined if only the control is left, which the caption then reports. */
 function remainingBars(plot: RolePlot, curves: RoleCurves | undefined): FaultPlot | undefined {
-  const remaining = plot.means.filter((mean) => !curves?.means.includes(mean));
-  const kinds = remaining.filter((mean) => roleOf(mean) !== 'control').map(({ kind }) => kind);
+  const remaining = plot.means.filter((summary) => !curves?.means.includes(summary));
+  const kinds = remaining.filter((summary) => roleOf(summary) !== 'control').map(({ kind }) => kind);
   const means = curves ? remaining.filter(({ kind }) => kinds.includes(kind)) : remaining;
   const choices = plot.levelsOf && curves?.isRelative ? { ...plot.choices, shares: true } : plot.choices;
   const bars = { ...plot, choices, means: means.every(isOwnLoad) ? means.sort(variantOrder) : means };
@@ -96,11 +96,11 @@ function remainingBars(plot: RolePlot, curves: RoleCurves | undefined): FaultPlo
 /** The control has no severity, and so no point on a curve. */
 export function controlSentence({ means, statistic, choices }: SeverityPlot): string {
   const hasSystems = bySystem(means).length > 1;
-  const results = means.flatMap((mean) => {
-    const ratio = mean.ratios[statistic];
-    if (roleOf(mean) !== 'control' || !ratio) return [];
+  const results = means.flatMap((summary) => {
+    const ratio = summary.ratios[statistic];
+    if (roleOf(summary) !== 'control' || !ratio) return [];
     const amount = formatRatio(ratio, ratioUnitOf(statistic));
-    return joinWithCommas(hasSystems && systemLabel(mean, means, choices), `${mean.kind}s ${amount}`);
+    return joinWithCommas(hasSystems && systemLabel(summary, means, choices), `${summary.kind}s ${amount}`);
   });
   const name = relabel(choices, formatFault(CONTROL_FAULT), CONTROL_FAULT);
   return results.length > 0 ? `${name}: ${results.join('; ')}.` : '';
