@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import { formatRunResults } from '../format/run-results.js';
 import { openDataset } from '../open/dataset.js';
 import { areasIn, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
@@ -23,7 +24,14 @@ async function draw(t: TestContext, lines: string[], told: object = CRASH, optio
   const answer = await timeline.query(data, options);
   const spec = timeline.spec(answer, 672);
   const caption = timeline.caption(answer).replace(/\s/g, ' ');
-  return { answer, spec, caption, areas: areasIn(spec), values: timeline.numbers?.(answer)?.values ?? {} };
+  return {
+    data,
+    answer,
+    spec,
+    caption,
+    areas: areasIn(spec),
+    values: timeline.numbers?.(answer)?.values ?? {},
+  };
 }
 
 test('the picture, caption, CSV and LaTeX values of a series agree on its outage', async (t) => {
@@ -106,4 +114,16 @@ test('the runs of a request log are named by their parameters, as series are', a
   ];
   const { spec } = await draw(t, lines, { ...CRASH, columns: 'run=lease+cache' });
   assertTells(JSON.stringify(spec), 'lease=off', 'lease=on');
+});
+
+test('a data rate has its unit on the axis, in the caption, in the CSV file and in the terminal', async (t) => {
+  const lines = ['time_s,sent_MBps', ...linesOf((s) => [s === 26 ? 5000 : rateAt(s, 6)])];
+  const { data, answer, spec, caption } = await draw(t, lines, {
+    ...CRASH,
+    columns: 'time=time_s,throughput=sent_MBps',
+  });
+  assertTells(JSON.stringify(spec), 'Throughput (MB/s)', '5,000 MB/s');
+  assertTells(caption, '1,000 MB/s before, 950 MB/s during');
+  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s\n$/);
+  assertTells(await formatRunResults(data), '1,000 MB/s before the fault');
 });

@@ -87,7 +87,11 @@ const MAX_SLOW_GAP_S = 2;
 export const wereOnlySlow = (runs: readonly RunValues[]): boolean =>
   runs.length > 0 && runs.every(wasOnlySlow);
 
-function wasOnlySlow({ failed, longest_gap_s: gapS, disruption_s: lengthS }: RunValues): boolean {
+function wasOnlySlow(run: RunValues): boolean {
+  const { failed, longest_gap_s: gapS, disruption_s: lengthS } = run;
+  // without latencies, nothing shows that requests were waiting during a silence
+  const lacksLatency = run.latency_before_ms === null && run.latency_after_ms === null;
+  if (lacksLatency && wereMostlySilent([run])) return false;
   return failed === 0 && gapS != null && (gapS <= MAX_SLOW_GAP_S || gapS < (lengthS ?? 0) / 2);
 }
 
@@ -175,13 +179,13 @@ function depthAndLengthWords(runs: readonly RunValues[], length: string): string
 /** A shorter time without a response also occurs in healthy runs. */
 const MIN_STALL_S = 0.25;
 
-/** Whether responses stopped, but so briefly that no request was late. */
-function hasStalled({ disruption_s, longest_gap_s: gapS }: RunValues): boolean {
-  return disruption_s === 0 && gapS != null && gapS >= MIN_STALL_S && gapS <= LATE_AFTER_S;
+/** Whether responses stopped, but no request was late. */
+function hasStalled({ disruption_s, longest_gap_s: gapS }: RunValues, maxGapS: number): boolean {
+  return disruption_s === 0 && gapS != null && gapS >= MIN_STALL_S && gapS <= maxGapS;
 }
 
 function noOutageWords(runs: readonly RunValues[]): string {
-  return runs.some(hasStalled) ? NO_LONG_OUTAGE : NO_OUTAGE;
+  return runs.some((run) => hasStalled(run, LATE_AFTER_S)) ? NO_LONG_OUTAGE : NO_OUTAGE;
 }
 
 /** Adds the threshold to any `no outage`. Only for stored results, because `check` and `failover` can judge by another. */
@@ -192,7 +196,8 @@ export function withThreshold(words: string | undefined): string | undefined {
 /** Returns `no response for 0.7 s` if responses stopped, but no trial had an outage. */
 export function formatStall(impact: Impact): string | undefined {
   const { runs } = impact;
-  if (!runs.some(hasStalled) || runs.some(({ disruption_s }) => disruption_s)) return undefined;
+  const hasStall = runs.some((run) => hasStalled(run, Infinity));
+  if (!hasStall || runs.some(({ disruption_s }) => disruption_s)) return undefined;
   const gap = runs.length > 1 ? meanReading(impact, 'longest_gap_s') : runReading(runs[0], 'longest_gap_s');
   return gap && phraseOf(gap);
 }

@@ -18,11 +18,17 @@ export function seriesSentences({ kinds, worst }: SeriesSummary): string[] {
   return sentences.map((sentence) => `${capitalize(sentence)}.`);
 }
 
+/** Returns `850/s` for requests, or `4.89 GB/s`. */
+export function formatSeriesRate(perS: number, unit: string | null | undefined): string {
+  return unit ? `${number(perS)} ${unit}` : `${number(perS)}/s`;
+}
+
 const throughputOf = ({ kind }: SeriesSummaryRow): string =>
   kind === 'request' ? 'throughput' : `${kind} throughput`;
 
 function throughputWords(row: SeriesSummaryRow): string {
-  const rate = (perS: number | null): string => (perS === null ? NOT_MEASURED : `${number(perS)}/s`);
+  const rate = (perS: number | null): string =>
+    perS === null ? NOT_MEASURED : formatSeriesRate(perS, row.throughput_unit);
   if (row.fault_s === null) return `mean ${throughputOf(row)}: ${rate(row.throughput_per_s)}`;
   const phases = joinWithCommas(
     `${rate(row.before_per_s)} before the fault`,

@@ -7,8 +7,6 @@ export interface ColumnReading {
   when: string;
   /** Pairs for `--columns`, such as `p99=tail:us`. */
   pairs: readonly string[];
-  /** The value of `--labels` that figures need with this reading. */
-  label?: string;
 }
 
 /** A table that can be read in several ways. The command line prints a complete command for each. */
@@ -30,10 +28,9 @@ export class AmbiguousColumns extends UserError {
     const words = args.flatMap((arg) => (arg.startsWith('--columns=') ? arg.split(/=(.*)/, 2) : arg));
     const others = words.filter((word, i) => word !== '--columns' && words[i - 1] !== '--columns');
     const given = words.findLast((_, i) => words[i - 1] === '--columns')?.split(',') ?? [];
-    const lines = this.readings.map(({ when, pairs, label }) => {
+    const lines = this.readings.map(({ when, pairs }) => {
       const byRole = new Map([...given, ...pairs].map((pair) => [pair.split('=')[0]?.trim(), pair]));
       const options = [...others, '--columns', [...byRole.values()].join()];
-      if (label && command === 'figures') options.push('--labels', label);
       return `${when}:\n  npm run ${command} -- ${options.map(shellWord).join(' ')}`;
     });
     return new UserError([this.problem, ...lines].join('\n'), { cause: this });

@@ -119,7 +119,8 @@ function describeRunsWithTotals(
   const { totalsColumns } = parseLogOptions(options);
   const ignoredColumns = totalsColumns?.['ignore']?.name.split('+') ?? [];
   const { runs, notes } = describeTotals(totalsLocations, mapping, stated, ignoredColumns);
-  return { runs, notes: notesAbout('totals', notes) };
+  const subject = runs.every(({ series }) => series) ? 'time series' : 'totals';
+  return { runs, notes: notesAbout(subject, notes) };
 }
 
 function requireUniqueNames(runs: readonly RunToIngest[]): void {

@@ -30,6 +30,6 @@ async function whatDataLacks(data: Queryable): Promise<string> {
   if (runs.every(({ fault }) => fault === NO_FAULT))
     return 'no run has a fault, and no configuration has a second load, so there is nothing to compare. Add such runs, or name the column that tells them apart: --columns fault=NAME or workers=NAME.';
   if (runs.every(({ fault }) => fault !== NO_FAULT))
-    return 'every run has a fault, so there is no baseline to compare with. Add runs without a fault, or name them: --values baseline=VALUE.';
+    return 'every run has a fault, so there is no baseline to compare with. If runs without a fault are in other files, give --data a folder with all of them. If they are among these, name them: --values baseline=VALUE.';
   return 'no usable run with a fault has a baseline with the same system, load and metrics. To see what one figure needs, add --only NAME.';
 }

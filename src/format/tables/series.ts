@@ -41,6 +41,7 @@ async function rowsOfRuns(data: Queryable): Promise<FindingsRow[]> {
   return all.map((row) => ({
     run: row.run_id,
     type: `${row.kind}s`,
+    unit: row.throughput_unit,
     'whole run': row.fault_s === null ? rate(row.throughput_per_s) : null,
     before: rate(row.before_per_s),
     during: rate(row.during_per_s),

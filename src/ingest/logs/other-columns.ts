@@ -25,8 +25,8 @@ export function otherColumnsOf(
       `--columns: ${path} has no unused column ${missing}: expected one of ${unused.map(({ name }) => name).join(', ')}`,
     );
   return unused.flatMap(({ name, sql, examples }) => {
-    const isNamedAs = (role: string) =>
-      told.totalsColumns?.[role]?.name.split('+').some((other) => isSameName(other, name));
+    const isNamedAs = (option: string) =>
+      told.totalsColumns?.[option]?.name.split('+').some((other) => isSameName(other, name));
     const toldRole = (['trial', 'database'] as const).find(isNamedAs);
     const isTold = toldRole !== undefined || runNames.some((other) => isSameName(other, name));
     const role = toldRole ?? runRoleOf(name);

@@ -22,7 +22,7 @@ const COUNTER = /^(id|iter|iteration|round|attempt)$/;
 /** @param groups by the columns that are known to name runs, and then by this one */
 export function verdictOn(column: OtherColumn, groups: readonly RowGroup[]): Verdict {
   const evidence = evidenceIn(groups);
-  const { values, isSorted, restarts, pauses } = evidence;
+  const { values, isSorted, restarts } = evidence;
   if (values.length < 2) return 'unrelated';
   if (!evidence.splits) return column.role ? 'label' : 'unrelated';
   if (!evidence.areLarge) return 'unrelated';
@@ -30,21 +30,28 @@ export function verdictOn(column: OtherColumn, groups: readonly RowGroup[]): Ver
   const name = plainName(column.label);
   if (CLIENT.test(name) || (!column.role && values.every(kindNamed))) return 'unrelated';
   if (restarts && isSorted && evidence.shareSenders) return 'ambiguous';
-  const isNamed = column.role === 'database' || column.role === 'attack' || name === DATA_BLOCK;
-  return isNamed || (restarts && (isSorted || CONFIGURATION.test(name))) || (isSorted && pauses)
-    ? 'doubtful'
-    : 'unrelated';
+  return mayNameRuns(column, evidence) ? 'doubtful' : 'unrelated';
+}
+
+function mayNameRuns({ role, label }: OtherColumn, { isSorted, restarts, pauses }: Evidence): boolean {
+  const name = plainName(label);
+  if (role === 'database' || role === 'attack' || name === DATA_BLOCK) return true;
+  if (isSorted) return restarts || pauses;
+  return restarts && CONFIGURATION.test(name);
 }
 
 function namesRuns({ role, label }: OtherColumn, evidence: Evidence): boolean {
-  const { values, restarts, isSorted, overlap, areFew } = evidence;
+  const { restarts, isSorted, overlap, areFew } = evidence;
   const name = plainName(label);
   // attacks at the same time are one mixed load
   if (role === 'attack') return !overlap;
   if (role === 'trial')
     return COUNTER.test(name) ? name !== 'id' && restarts && isSorted : (restarts && isSorted) || areFew;
   if (role === 'workers' || role === 'fault') return restarts && isSorted;
-  if (role !== 'database') return false;
+  return role === 'database' && namesSystems(name, evidence);
+}
+
+function namesSystems(name: string, { values, restarts, isSorted }: Evidence): boolean {
   // the node that responds changes in a failover, and one run may use several schemas or protocols
   const areNodes =
     values.some(roleNamed) ||

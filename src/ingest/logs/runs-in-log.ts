@@ -90,12 +90,12 @@ function divide(file: LogFile, columns: readonly OtherColumn[], groups: readonly
   });
   const cells = runs.map(({ labels }) => literal(labels.map(({ value }) => value).join('\n')));
   const position = `enum_code(TRY_CAST(concat_ws(chr(10), ${columns.map(cellSql).join(', ')}) AS ENUM(${cells.join(', ')})))`;
-  const label = columns.map((column) => column.label).join(', ');
+  const headings = columns.map((column) => column.label).join(', ');
   const names = runs.map(({ runName }) => literal(runName));
-  layout.fields.run = { label, sql: `[${names.join(', ')}][${position}::INTEGER + 1]` };
+  layout.fields.run = { label: headings, sql: `[${names.join(', ')}][${position}::INTEGER + 1]` };
   layout.notes = [
     ...layout.notes.flatMap((note) => withoutColumns(note, columns)),
-    `its file has a run for each ${label}. If all are one run, add --one-run`,
+    `its file has a run for each ${headings}. If all are one run, add --one-run`,
   ];
   return runs.map((run) => ({ ...run, isOneRun: true }));
 }

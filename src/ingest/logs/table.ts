@@ -1,4 +1,6 @@
 import { UserError } from '../../common/errors.js';
+import { optionName } from '../ambiguous-columns.js';
+import { meaningOf } from '../series/headings.js';
 import { findColumn, findVagueTime, isSameName, plainName, unitIn } from './column-names.js';
 import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from './dates.js';
 import { errorColumnsAmong, errorFieldOf } from './error-columns.js';
@@ -55,6 +57,16 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     : { ...layout, convert: (chunks) => convertedLog(chunks, path, gnuplot) };
 }
 
+/** Beside a rate or a count, a row may also be an interval. A column such as `ok` is more often an outcome. */
+function seriesAdvice(headings: readonly string[], clock: string): string {
+  const outcome = headings[findColumn(headings, 'outcome')];
+  const hasThroughput = headings.some(
+    (heading) => heading !== outcome && meaningOf(heading)?.measure === 'throughput_per_s',
+  );
+  if (!hasThroughput) return '';
+  return `\nIf each row is an interval of a time series, add --columns ${shellWord(`time=${optionName(clock)}`)}`;
+}
+
 function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   const names = table.columns.map(({ name }) => name);
   const has = `Its columns are: ${table.columns
@@ -76,7 +88,7 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
     const { name, examples } = vagueTime;
     const unit = unitIn(name) || isDate(examples[0]) ? '' : ':UNIT';
     throw new UserError(
-      `${table.path}: the column ${name} does not say whether a request began or ended then. Add --columns ${shellWord(`start=${name}${unit}`)} or --columns ${shellWord(`end=${name}${unit}`)}${unit && ', with s, ms, us or ns for UNIT'}`,
+      `${table.path}: the column ${name} does not say whether a request began or ended then. Add --columns ${shellWord(`start=${name}${unit}`)} or --columns ${shellWord(`end=${name}${unit}`)}${unit && ', with s, ms, us or ns for UNIT'}${seriesAdvice(names, name)}`,
     );
   }
   if (isProbe ? !(chosen.due ?? chosen.start) : instants + (chosen.latency ? 1 : 0) < 2)

@@ -28,15 +28,34 @@ export interface Cells {
   overlong: number[];
 }
 
+/** How a file is written, and which of its contents to read. */
+export interface Syntax extends Table {
+  isReshaped?: boolean;
+  /** The time between the rows of a file without a clock. */
+  stepS?: number;
+  /** Returns the part of a JSON document to read. */
+  select?: (document: unknown) => unknown;
+}
+
+export const ADDED_CLOCK = 'time_s';
+
 type Extent = 'head' | 'whole';
 type Row = { line: number; values: Readonly<Record<string, unknown>>; isOverlong?: boolean };
 
-export async function readCells(table: Table, head: Head, extent: Extent): Promise<Cells> {
+export async function readCells(table: Syntax, head: Head, extent: Extent): Promise<Cells> {
   const { path, source } = table;
   if (source.format === 'parquet') return collect(path, ',', await parquetRows(table, extent));
   const text = extent === 'head' ? head.lines.join('\n') : readText(path);
-  if (source.format === 'json') return collect(path, ',', jsonRows(text, head));
-  return collect(path, source.separator, csvRows(text, table, source));
+  if (source.format === 'json') return collect(path, ',', jsonRows(text, head, table));
+  const cells = collect(path, source.separator, csvRows(text, table, source));
+  return table.stepS ? withClock(cells, table.stepS) : cells;
+}
+
+/** A blank line is an interval without a value. */
+function withClock(table: Cells, stepS: number): Cells {
+  const [firstLine = 1] = table.lines;
+  const cells = table.lines.map((line) => ((line - firstLine) * stepS).toFixed(6));
+  return { ...table, columns: [{ heading: ADDED_CLOCK, cells }, ...table.columns] };
 }
 
 function collect(path: string, separator: string, rows: Iterable<Row>): Cells {
@@ -82,9 +101,7 @@ function* csvRows(
   for (const [line, written] of linesOf(text)) {
     const content = line > titleLines ? convert(written) : '';
     if (line <= titleLines + Number(hasHeader) || COMMENT_OR_RULE.test(content)) continue;
-    const cells = splitLine(content, separator);
-    // R's write.table has no heading above its row names
-    if (cells.length === width + 1 && cells[width] && /^"\d+"/.test(content)) cells.shift();
+    const cells = cellsWithoutRowName(content, separator, width);
     if (hasHeader && cells.every((cell, i) => cell.trim() === names[i])) continue;
     const values: Record<string, unknown> = {};
     for (const [i, heading] of headings.entries()) values[heading] = cells[i];
@@ -94,6 +111,13 @@ function* csvRows(
       isOverlong: cells.length > width && cells.slice(width).some((cell) => cell.trim()),
     };
   }
+}
+
+/** R's write.table has no heading above its row names. */
+function cellsWithoutRowName(line: string, separator: string, width: number): string[] {
+  const cells = splitLine(line, separator);
+  const hasRowName = cells.length === width + 1 && cells[width] && /^"\d+"/.test(line);
+  return hasRowName ? cells.slice(1) : cells;
 }
 
 /** The parser is many times slower, and is only needed for quotes around more than a word. */
@@ -106,9 +130,9 @@ function splitLine(line: string, separator: string): string[] {
 const MAX_JSON_BYTES = 20e6;
 const isMeasure = (heading: string): boolean => meaningOf(heading) !== undefined;
 
-function* jsonRows(text: string, { path, lines }: Head): Generator<Row> {
+function* jsonRows(text: string, { path, lines }: Head, syntax: Syntax): Generator<Row> {
   if (lines.length < 2 || !objectIn(lines[0] ?? '')) {
-    if (statSync(path).size <= MAX_JSON_BYTES) yield* documentRows(parseJson(readText(path), path));
+    if (statSync(path).size <= MAX_JSON_BYTES) yield* documentRows(parseJson(readText(path), path), syntax);
     return;
   }
   for (const [line, content] of linesOf(text)) {
@@ -119,8 +143,9 @@ function* jsonRows(text: string, { path, lines }: Head): Generator<Row> {
   }
 }
 
-/** The samples inside the summary of one run do not replace its totals. */
-function documentRows(document: unknown): Row[] {
+/** The samples inside the summary of one run only replace its totals if the user asks for them. */
+function documentRows(whole: unknown, { select }: Syntax): Row[] {
+  const document = select ? select(whole) : whole;
   const [first = {}, second] = jsonRecords(document);
   if (!second && Object.keys(first).some(isResult)) return [];
   return jsonRecords(document, isMeasure).map((values, i) => ({ line: i + 1, values }));

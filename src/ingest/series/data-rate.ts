@@ -1,4 +1,4 @@
-// A throughput may be in bytes or bits per second, whereas figures assume requests.
+// A throughput may be in bytes or bits per second instead of requests.
 
 const DATA_RATE =
   /(?<![a-z])(?:[kmg]i?b(?:its?|ytes?)?|bytes|bits)(?:ps|(?:\/|[_ ](?:per[_ ])?)s(?:ec(?:ond)?)?)(?![a-z])/i;
@@ -8,6 +8,3 @@ export function dataRateUnit(columns: readonly { heading: string }[]): string | 
   const units = columns.map(({ heading }) => DATA_RATE.exec(heading)?.[0].replace(/ps$|[/_ ].*/i, '/s'));
   return new Set(units).size === 1 ? units[0] : undefined;
 }
-
-/** The value of `--labels` that puts a unit on the axis. */
-export const axisLabel = (unit: string): string => `Throughput (requests/s)=Throughput (${unit})`;

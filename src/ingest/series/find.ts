@@ -28,7 +28,7 @@ export async function readSeriesFiles(
   const withThroughput = all.filter(({ found }) => found.sample.measures.some(isThroughput));
   const files: TotalsFile[] = [];
   for (const { head, found } of withThroughput.length > 0 ? withThroughput : all)
-    files.push({ path: head.path, root, ...(await readSeriesTable(head, found, told)) });
+    files.push({ path: head.path, root, ...(await readSeriesTable(head, found)) });
   return files;
 }
 

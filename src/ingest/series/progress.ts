@@ -13,6 +13,8 @@ export interface Progress extends Partial<Record<OptionalMeasure, number | null>
   throughput_per_s: number;
   /** How many requests failed, if the tool prints no rate of them. */
   failures?: number | null;
+  /** Whether its throughput includes an unknown number of failed requests. */
+  includesFailures?: boolean;
 }
 
 /** Gives a run its series. Where the clock starts again, another run begins; a summary is that of the last. */
@@ -31,7 +33,8 @@ function seriesOf(lines: readonly Progress[], { totals }: Summary): Series | und
   if (lines.length < MIN_ROWS || !step) return undefined;
   const isUnix = at(ends, 0) > 1e9;
   const zeroS = isUnix ? at(ends, 0) - step : 0;
-  const valuesOf = (name: keyof Progress) => lines.map((line) => line[name] ?? Number.NaN);
+  const valuesOf = (name: Exclude<keyof Progress, 'includesFailures'>) =>
+    lines.map((line) => line[name] ?? Number.NaN);
   const readings = [
     ...(['throughput_per_s', ...OPTIONAL_MEASURES] as const).map((measure) => ({
       measure,
@@ -44,5 +47,6 @@ function seriesOf(lines: readonly Progress[], { totals }: Summary): Series | und
   return {
     clock: { zeroNs: BigInt(Math.round(zeroS * 1e6)) * 1000n, isUnix },
     kinds: [intervalsOf({ kind, times, readings }, 'end', step)],
+    includesFailures: lines.some((line) => line.includesFailures),
   };
 }

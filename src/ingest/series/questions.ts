@@ -7,7 +7,7 @@ import { UNIT_NS } from '../logs/layout.js';
 import { descriptionIn } from '../totals/headings.js';
 import type { Column } from './cells.js';
 import { isThroughput, type MeasureColumn, type SeriesTable } from './columns.js';
-import { axisLabel, dataRateUnit } from './data-rate.js';
+import { dataRateUnit } from './data-rate.js';
 import { FORMS, type Form } from './headings.js';
 import { differencesOf, fractionOf, isNumeric } from './numbers.js';
 
@@ -60,6 +60,8 @@ export function askForThroughput(table: SeriesTable, problem: string): Ambiguous
     (column) =>
       isNumeric(column) &&
       column.heading !== DATA_BLOCK &&
+      // a header that is read as a row still says which columns are latencies
+      !/latency/i.test(column.cells[0] ?? '') &&
       !table.keys.includes(column) &&
       !/^(workers|trial|run_id|severity)$/.test(descriptionIn(column.heading)?.role ?? ''),
   );
@@ -106,7 +108,6 @@ function readingsOf(table: SeriesTable, columns: readonly Column[]): ColumnReadi
     return clockReadings(table).map(({ words, pair }) => ({
       when: `For a time series in which ${subject} has a throughput in ${unit}${words && `, and times are in ${words}`}`,
       pairs: [pair, `throughput=${names.join('+')}`],
-      label: axisLabel(unit),
     }));
   const isRising = columns.some((column) => keepsRising(table, column));
   const forms = isRising ? FORMS.toReversed() : FORMS.filter((form) => form !== 'cumulative');

@@ -1,34 +1,40 @@
 // Tells a time series from a table of runs and from a log of requests, by the beginning of its file.
 
 import { rethrowBugs } from '../../common/environment-error.js';
+import { readText } from '../../common/read-text.js';
 import { optionName } from '../ambiguous-columns.js';
 import { findColumn } from '../logs/column-names.js';
 import type { Head } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
 import { shellWord } from '../logs/shell-word.js';
 import type { Table } from '../logs/table.js';
-import { headerlessTable, parquetTable } from '../logs/tables.js';
+import { headerlessTable } from '../logs/tables.js';
 import { descriptionIn, headingNamed, isPlainLatency, isResult, measureIn } from '../totals/headings.js';
-import { widestTable } from '../totals/recognise.js';
-import { type Cells, type Column, readCells } from './cells.js';
+import { parseJson } from '../totals/json-records.js';
+import { type Cells, type Column, readCells, type Syntax } from './cells.js';
 import { clockName, isInstant, readClock, toldClock } from './clock.js';
 import { isThroughput, type SeriesTable, withRoles } from './columns.js';
 import { evenness } from './groups.js';
 import { meaningOf } from './headings.js';
+import { findSampleClock } from './json-samples.js';
 import { differencesOf, examplesIn, medianOf } from './numbers.js';
 import { FEW_ROWS, isSampled, MANY_ROWS, risesEvenly } from './sampling.js';
+import { syntaxOf, withAddedClock } from './syntax.js';
 
 export interface FoundSeries {
   /** How its file is written. */
-  syntax: Table;
+  syntax: Syntax;
+  /** The options to read it with. */
+  told: Told;
   /** Its first rows. */
   sample: SeriesTable;
 }
 
 /** Undefined unless a file has a rising clock beside a rate, a count, or a statistic of latencies. */
-export async function seriesIn(head: Head, told: Told): Promise<FoundSeries | undefined> {
-  const syntax = await syntaxOf(head, told);
+export async function seriesIn(head: Head, options: Told): Promise<FoundSeries | undefined> {
+  const syntax = await syntaxOf(head, options);
   if (!syntax) return undefined;
+  const told = syntax.stepS ? withAddedClock(options) : options;
   const isSign = (heading: string) =>
     meaningOf(heading)?.measure === 'throughput_per_s' || isStatistic(heading);
   const mayHaveSigns =
@@ -40,7 +46,9 @@ export async function seriesIn(head: Head, told: Told): Promise<FoundSeries | un
   const sample = mayHaveSigns ? await clockedSample(syntax, head, told, isSeries) : undefined;
   if (!sample) return undefined;
   const hasSigns = sample.measures.some((column) => isThroughput(column) || isStatistic(column.heading));
-  return isToldSeries(told) || (hasSigns && !hasRequests(sample, told)) ? { syntax, sample } : undefined;
+  return isToldSeries(told) || (hasSigns && !hasRequests(sample, told))
+    ? { syntax, sample, told }
+    : undefined;
 }
 
 /** Finds a rising clock in a file that could not be read, whatever its other columns are. */
@@ -73,16 +81,20 @@ export function seriesHint({ columns }: Table, told: Told): string[] {
   ];
 }
 
+/** Returns a note for a JSON document whose runs have samples beside their totals. */
+export function samplesHint({ path, source, columns }: Table): string[] {
+  const clock = source.format === 'json' && findSampleClock(parseJson(readText(path), path));
+  if (!clock || columns.some(({ name }) => name === clock)) return [];
+  return [
+    `it also has throughput over time. To read that instead of the totals, add --columns ${shellWord(`time=${optionName(clock)}`)}`,
+  ];
+}
+
 const isStatistic = (heading: string): boolean => isResult(heading) && !isPlainLatency(heading);
 const isToldSeries = ({ totalsColumns }: Told): boolean => totalsColumns?.['time'] !== undefined;
 
-async function syntaxOf(head: Head, told: Told): Promise<(Table & { isReshaped?: boolean }) | undefined> {
-  if (head.bytes.toString('latin1', 0, 4) === 'PAR1') return parquetTable(head.path).catch(() => undefined);
-  return /^\d+$/.test(toldClock(told)?.name ?? '') ? headerlessTable(head) : widestTable(head, told);
-}
-
 async function clockedSample(
-  syntax: Table,
+  syntax: Syntax,
   head: Head,
   told: Told,
   isSeries: (table: SeriesTable) => boolean,

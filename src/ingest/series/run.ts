@@ -10,6 +10,8 @@ export interface Series {
   clock: Omit<Clock, 'startNs'>;
   /** Either `request` alone, or `read` and `write`, so that no request counts twice. */
   kinds: Intervals[];
+  /** Whether the throughput of some intervals includes an unknown number of failed requests. */
+  includesFailures?: boolean;
 }
 
 /**

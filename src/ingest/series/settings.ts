@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { findColumn } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import type { StatedRun } from '../stated-run.js';
@@ -12,7 +13,8 @@ import { numberReader } from '../totals/numbers.js';
 import { factName, settingsIn, textOf } from '../totals/row-settings.js';
 import { kindNamed, type TotalKind } from '../totals/run.js';
 import type { Column } from './cells.js';
-import { describesSeries, type MeasureColumn, type SeriesTable } from './columns.js';
+import { describesSeries, isThroughput, type MeasureColumn, type SeriesTable } from './columns.js';
+import { dataRateUnit } from './data-rate.js';
 import type { Rows } from './groups.js';
 import { at, gridRow, isNumeric } from './numbers.js';
 
@@ -73,12 +75,18 @@ export function describeSeries(
       trailing: [],
     };
     if (!kinds) settings.facts = { ...settings.facts, op };
+    settings.facts = { ...settings.facts, ...unitFact(measures) };
     const run = runs.get(name) ?? { name, settings, parts: [] };
     runs.set(name, run);
     for (const [kind, own] of groupBy(measures, (measure) => measure.kind))
       run.parts.push({ kind: kind === ANY_REQUEST ? (kinds?.get(op) ?? kind) : kind, rows, columns: own });
   }
   return [...runs.values()];
+}
+
+function unitFact(measures: readonly MeasureColumn[]): Record<string, string> {
+  const unit = dataRateUnit(measures.filter(isThroughput));
+  return unit ? { [UNIT_SETTING]: unit } : {};
 }
 
 /** The columns that are constant within each series. A number that differs for each of them is a result, unless it stands before the measures. */

@@ -295,16 +295,12 @@ test.for([
   ['sent_GBps', 'GB/s'],
   ['Throughput (MiB/s)', 'MiB/s'],
   ['bytes_per_sec', 'bytes/s'],
-])('the command that is offered for %s puts %s on the axis', async ([heading, unit], context) => {
+])('the throughput in %s keeps its unit %s', async ([heading, unit], context) => {
   const table = `time_ms,${heading}\n${rows((i, rate) => `${i * 100},${rate}`)}`;
-  const error = await read(context, table).catch((thrown) => thrown);
-  assert.ok(error instanceof AmbiguousColumns);
-  const option = `--labels 'Throughput (requests/s)=Throughput (${unit})'`;
-  assert.ok(error.withCommands(['figures']).message.endsWith(option));
-  assert.doesNotMatch(error.withCommands(['summary']).message, /--labels/);
-  const { rates, notes } = await read(context, table, { columns: error.readings[0]?.pairs.join() });
+  const [columns] = await offers(context, table);
+  const { rates, runs } = await read(context, table, { columns });
   assert.deepEqual(rates, [RATES]);
-  assert.ok(notes.includes(option));
+  assert.equal(runs[0]?.row.client_settings, JSON.stringify({ throughput_unit: unit }));
 });
 
 test('the total of many columns is offered before its parts', async (context) => {
@@ -327,6 +323,68 @@ test('numbered trials are no clock, and their requests are offered as a count', 
   assert.equal(runs[0]?.totals?.[0]?.throughput_per_s, 100);
 });
 
-test('a list of numbers is refused with a command that adds a clock', async (context) => {
-  await assertUserError(read(context, RATES.join('\n')), /no times.*awk -v step=1/s);
+test('a list of numbers is read with the command that is offered for it', async (context) => {
+  const [columns] = await offers(context, RATES.join('\n'));
+  const { rates, column } = await read(context, RATES.join('\n'), { columns });
+  assert.deepEqual([rates, column('time_s')], [[RATES], [[0, 1, 2, 3, 4, 5]]]);
+});
+
+test('a list of counts is divided by its stated step', async (context) => {
+  const { rates } = await read(context, RATES.join('\n'), { columns: 'count=1,seconds=500ms' });
+  assert.deepEqual(rates, [DOUBLED]);
+});
+
+test('a table that may have requests or intervals suggests both readings', async (context) => {
+  const table = `time,count,latency_ms,status\n${rows((i, rate) => `${i},${rate},2,ok`)}`;
+  await assertUserError(read(context, table), /start=time.*time series, add --columns time=time$/s);
+  assert.deepEqual((await read(context, table, { columns: 'time=time' })).rates, [RATES]);
+});
+
+test('samples beside the totals of a JSON document are read on request', async (context) => {
+  const run = { timeline: RATES.map((rps, t) => ({ t, rps })), summary: { rps: 68, avg_ms: 7 } };
+  const document = JSON.stringify([run], null, 1);
+  const asTotals = await read(context, document);
+  assert.equal(asTotals.runs[0]?.totals?.[0]?.throughput_per_s, 68);
+  assert.match(asTotals.notes, /throughput over time.*--columns time=t$/m);
+  const { rates, column } = await read(context, document, { columns: 'time=t' });
+  assert.deepEqual([rates, column('mean_ms')], [[RATES], [[]]]);
+});
+
+test('CSV rows below the banner of sysbench are read with the offered command', async (context) => {
+  const banner = 'sysbench 1.0.20\n\nRunning the test with following options:\nNumber of threads: 2\n\n';
+  const output = `${banner}${rows((i, rate) => `${i + 1},2,${rate}.00,9.00`)}FATAL: lost connection\n`;
+  const [columns] = await offers(context, output);
+  assert.deepEqual((await read(context, output, { columns })).rates, [RATES]);
+});
+
+test('the latencies of numbered requests are not offered as a time series', async (context) => {
+  const table = `request_seq,total_latency_ms\n${rows((i) => `${i + 1},1.${i % 3}`)}`;
+  assert.doesNotMatch((await offers(context, table)).join(), /time=/);
+});
+
+function uncountedYcsbLine(second: number, operations: readonly string[]): string {
+  const latencies = operations.map((name) => `[${name} AverageLatency(us)=4.5]`);
+  return `${second + 1} sec: 99 operations; 50 current ops/sec; ${latencies.join(' ')}`;
+}
+
+test('an interval in which YCSB names only failed operations has no throughput', async (context) => {
+  const output = rows((i, rate) => uncountedYcsbLine(i, [rate > 0 ? 'READ' : 'READ-FAILED']));
+  const { rates, notes } = await read(context, output);
+  assert.deepEqual(rates, [[50, 50, 0, 0, 50, 50]]);
+  assert.doesNotMatch(notes, /includes failed requests/);
+});
+
+test('failures that YCSB does not count get a note', async (context) => {
+  const output = rows((i) => uncountedYcsbLine(i, ['READ', 'READ-FAILED']));
+  assert.match((await read(context, output)).notes, /includes failed requests/);
+});
+
+test('the notes about a series do not call it totals', async (context) => {
+  const folder = writeFiles(context, { 'a.csv': `time_s,tps\n${rows((i, rate) => `${i},${rate}`)}` });
+  const { notes } = await discoverRuns({ paths: [folder] });
+  assert.equal(notes.find(({ note }) => note.startsWith('no fault'))?.about, 'time series');
+});
+
+test('a few rows without a header are offered as a time series too', async (context) => {
+  await assertUserError(read(context, '1,100\n2,120\n3,0\n'), /time series: --columns time=1,throughput=2/);
 });

@@ -18,7 +18,7 @@ import {
   type SeriesTable,
   withRoles,
 } from './columns.js';
-import { axisLabel, dataRateUnit } from './data-rate.js';
+import { dataRateUnit } from './data-rate.js';
 import { stepsIn, usualStep } from './groups.js';
 import { intervalsOf, type Stamp, toMicroseconds } from './intervals.js';
 import { readingsIn, usedMeasures } from './measures.js';
@@ -31,8 +31,7 @@ import { describeSeries, describingColumns, type Part } from './settings.js';
 /** @throws UserError if the table can be read in several ways, or has a wrong cell */
 export async function readSeriesTable(
   head: Head,
-  { syntax, sample }: FoundSeries,
-  told: Told,
+  { syntax, sample, told }: FoundSeries,
 ): Promise<{ runs: TotalsRun[]; notes: string[] }> {
   const cells = await readCells(syntax, head, 'whole');
   const table = withRoles(cells, columnNamed(cells, sample.clock.heading), told);
@@ -162,7 +161,7 @@ function dataRateNotes(used: readonly MeasureColumn[]): string[] {
   const units = new Set(used.filter(isThroughput).flatMap((column) => dataRateUnit([column]) ?? []));
   return [...units].map(
     (unit) =>
-      `its throughput is in ${unit}, not requests/s. Figures need --labels ${shellWord(axisLabel(unit))}`,
+      `its throughput is in ${unit}, not requests/s. Only the timeline and the table of time series show that unit; relabel other figures with --labels`,
   );
 }
 

@@ -7,7 +7,7 @@ import { ONLY_SERIES } from '../logs/recognise.js';
 import { refusalOf } from '../logs/tools/refused.js';
 import { runNamesOf } from '../run-names.js';
 import { type RefusedFile, readSeriesFiles } from '../series/find.js';
-import { seriesHint } from '../series/recognise.js';
+import { samplesHint, seriesHint } from '../series/recognise.js';
 import { totalsTableIn } from './recognise.js';
 import type { TotalsFile, TotalsRun } from './run.js';
 import { readSummaries } from './summaries/index.js';
@@ -35,14 +35,21 @@ export async function totalsAmong(
   const ofSeries = refused.filter(({ refusal }) => refusal === ONLY_SERIES.refusal).map(({ path }) => path);
   const paths = refused.map(({ path }) => path).filter((path) => !ofSeries.includes(path));
   if (ofSeries.length > 0 && told.totalsColumns?.['time']) return readSeriesFiles(ofSeries, root, told);
-  const summaries = paths
-    .map((path) => ({ path, root, runs: readSummaries(readHead(path)), notes: [] }))
-    .filter(({ runs }) => runs.length > 0);
+  const summaries = paths.map((path) => readToolOutput(path, root)).filter(({ runs }) => runs.length > 0);
   const hasRun = (test: (run: TotalsRun) => unknown) => summaries.some(({ runs }) => runs.some(test));
   if (hasRun(({ totals, failure }) => totals.length > 0 || failure)) return summaries;
   const tables = tablesAmong(paths.filter(mayBeTable), root, told);
   if (tables.length > 0) return tables;
   return hasRun(({ series }) => series) ? summaries : readSeriesFiles(ofSeries, root, told);
+}
+
+const UNCOUNTED_FAILURES_NOTE =
+  'its throughput over time includes failed requests, because its progress lines do not count them';
+
+function readToolOutput(path: string, root: string): TotalsFile {
+  const runs = readSummaries(readHead(path));
+  const includesFailures = runs.some(({ series }) => series?.includesFailures);
+  return { path, root, runs, notes: includesFailures ? [UNCOUNTED_FAILURES_NOTE] : [] };
 }
 
 function tablesAmong(paths: readonly string[], root: string, told: Told): TotalsFile[] {
@@ -54,7 +61,12 @@ function tablesAmong(paths: readonly string[], root: string, told: Told): Totals
   const plain = tables.filter(({ isReshaped }) => !isReshaped);
   return (plain.length > 0 ? plain : tables).map((table) => {
     const { runs, notes } = readTotalsTable(table, told);
-    return { path: table.path, root, runs, notes: [...notes, ...seriesHint(table, told)] };
+    return {
+      path: table.path,
+      root,
+      runs,
+      notes: [...notes, ...seriesHint(table, told), ...samplesHint(table)],
+    };
   });
 }
 
@@ -69,7 +81,10 @@ export function withoutLoadPhases(files: readonly TotalsFile[]): TotalsFile[] {
     return {
       ...file,
       runs: kept.map((run, i) => (kept.length > 1 ? { runName: String(i + 1), ...run } : run)),
-      notes: kept.length < file.runs.length ? ['left out the phase that only fills the store'] : file.notes,
+      notes:
+        kept.length < file.runs.length
+          ? [...file.notes, 'left out the phase that only fills the store']
+          : file.notes,
     };
   });
 }

@@ -7,7 +7,7 @@ import { kindNamed } from './run.js';
 type JsonObject = Record<string, unknown>;
 export type FlatRecord = Record<string, string>;
 
-const isObject = (value: unknown): value is JsonObject =>
+export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Parses one JSON document, or JSON Lines. @throws UserError if the text is neither */

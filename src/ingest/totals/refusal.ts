@@ -3,10 +3,10 @@
 import { UserError } from '../../common/errors.js';
 import { AmbiguousColumns, type ColumnReading, optionName } from '../ambiguous-columns.js';
 import { unitIn } from '../logs/column-names.js';
-import { readHead } from '../logs/head.js';
+import { type Head, readHead } from '../logs/head.js';
 import type { Refusal } from '../logs/layout.js';
 import type { Told } from '../logs/options.js';
-import { shellWord } from '../logs/shell-word.js';
+import { isListOfNumbers } from '../series/syntax.js';
 import { countsRequests, descriptionIn, isStatisticOrTime, measureIn } from './headings.js';
 import { mayHaveRequests, widestTable } from './recognise.js';
 import { readSummaries } from './summaries/index.js';
@@ -22,10 +22,7 @@ const MAX_SUGGESTIONS = 6;
 export function unreadableFile(path: string, { refusal, isOfTool }: Refusal, told: Told): UserError {
   const head = readHead(path);
   const [summary] = readSummaries(head);
-  if (summary)
-    return new UserError(
-      `${path} is the output of ${summary.tool}, but ends before its totals: save all that it prints, or repeat the run`,
-    );
+  if (summary) return missingTotals(head, summary.tool);
   if (refusal.includes('only totals'))
     return new UserError(`${path} ${refusal}\n${EXAMPLE_TABLE.replace('Save', 'Or save')}`);
   if (isListOfNumbers(head.lines)) return missingClock(path);
@@ -34,7 +31,7 @@ export function unreadableFile(path: string, { refusal, isOfTool }: Refusal, tol
   const isProse = head.lines.slice(0, 3).some((line) => /\p{L}: /u.test(line) && !/[,;\t]/.test(line));
   if (refusal.startsWith('has no header') && !isProse)
     return new UserError(
-      `${asLog.message}\nIf each row is a run: --columns workers=1,throughput=2,mean=3:ms`,
+      `${asLog.message}\nIf each row is a run: --columns workers=1,throughput=2,mean=3:ms\nIf the rows are a time series: --columns time=1,throughput=2`,
     );
   const table = widestTable(head, told);
   if (table && mayHaveRequests(table, told)) return asLog;
@@ -71,14 +68,21 @@ function readingsOf(names: readonly string[]): ColumnReading[] {
   ];
 }
 
-function isListOfNumbers(lines: readonly string[]): boolean {
-  const filled = lines.filter((line) => line.trim());
-  return filled.length > 1 && filled.every((line) => Number.isFinite(Number(line)));
+function missingTotals({ path, lines }: Head, tool: string | undefined): UserError {
+  const problem = `${path} is the output of ${tool}, but ends before its totals: save all that it prints, or repeat the run`;
+  const hasCsvReport = tool === 'sysbench' && lines.some((line) => /^\d+,\d+,[\d.]+,/.test(line));
+  if (!hasCsvReport) return new UserError(problem);
+  return new AmbiguousColumns(problem, [
+    { when: 'To read its CSV rows as a time series', pairs: ['time=1', 'throughput=3'] },
+  ]);
 }
 
-function missingClock(path: string): UserError {
-  return new UserError(
-    `${path} has one number on each line, but no times. If these are requests per second, add a clock with their step in seconds, and import the new file:
-  awk -v step=1 'BEGIN { print "time_s,throughput" } { print (NR - 1) * step "," $1 }' ${shellWord(path)} > series.csv`,
+function missingClock(path: string): AmbiguousColumns {
+  return new AmbiguousColumns(
+    `${path} has one number on each line, but no times. Replace 1s below if the lines have another step, such as 100ms`,
+    [
+      { when: 'If they are requests per second', pairs: ['throughput=1', 'seconds=1s'] },
+      { when: 'If they are the requests in each interval', pairs: ['count=1', 'seconds=1s'] },
+    ],
   );
 }

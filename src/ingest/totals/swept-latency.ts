@@ -15,7 +15,7 @@ export function requireMeasuredLatency(
   observations: readonly Observation[],
   parameters: readonly string[],
 ): void {
-  const column = measures.find(({ heading, isTold }) => !isTold && isPlainLatency(heading));
+  const column = measures.find((measure) => !measure.isTold && isPlainLatency(measure.heading));
   const results = measures.filter((other) => other !== column && isResult(other.name));
   const [first] = rows;
   if (!column || !first || results.length === 0) return;
@@ -33,18 +33,18 @@ export function requireMeasuredLatency(
     unitPairs(first, measures, 'ms').length > 0
       ? '. Replace ms below if its latencies are in s, us or ns'
       : '';
-  const name = optionName(heading);
+  const latencyName = optionName(heading);
   throw new AmbiguousColumns(
     `${path}: the values of ${heading} form a sweep, as those of an injected delay do${unitHint}`,
     [
       {
         when: `If you chose ${heading}`,
-        pairs: [`parameters=${[...parameters.map(optionName), name].join('+')}`, ...units],
+        pairs: [`parameters=${[...parameters.map(optionName), latencyName].join('+')}`, ...units],
       },
-      { when: `If ${heading} is the level of a fault`, pairs: [`severity=${name}`, ...units] },
+      { when: `If ${heading} is the level of a fault`, pairs: [`severity=${latencyName}`, ...units] },
       {
         when: 'If it is the measured mean',
-        pairs: [`${roleOf(column)}=${name}${column.unit ? '' : ':ms'}`, ...units],
+        pairs: [`${roleOf(column)}=${latencyName}${column.unit ? '' : ':ms'}`, ...units],
       },
     ],
   );

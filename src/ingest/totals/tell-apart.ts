@@ -4,6 +4,7 @@ import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { NOT_KNOWN } from '../../dataset/schema.js';
+import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSameName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
@@ -36,6 +37,7 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
   const systems = [...groupBy(runs, ({ row }) => row.database).values()];
   const differing = names.filter(
     (name) =>
+      name !== UNIT_SETTING &&
       !ignored.some((one) => isSameName(one, name)) &&
       systems.some((own) => new Set(own.map((run) => factOf(run, name))).size > 1),
   );
@@ -48,7 +50,7 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
     const { row, told } = run;
     const factsOf = (some: readonly string[] = []) =>
       some.map((name) => [name, factOf(run, name)] as const).filter(([, value]) => value !== '');
-    const settings = factsOf([...(byUse.get('setting') ?? []), 'rate']).map(([name, text]) => [
+    const settings = factsOf([...(byUse.get('setting') ?? []), 'rate', UNIT_SETTING]).map(([name, text]) => [
       name,
       String(Number(text)) === text ? Number(text) : text,
     ]);

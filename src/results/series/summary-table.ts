@@ -1,6 +1,7 @@
 import { createTable } from '../../dataset/append.js';
 import { type Catalog, hasRows } from '../../dataset/catalog.js';
-import { amount, boolean, type RowOf, runId, type TableDef } from '../../dataset/schema.js';
+import { amount, boolean, type RowOf, runId, type TableDef, varchar } from '../../dataset/schema.js';
+import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { kind } from '../core/result.js';
 import { MEAN_LATENCY_SQL, meanRateSql, PHASED_SERIES_SQL } from './phases.js';
 
@@ -32,6 +33,7 @@ export const SERIES_SUMMARY = {
     amount('longest_run_gap_s?', 's', 'Like longest_gap_s, for all operation types of the run at once'),
     boolean('ends_at_zero', 'Whether the last interval has no throughput'),
     boolean('is_lower_bound', 'Whether the series ends at zero, or missing intervals may hide a longer gap'),
+    varchar('throughput_unit?', 'The unit of the rates, such as MB/s; null for requests per second'),
   ],
 } as const satisfies TableDef;
 
@@ -86,6 +88,8 @@ const RUN_GAPS_SQL = `
     WINDOW in_order AS (PARTITION BY run_id ORDER BY edge_s)
   ) JOIN (SELECT run_id, count(*) AS kinds FROM means GROUP BY run_id) USING (run_id, kinds) GROUP BY run_id`;
 
+const UNITS_SQL = `SELECT run_id, client_settings ->> '${UNIT_SETTING}' AS throughput_unit FROM runs`;
+
 const SUMMARY_SQL = `
   WITH means AS MATERIALIZED (${MEANS_SQL}), missing AS MATERIALIZED (${MISSING_SQL}), gaps AS MATERIALIZED (${joinedSpansSql(ZEROS_SQL)}),
   longest AS (
@@ -98,9 +102,9 @@ const SUMMARY_SQL = `
   SELECT run_id, kind, step_s, seconds, coalesce(uncovered_s, 0) AS missing_s, mean_per_s AS throughput_per_s, mean_ms,
     fault_s, before_per_s, during_per_s, after_per_s, gap_start_s, ends_at_zero,
     if(end_s > since_s, coalesce(gap_s, 0), NULL) AS longest_gap_s, if(end_s > since_s, coalesce(run_gap_s, 0), NULL) AS longest_run_gap_s,
-    ends_at_zero OR coalesce(possible_s, 0) > coalesce(gap_s, 0) AS is_lower_bound
+    ends_at_zero OR coalesce(possible_s, 0) > coalesce(gap_s, 0) AS is_lower_bound, throughput_unit
   FROM means LEFT JOIN longest USING (run_id, kind) LEFT JOIN possible USING (run_id, kind) LEFT JOIN uncovered USING (run_id, kind)
-    LEFT JOIN (${RUN_GAPS_SQL}) USING (run_id)
+    LEFT JOIN (${RUN_GAPS_SQL}) USING (run_id) LEFT JOIN (${UNITS_SQL}) USING (run_id)
   ORDER BY run_id, kind`;
 
 /** SQL for what `impact` has of a series. It cannot mark a gap as uncertain, so a gap that missing rows may extend is null. */

@@ -2,6 +2,7 @@
 
 import { counted } from '../../../common/counted.js';
 import { joinWithCommas, number, round } from '../../../format/phrases.js';
+import { formatSeriesRate } from '../../../format/series.js';
 import { sumOf } from '../../../results/core/interval.js';
 import {
   areAdjacent,
@@ -17,6 +18,7 @@ import type { LegendEntry } from '../layout/legend.js';
 import { dots, type Marks, marks, type Position } from '../layout/panel.js';
 import { type Axis, clamp, verticalTicks } from '../layout/ticks.js';
 import { seriesMarks } from './series-marks.js';
+import { unitOf } from './series-numbers.js';
 
 export interface Curves {
   y: Axis;
@@ -186,7 +188,7 @@ function peakWords(row: TimelineRow, top: number): string {
   const successes = quantileOf(binsOf(row).map(throughputOf), 1);
   const failures = quantileOf(binsOf(row).map(failureRateOf), 1);
   const peaks = joinWithCommas(
-    successes > top && `${number(successes)}/s`,
+    successes > top && formatSeriesRate(successes, unitOf(row.series)),
     failures > top && `${number(failures)} failed/s`,
   );
   return peaks && `Peak: ${peaks}`;

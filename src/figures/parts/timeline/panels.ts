@@ -21,6 +21,7 @@ import { textPx } from '../layout/wrap.js';
 import { canBeLabelled, eventLabels, eventLegend, eventLines, eventsWithin } from './events.js';
 import { binsOf, type Curves, curveLegend, latenciesOf, latencyCurves, throughputCurves } from './marks.js';
 import { seriesLegend } from './series-marks.js';
+import { throughputTitle } from './series-numbers.js';
 import { latencyNames } from './text.js';
 
 export interface TimelineMetric {
@@ -47,7 +48,10 @@ interface PanelTexts {
   heading: readonly string[];
 }
 
-const THROUGHPUT: TimelineMetric = { titleOf: () => 'Throughput (requests/s)', curvesOf: throughputCurves };
+const THROUGHPUT: TimelineMetric = {
+  titleOf: (_, { rows }) => throughputTitle(rows),
+  curvesOf: throughputCurves,
+};
 const LATENCY: TimelineMetric = { titleOf: latencyTitle, curvesOf: latencyCurves };
 const HOUR_S = 3600;
 const MAX_AXIS_IN_SECONDS = 3 * HOUR_S;

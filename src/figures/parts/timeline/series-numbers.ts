@@ -2,7 +2,7 @@
 
 import { spreadsheetCsv } from '../../../common/csv.js';
 import { joinWithCommas, number } from '../../../format/phrases.js';
-import { gapText, seriesTime } from '../../../format/series.js';
+import { formatSeriesRate, gapText, seriesTime } from '../../../format/series.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-series.js';
 import type { SeriesSummaryRow } from '../../../results/series/summary-table.js';
@@ -35,11 +35,19 @@ const ABSENT = '–';
 
 export const isSeries = (row: TimelineRow): row is SeriesRow => row.series !== undefined;
 
+export const unitOf = (series?: SeriesResult): string | undefined =>
+  series?.trials[0]?.throughput_unit ?? undefined;
+
+export function throughputTitle(rows: readonly TimelineRow[]): string {
+  const units = new Set(rows.map(({ series }) => unitOf(series) ?? 'requests/s'));
+  return `Throughput (${[...units].join(' or ')})`;
+}
+
 /** Returns `1,000/s before, 850/s during, 6 s at zero`. */
 export function seriesOutcome(series: SeriesResult): string {
   const { throughput_per_s, before_per_s, during_per_s } = series.means;
   const rate = (value: number | undefined, when: string) =>
-    value === undefined ? '' : `${number(value)}/s ${when}`;
+    value === undefined ? '' : `${formatSeriesRate(value, unitOf(series))} ${when}`;
   const parts = [
     joinWithCommas(rate(before_per_s, 'before'), rate(during_per_s, 'during')) ||
       rate(throughput_per_s, 'on average'),
@@ -69,7 +77,7 @@ export function seriesNumbers(rows: readonly SeriesRow[], nameOf: NameOf): Figur
     gapRange(series) || ABSENT,
   ];
   const section = {
-    title: 'Throughput (requests/s)',
+    title: throughputTitle(rows),
     headings: ['Trials', ...rates.map((name) => RATE_NAMES[name].heading), 'At zero (s)'],
     rows: rows.map((row) => ({ label: nameOf(row), cells: cellsOf(row.series) })),
   };
@@ -93,7 +101,10 @@ export function seriesNumbers(rows: readonly SeriesRow[], nameOf: NameOf): Figur
 /** A line for each run and operation type. */
 export function seriesCsv(rows: readonly SeriesRow[], nameOf: NameOf): Record<string, string> {
   const lines = rows.flatMap((row) => row.series.trials.map((trial) => ({ ...trial, series: nameOf(row) })));
-  return lines.length > 0 ? { csv: spreadsheetCsv(CSV_COLUMNS, lines) } : {};
+  const columns = rows.some(({ series }) => unitOf(series))
+    ? [...CSV_COLUMNS, 'throughput_unit']
+    : CSV_COLUMNS;
+  return lines.length > 0 ? { csv: spreadsheetCsv(columns, lines) } : {};
 }
 
 function valuesOf(series: SeriesResult, configurationKey: string): [string, string][] {

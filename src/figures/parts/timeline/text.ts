@@ -5,6 +5,7 @@ import {
   formatMeanOutage,
   formatSickness,
   formatStall,
+  NO_OUTAGE,
   NOT_RECOVERED,
   withThreshold,
 } from '../../../format/outage.js';
@@ -67,10 +68,15 @@ export function formatParameter(configuration: Configuration, all: readonly Conf
 /** Returns `down for 7.1 s`, or `no response for 0.7 s, no outage over 1 s`. Times are means over trials. */
 export function outcomeOf(configuration: Impact): string {
   const { runs } = configuration;
+  const stall = formatStall(configuration);
+  // beside such a gap, `no outage over 1 s` would be a contradiction
+  const isLongStall = stall && runs.some(({ longest_gap_s }) => (longest_gap_s ?? 0) > LATE_AFTER_S);
+  const outage = formatMeanOutage(configuration, { isShort: true });
+  const isContradicted = isLongStall && outage?.startsWith(NO_OUTAGE);
   return joinWithCommas(
     formatSomeLost(runs, false),
-    formatStall(configuration),
-    withThreshold(formatMeanOutage(configuration, { isShort: true })),
+    stall,
+    !isContradicted && withThreshold(outage),
     runs.every(formatSickness) && runs[0] && formatSickness(runs[0]),
   );
 }

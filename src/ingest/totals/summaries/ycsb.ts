@@ -36,12 +36,7 @@ function progressIn(text: string): Progress[] {
       }))
       .filter(({ name }) => !NO_OPERATION.test(name));
     const rate = numberIn(current);
-    if (operations.length === 0)
-      return {
-        endS: Number(end),
-        throughput_per_s: rate,
-        failed_per_s: rate === 0 && line.includes('Count=') ? 0 : null,
-      };
+    if (operations.length === 0) return uncountedProgress(line, Number(end), rate);
     const succeeded = operations.filter(({ name }) => !name.includes('-'));
     const countOf = (some: typeof operations) => some.reduce((sum, { count }) => sum + count, 0);
     const throughput_per_s = rate * (countOf(succeeded) / countOf(operations));
@@ -54,6 +49,22 @@ function progressIn(text: string): Progress[] {
       max_ms: Math.max(0, ...succeeded.map(({ maxUs }) => maxUs)) / 1000,
     };
   });
+}
+
+/** Without HdrHistogram, a line names the operations that ended in its interval, but does not count them. */
+function uncountedProgress(line: string, endS: number, rate: number): Progress {
+  const names = [...line.matchAll(/\[([\w-]+) AverageLatency/g)]
+    .map(([, name = '']) => name)
+    .filter((name) => !NO_OPERATION.test(name));
+  const failed = names.filter((name) => name.includes('-'));
+  if (failed.length > 0 && failed.length === names.length)
+    return { endS, throughput_per_s: 0, failed_per_s: rate };
+  return {
+    endS,
+    throughput_per_s: rate,
+    failed_per_s: rate === 0 && line.includes('Count=') ? 0 : null,
+    includesFailures: failed.length > 0,
+  };
 }
 
 /** With hdrhistogram+histogram or hdrhistogram+raw, each operation is reported twice, as in `HdrREAD` and `BucketREAD`. */
