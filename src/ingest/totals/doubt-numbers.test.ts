@@ -85,3 +85,10 @@ test('a column after the number of successes does not split trials without a que
 test('the consistency level ALL is no operation type', async (context) => {
   assert.doesNotMatch((await read(context, 'consistency,tps ALL,50 ALL,49')).notes, /kind=/);
 });
+
+test('return_error counts failed requests', async (context) => {
+  assert.match(
+    (await read(context, 'tps,seconds,return_error 50,10,3 49,10,0')).notes,
+    /errors=return_error/,
+  );
+});

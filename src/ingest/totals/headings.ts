@@ -74,7 +74,7 @@ const THROUGHPUT = whole(
   `(throughput|goodput|tput|thr|thru|thpt|thrpt|thruput)(_(${RATE_UNIT}))?|${RATE_UNIT}`,
 );
 const COUNT = whole(`count|successes|(${REQUESTS}_)?(ok|succeeded)|(ok|successful)_${REQUESTS}`);
-const ERROR_COUNT = whole(`((${REQUESTS}|n|num)_)?${ERRORS}(_(count|${REQUESTS}))?`);
+const ERROR_COUNT = whole(`((${REQUESTS}|n|num|return)_)?${ERRORS}(_(count|${REQUESTS}))?`);
 
 const SUCCEEDED = '(success(ful)?|succeeded|completed|acked|committed)';
 const SUCCESS_COUNT = whole(`${SUCCEEDED}_(${REQUESTS}|count)|(${REQUESTS}|n|num)_${SUCCEEDED}`);

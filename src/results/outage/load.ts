@@ -57,6 +57,15 @@ export interface Load {
   /** The seconds of stalls that also recur before the fault. `cells` leaves out their late requests. */
   readonly routineSeconds?: ReadonlySet<number>;
   longestGapS(): number;
+  /** Missing if the requests are not stored. */
+  gapAfterFault?(): GapAfterFault | undefined;
+}
+
+/** The longest time without a success after the fault, and the length of the longest before it. */
+interface GapAfterFault {
+  readonly fromS: number;
+  readonly toS: number;
+  readonly longestBeforeS: number;
 }
 
 export function loadOf(run: RunRequests, workers: number | null): Load {
@@ -74,6 +83,18 @@ export function loadOf(run: RunRequests, workers: number | null): Load {
     cells: cellsOf(run, durationS, lateAfterS),
     requests: run.kinds,
     longestGapS: () => gapsOf(run).longestNs / 1e9,
+    gapAfterFault: () => gapAfterFault(run),
+  };
+}
+
+function gapAfterFault(run: RunRequests): GapAfterFault | undefined {
+  if (!run.faultNs) return undefined;
+  const { longestNs, longestEndNs } = gapsOf(run);
+  const before = gapsOf({ ...run, faultNs: null, endNs: run.faultNs });
+  return {
+    fromS: (longestEndNs - longestNs) / 1e9,
+    toS: longestEndNs / 1e9,
+    longestBeforeS: before.longestNs / 1e9,
   };
 }
 

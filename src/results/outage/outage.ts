@@ -8,6 +8,7 @@ import { type Cell, type Load, loadOf } from './load.js';
 import { compareEnd, MAX_STRAYS } from './recovered.js';
 import { withoutRoutineStalls } from './routine.js';
 import { isAroundLift, MAX_LATE_SHARE, shareOf, tallyOf } from './rules.js';
+import { shortSilence } from './short-silence.js';
 import { lengthOf, type Span, spansOf } from './spans.js';
 import { type Stretch, stretchesOf, withLastingErrors } from './stretches.js';
 import { sustainedErrors } from './sustained.js';
@@ -47,22 +48,23 @@ export const OUTAGE_INTERVALS: typeof OUTAGE = {
   name: 'digest_outage_intervals',
   columns: digestColumns({ from_s: 'DOUBLE', to_s: 'DOUBLE', fault_s: 'DOUBLE' }),
   rowsOf(run, inputs) {
-    const [{ intervals = [] } = {}] = OUTAGE.rowsOf(run, inputs) as Disruption[];
+    const [{ intervals = [] } = {}] = OUTAGE.rowsOf(run, inputs) as OutageRow[];
     return intervals.map((interval) => ({ ...interval, fault_s: (run.faultNs ?? 0) / 1e9 }));
   },
 };
 
-/** A row with the columns of `DISRUPTION`. What it lacks is not known. */
-type Disruption = {
+/** A row with the columns of `OUTAGE`. What it lacks is not known. */
+type OutageRow = {
   disruption_s?: number;
   ending?: Ending;
   intervals?: { from_s: number; to_s: number }[];
 } & Record<string, unknown>;
 
-export function outageOf(load: Load, before: Before = beforeFault(load)): Disruption {
+export function outageOf(load: Load, before: Before = beforeFault(load)): OutageRow {
   if (before.wasDown) return { recovered: false, healthy_before: false };
   const since = load.cells.filter(({ second, kind }) => second >= before.fromSecond && before.tells(kind));
-  const { spans, ending, after } = judge(load, since, before);
+  const { spans: lateSpans, ending, after } = judge(load, since, before);
+  const spans = lateSpans.length > 0 ? lateSpans : shortSilence(load);
   // whole seconds tell that a load was silent. Its longest gap tells exactly for how long
   const gapS = spans.some(({ waits }) => waits.length > 0) ? load.longestGapS() : 0;
   const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > load.lateAfterS ? gapS : 0);
