@@ -1,5 +1,5 @@
 # The study that `npm run reproduce` measures. Copy it, edit it, and run: npm run reproduce -- mine.yml
-# A field that you leave out has the value below. docs/reference/study.md describes all fields.
+# A field that you leave out has the value below, except for the last two. docs/reference/study.md describes all fields.
 title: dqlite under steady faults
 
 # Built-in databases, a build of dqlite (mine=../dqlite), or a driver (mydb.ts). Paths are relative to this file.
@@ -18,7 +18,8 @@ client: { keys: 10000, value_bytes: 1024 }
 curve: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]
 write_curve: [1, 4, 16]
 
-# Each fault hits the leader and, in other runs, a follower. 50% means half of what the node normally uses.
+# Each fault hits the leader and, in other runs, a follower. CPU hogs on one machine hit all nodes at once.
+# 50% means half of what the node normally uses.
 faults: [cpu-contention:3, cpu-limit:0.1, memory-limit:50%, network-delay:10, crash]
 
 # In each trial: the time for the interleaved reads of all configurations, and the length of each run with writes.

@@ -17,7 +17,7 @@ const MAX_SLICE_MS = 5000;
 /** A slice lasts as long as this many requests of a worker. */
 const REQUESTS_PER_SLICE = 10;
 /** The start of a slice does not count, because all workers begin at once, and caches are cold. */
-const WARM_UP_FRACTION = 0.2;
+const DISCARDED_START_FRACTION = 0.2;
 const MIN_ROUNDS = 3;
 /**
  * After this many slices in a row without a successful request, a configuration gets no more, because each
@@ -117,7 +117,7 @@ async function runRound(round: number, interleaving: Interleaving): Promise<void
 
     const ms = next.sliceMs;
     const report = await next.runner.runSlice(operationType, ms);
-    next.slices.push({ kind: operationType, round, ms, warmUpMs: WARM_UP_FRACTION * ms, report });
+    next.slices.push({ kind: operationType, round, ms, warmUpMs: DISCARDED_START_FRACTION * ms, report });
     interleaving.previous = next;
   }
 }

@@ -6,7 +6,7 @@ const MIN_REQUESTS = 1050;
 export const MIN_RUN_S = 6;
 const MAX_EXTENDED_MS = 15_000;
 /** The workers begin in step, so their first requests do not count. */
-const WARM_UP_MS = 400;
+const DISCARDED_START_MS = 400;
 const MIN_EXTENSION_MS = 1000;
 
 /**
@@ -22,9 +22,15 @@ export async function runUnbroken<R extends SliceReport>(
   const parts: Slice<R>[] = [];
   let [totalMs, succeeded] = [0, 0];
   for (let ms = 1000 * Math.max(MIN_RUN_S, seconds); ms > 0; ) {
-    const report = await run(ms + WARM_UP_MS);
-    parts.push({ kind, round: parts.length + 1, ms: ms + WARM_UP_MS, warmUpMs: WARM_UP_MS, report });
-    const perMs = (countedFraction * report.ok) / (ms + WARM_UP_MS);
+    const report = await run(ms + DISCARDED_START_MS);
+    parts.push({
+      kind,
+      round: parts.length + 1,
+      ms: ms + DISCARDED_START_MS,
+      warmUpMs: DISCARDED_START_MS,
+      report,
+    });
+    const perMs = (countedFraction * report.ok) / (ms + DISCARDED_START_MS);
     totalMs += ms;
     succeeded += perMs * ms;
     const neededMs = Math.max(MIN_EXTENSION_MS, Math.ceil((1.1 * (MIN_REQUESTS - succeeded)) / perMs));

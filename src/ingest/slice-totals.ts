@@ -1,4 +1,4 @@
-// Sums the slices of an interleaved run into its throughput and latency, with notes on their reliability.
+// Sums the slices of a study's run into its throughput and latency, with notes on their reliability.
 
 import type { Row } from '../dataset/schema.js';
 import { databaseDescription, isBuiltIn } from '../vocabulary/databases.js';

@@ -53,7 +53,7 @@ export function refuseUnused(choices: Choices, offers: readonly Offer[]): void {
   const unused = unusedOption(choices, offers);
   if (unused)
     throw new UserError(
-      `the option ${unused} changes none of the figures that are drawn\nIn the five plots, overview and the levels, it sets: ${CHOICE_OPTIONS[unused].help}`,
+      `the option ${unused} changes none of the figures that are drawn\nWhere it applies: ${CHOICE_OPTIONS[unused].help}`,
     );
   refuseUnknown(
     'fault',

@@ -89,7 +89,7 @@ function comparabilityNotes(
   const notes: string[] = [];
   if (baseline && baseline.session !== configuration.session) notes.push(NOTES.otherSession);
   const lacksBaseline = !baseline && configuration.fault !== NO_FAULT;
-  // Unlike `baselineAmong`, `baselineOf` also searches other machines.
+  // Unlike `baselineOnSameMachine`, `baselineOf` also searches other machines.
   if (lacksBaseline && baselineOf(configuration, configurations)) notes.push(NOTES.otherMachine);
   if (configuration.machine === SEVERAL_MACHINES) notes.push(NOTES.severalMachines);
   return notes;
