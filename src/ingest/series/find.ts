@@ -61,8 +61,9 @@ export async function askAboutSeries(
     const { heading, times } = table.clock;
     const lacksHeader = /^\d+$/.test(heading) && !Number.isNaN(times[0]);
     const reason = lacksHeader ? 'it has no header' : 'its headings do not confirm that';
-    const problem = `${path} may be a time series, as its column ${heading} rises evenly, but ${reason}.
-If each row is a request instead, name its columns like this: --columns start=COLUMN:s,latency=COLUMN:ms. If it is a run: --columns workers=COLUMN,throughput=COLUMN`;
+    const ofRequests = lacksHeader ? 'start=1:s,latency=2:ms,outcome=3' : 'start=COLUMN:s,latency=COLUMN:ms';
+    const problem = `${path} may be a time series, as its column ${heading} rises evenly, but ${reason}. If each row is a request instead, name its columns like this: --columns ${ofRequests}
+If it is a run: --columns workers=COLUMN,throughput=COLUMN`;
     const question = askForThroughput(table, problem);
     if (question) return question;
   }
