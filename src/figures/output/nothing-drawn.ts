@@ -13,13 +13,14 @@ export async function requireAnyFigure(job: Job, outcomes: readonly FigureOutcom
   if (outcomes.some(({ missing }) => missing === undefined)) return;
   const withData = outcomes.filter(({ lacksData }) => !lacksData);
   const [first] = outcomes;
-  if (job.hasAllFigures && first && withData.length === 0) {
+  const needsOneReason = job.hasAllFigures && outcomes.length > 1;
+  if (needsOneReason && first && withData.length === 0) {
     const reason = await whatDataLacks(await job.open(first.figure));
     throw new UserError(
       `${NOTHING_DRAWN}: ${reason}\n"npm run summary" with the same data shows what was read.`,
     );
   }
-  const explained = job.hasAllFigures ? withData.slice(0, 1) : outcomes;
+  const explained = needsOneReason ? withData.slice(0, 1) : outcomes;
   const reasons = explained.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
   throw new UserError(`${NOTHING_DRAWN}:\n${reasons.join('\n')}`);
 }
