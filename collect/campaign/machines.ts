@@ -1,6 +1,7 @@
 // What a campaign needs to know about machines other than the collector's.
 
 import { UserError } from '../../src/common/errors.js';
+import type { Row } from '../../src/dataset/schema.js';
 import { parseRelease } from '../../src/vocabulary/databases.js';
 import type { HostColumns, RecordedMachine } from '../../src/vocabulary/machines.js';
 import { CLIENT } from '../model/node.js';
@@ -14,11 +15,14 @@ import { OVERLAY_CAPABILITIES } from '../runtimes/hosts.js';
 import type { Campaign } from './campaign.js';
 import { hostFacts } from './host-facts.js';
 
+type LocalFacts = ReturnType<typeof hostFacts>;
+type MachineColumns = Pick<Row<'runs'>, keyof LocalFacts> & { machines?: string };
+
 /** Describes the machines of a run. A host column is null if the nodes' machines differ in it. */
 export function machineColumns(
   run: OfSystem & Pick<PlannedRun, 'client'>,
   remoteMachines: readonly MachineFacts[],
-): HostColumns & { machines?: string } {
+): MachineColumns {
   if (remoteMachines.length === 0) return hostFacts();
   const used = usedMachines(systemOf(run).nodes, run.client ? [CLIENT] : [], remoteMachines);
   // these include unused hosts, because a run with more nodes must still count as being of its baseline's machine
@@ -27,7 +31,10 @@ export function machineColumns(
     const [value = null, ...others] = new Set(ofNodes.map(({ columns }) => columns[column]));
     return others.length === 0 ? value : null;
   };
+  // a column that only this machine reports stays empty
+  const unknown = Object.fromEntries(Object.keys(hostFacts()).map((column) => [column, null]));
   return {
+    ...(unknown as Record<keyof LocalFacts, null>),
     host: [...new Set(remoteMachines.map(({ columns }) => columns.host))].join('+'),
     cgroup_version: common('cgroup_version'),
     kernel: common('kernel'),
