@@ -244,8 +244,8 @@ test.for([...Array(Number(process.env['CASES'] ?? 3)).keys()])(
 
 test.for([
   [1.8, 10.5, 'down for 1.8 s'],
-  [1.8, 10, 'no response for 1.8 s'],
-  [1.0004, 10, 'no response for 1.0 s'],
+  [1.8, 10, 'down for 1.8 s'],
+  [1.0004, 10, 'down for 1.0 s'],
 ] as const)('without latencies, %s s of silence from %s s is "%s"', async ([gapS, fromS, heading], t) => {
   const times = Array.from({ length: 3000 }, (_, i) => i / 100);
   const lines = times.map((time) => `${(time <= fromS ? time : time - 0.01 + gapS).toFixed(4)},put`);
