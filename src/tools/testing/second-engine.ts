@@ -15,12 +15,14 @@ const SCRIPT = packagePath('src/tools/testing/second-engine.sh');
  */
 export async function startSecondEngine(context: Cleanup, images: readonly string[]): Promise<string> {
   const host = thisHost();
+  const mirror = await debianMirror(host);
+  if (!mirror) throw new Error('apt has no Debian mirror to get Docker from: run apt-get update on Debian');
   const folder = mkdtempSync(join(tmpdir(), 'engine-'));
   const runScript = async (action: string, ...args: string[]) => {
     await execa('sh', [SCRIPT, action, folder, ...args], { env: { PATH: host.path } });
   };
   context.onTestFinished(() => runScript('down'));
-  await runScript('download', (await debianMirror(host)) ?? 'http://deb.debian.org/debian');
+  await runScript('download', mirror);
   await runScript('up');
   const socket = join(folder, 'docker.sock');
   const archive = execa('docker', ['save', ...images], { buffer: { stdout: false } });
