@@ -7,6 +7,7 @@ const MINUTE_MS = 60_000;
 const SET_UP = 'src/tools/testing/set-up.ts';
 /** With more room for new objects, a worker collects garbage less often. */
 const YOUNG_HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
+const YOUNG_HEAP_KINDS: readonly Kind[] = [...UNIT_KINDS, 'slow'];
 const FRAME_FOLDERS = 'src/{frames,notebook}/**';
 /** The collector does not run on Windows. */
 const UNIT_FOLDERS = process.platform === 'win32' ? 'src' : '{src,collect}';
@@ -16,7 +17,7 @@ function filesOf(kind: Kind) {
   const withKind = `**/*.{${KINDS}}.test.ts`;
   if (kind === 'unit')
     return { include: [`${UNIT_FOLDERS}/**/*.test.ts`], exclude: [withKind, FRAME_FOLDERS] };
-  const named = `{src,collect}/**/*.${kind}.test.ts`;
+  const named = `${kind === 'slow' ? UNIT_FOLDERS : '{src,collect}'}/**/*.${kind}.test.ts`;
   if (kind !== 'frames') return { include: [named] };
   const otherKinds = `**/*.{${KINDS.filter((other) => other !== kind)}}.test.ts`;
   return { include: [named, `${FRAME_FOLDERS}/*.test.ts`], exclude: [otherKinds] };
@@ -51,7 +52,7 @@ export default defineConfig({
         restoreMocks: true,
         unstubEnvs: true,
         unstubGlobals: true,
-        execArgv: [...SHORT_PROCESS_V8_FLAGS, ...(UNIT_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [])],
+        execArgv: [...SHORT_PROCESS_V8_FLAGS, ...(YOUNG_HEAP_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [])],
         env: { TZ: 'Asia/Kathmandu' }, // an unusual time zone exposes code that depends on the time zone
       },
     })),

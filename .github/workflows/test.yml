@@ -25,11 +25,11 @@ jobs:
       - run: npm run lint
   every-node:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, smoke, kernel]
+        kind: [unit, slow, smoke, kernel]
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
@@ -45,7 +45,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [frames, slow, linux, command, committed, browser, pandas, latex, attached, process, shipped]
+        kind: [frames, linux, command, committed, browser, pandas, latex, attached, process, shipped]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -87,7 +87,7 @@ jobs:
   laptop:
     continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
@@ -100,6 +100,7 @@ jobs:
           cache: npm
       - run: npm run figures
       - run: npm test
+      - run: npm test -- --kind slow
   # a cluster that its owner runs needs no Docker, no root and no /proc
   macos:
     continue-on-error: true

@@ -6,9 +6,9 @@ import { describeKind, KINDS, type TestOptions } from '../testing/kinds.js';
 export const test: DefineCommand = (program) => {
   program
     .command('test')
-    .description('check links, types and lint, and run the tests that need only Node')
+    .description('check links, types and lint, and run the quick tests, which need only Node')
     .argument('[parts...]', 'run only the tests whose path contains one of these, such as src/ingest')
-    .option('--unit', 'run only the unit tests')
+    .option('--unit', 'run only the quick unit tests')
     .addOption(
       new Option(
         '--all',

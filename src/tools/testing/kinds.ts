@@ -13,7 +13,7 @@ export const TEST_KINDS = {
   unit: { about: 'unit tests' },
   frames: { about: 'unit tests that load danfojs' },
   smoke: { about: 'from a capture to figures, a notebook and a package' },
-  slow: { about: 'unit tests that ingest many made-up campaigns' },
+  slow: { about: 'unit tests whose file takes more than 2 s' },
   linux: { about: 'code that calls Linux, its shell and its programs' },
   command: { about: 'whole commands' },
   committed: { about: 'committed pages and notebooks' },
