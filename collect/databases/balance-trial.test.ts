@@ -6,20 +6,21 @@ import { balanceTrial } from './balance-trial.js';
 import { ETCD_PORT } from './postgres/index.js';
 
 test('ten trials meet both places of etcd’s leader at five times of Patroni’s round', async (t) => {
-  const nodes = ['primary', 'second', 'third'].map((name, i) => {
-    const host = `10.0.0.${i + 1}`;
-    return { name, address: { host, port: 9001, database: 'postgres' as const } };
-  });
+  const names = ['primary', 'second', 'third'];
   let leader = 'second';
   const etcdOf =
     (name: string) =>
     ({ targetID }: { targetID?: string }) => {
       leader = targetID ?? leader;
-      return { header: { member_id: name }, leader, kvs: [{ value: btoa('10.0.0.1') }] };
+      return { header: { member_id: name }, leader, kvs: [{ value: btoa('primary') }] };
     };
-  fakeJsonServers(
-    Object.fromEntries(nodes.map(({ name, address }) => [`${address.host}:${ETCD_PORT}`, etcdOf(name)])),
+  const dial = await fakeJsonServers(
+    Object.fromEntries(names.map((name) => [`${name}:${ETCD_PORT}`, etcdOf(name)])),
   );
+  const nodes = names.map((name) => ({
+    name,
+    address: { host: name, port: 9001, dial, database: 'postgres' as const },
+  }));
 
   const places: string[] = [];
   const waitsS: number[] = [];

@@ -56,7 +56,7 @@ test('a node that dies in the middle of its response does not count as a bug', a
 });
 
 /** Answers as the etcd in which Patroni keeps its state. */
-function patroni(state: Record<string, object | string>) {
+async function patroni(state: Record<string, object | string>) {
   const readRange = ({ key, range_end }: { key: string; range_end?: string }) => {
     const kvs = Object.entries(state)
       .filter(([name]) => {
@@ -66,8 +66,7 @@ function patroni(state: Record<string, object | string>) {
       .map(([, value]) => ({ value: btoa(typeof value === 'string' ? value : JSON.stringify(value)) }));
     return kvs.length > 0 ? { kvs } : {};
   };
-  fakeJsonServers({ '10.0.0.1:2379': readRange });
-  return { host: '10.0.0.1', port: 9001 };
+  return { host: '10.0.0.1', port: 9001, dial: await fakeJsonServers({ '10.0.0.1:2379': readRange }) };
 }
 
 const member = (n: number, role: string, state: string, replication_state?: string) => ({
@@ -81,7 +80,7 @@ const member = (n: number, role: string, state: string, replication_state?: stri
 const rolesOf = async (client: NodeClient) => [...(await client.members()).values()].map(({ role }) => role);
 
 test('a replica of PostgreSQL is ready only once it streams', async () => {
-  const address = patroni({
+  const address = await patroni({
     leader: '10.0.0.1',
     ...member(1, 'primary', 'running'),
     ...member(2, 'replica', 'running', 'streaming'),
@@ -96,7 +95,7 @@ test('a replica of PostgreSQL is ready only once it streams', async () => {
 
 test('synchronous PostgreSQL is ready only once it has a synchronous replica', async () => {
   const state = { ...member(1, 'primary', 'running'), ...member(2, 'replica', 'running', 'streaming') };
-  const client = connectTo({ ...patroni(state), database: 'postgres-sync' }, 10_000);
+  const client = connectTo({ ...(await patroni(state)), database: 'postgres-sync' }, 10_000);
   assert.deepEqual(await rolesOf(client), ['standby', 'standby']);
   Object.assign(state, { sync: { leader: '10.0.0.1', sync_standby: '10.0.0.2' } });
   assert.deepEqual(await rolesOf(client), ['voter', 'voter']);
@@ -106,9 +105,12 @@ test('a study puts its follower faults on the synchronous replica, if there is o
   const state = {};
   const leader = {
     name: 'n1',
-    address: { ...patroni(state), database: 'postgres-sync' },
+    address: { ...(await patroni(state)), database: 'postgres-sync' },
   } as const;
-  const replicas = [2, 3].map((n) => ({ name: `n${n}`, address: { host: `10.0.0.${n}`, port: 9001 } }));
+  const replicas = [2, 3].map((n) => ({
+    name: `n${n}`,
+    address: { ...leader.address, host: `10.0.0.${n}` },
+  }));
   assert.equal((await chooseFollower([leader, ...replicas], leader))?.name, 'n3');
   Object.assign(state, { sync: { sync_standby: '10.0.0.2' } });
   assert.equal((await chooseFollower([leader, ...replicas], leader))?.name, 'n2');

@@ -4,7 +4,7 @@ import { fakeJsonServers } from '../../src/tools/testing/fake-json-server.js';
 import { agreeOnLeader } from './cluster-api.js';
 
 /** Whether the PostgreSQL nodes a, b and c agree. `named` has the leader in the etcd member of each, or `-`. */
-function agree(named: string, primaries: string) {
+async function agree(named: string, primaries: string) {
   const servers: Record<string, () => object> = {};
   for (const [i, host] of [...'abc'].entries()) {
     const leader = named.charAt(i);
@@ -14,9 +14,9 @@ function agree(named: string, primaries: string) {
       role: primaries.includes(host) ? 'primary' : 'replica',
     });
   }
-  fakeJsonServers(servers);
+  const dial = await fakeJsonServers(servers);
   return agreeOnLeader(
-    [...'abc'].map((name) => ({ name, address: { host: name, port: 9001, database: 'postgres' } })),
+    [...'abc'].map((name) => ({ name, address: { host: name, port: 9001, dial, database: 'postgres' } })),
   );
 }
 
