@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { SHORT_PROCESS_V8_FLAGS } from './src/common/v8-flags.js';
-import { describeKind, KINDS, type Kind, UNIT_KINDS } from './src/tools/testing/kinds.js';
+import { describeKind, hasContainers, KINDS, type Kind, UNIT_KINDS } from './src/tools/testing/kinds.js';
 
 const MINUTE_MS = 60_000;
 const SET_UP = 'src/tools/testing/set-up.ts';
@@ -53,7 +53,10 @@ export default defineConfig({
         unstubEnvs: true,
         unstubGlobals: true,
         execArgv: [...SHORT_PROCESS_V8_FLAGS, ...(YOUNG_HEAP_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [])],
-        env: { TZ: 'Asia/Kathmandu' }, // an unusual time zone exposes code that depends on the time zone
+        env: {
+          TZ: 'Asia/Kathmandu', // an unusual time zone exposes code that depends on the time zone
+          DQLITE_RELIABILITY_TESTS_REACH: hasContainers(name) ? 'own-bridges' : '', // see network-guard.cjs
+        },
       },
     })),
   },

@@ -1,8 +1,12 @@
 // vitest runs this before each test file. Other modules are loaded once for many files, so a hook in them would serve only the first.
 import 'esbuild'; // it starts its service in the folder in which it was loaded, which must not be a test's temporary one
-import { afterAll, vi } from 'vitest';
+import { afterAll, afterEach, vi } from 'vitest';
 import { cleanUpAfterFile } from './after-file.js';
+import { assertStayedOffline } from './offline.js';
 
+afterEach(assertStayedOffline);
+// hooks run in reverse order, so this also covers the clean-up
+afterAll(assertStayedOffline);
 afterAll(cleanUpAfterFile);
 // vitest does this before each test, which is too late for what the next file imports
 afterAll(() => void vi.unstubAllGlobals().unstubAllEnvs());

@@ -56,6 +56,12 @@ export function describeKind(kind: Kind): TestKind {
   return TEST_KINDS[kind];
 }
 
+/** Whether its tests start containers or network namespaces. */
+export function hasContainers(kind: Kind): boolean {
+  const { needs = [] } = describeKind(kind);
+  return needs.some((purpose) => ['collect', 'machines', 'long'].includes(purpose));
+}
+
 export function chooseKinds(options: TestOptions, hasPaths = false): readonly Kind[] {
   if (options.kind) return [options.kind];
   if (options.unit) return UNIT_KINDS;

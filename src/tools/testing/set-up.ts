@@ -2,7 +2,7 @@ import { execa } from 'execa';
 import type { TestProject } from 'vitest/node';
 import { packagePath } from '../../common/paths.js';
 import { installFor } from './install.js';
-import { describeKind, type Kind } from './kinds.js';
+import { describeKind, hasContainers, type Kind } from './kinds.js';
 import { shareDatasets } from './shared-folders.js';
 
 /** vitest calls this before any test starts: once for the whole run, and once for each kind of test that the run has. */
@@ -13,9 +13,8 @@ export default async function setUpTests(project: TestProject) {
   if (kind === 'unit') return undefined;
   await execa(process.execPath, [packagePath('src/bootstrap.mjs'), 'build'], { stdio: 'inherit' });
   await installFor(kind);
+  if (hasContainers(kind)) await (await import('./first-builds.js')).buildImages();
   const { needs = [] } = describeKind(kind);
-  if (needs.includes('collect') || needs.includes('machines') || needs.includes('long'))
-    await (await import('./first-builds.js')).buildImages();
   if (needs.includes('process') || needs.includes('long'))
     await (await import('./first-builds.js')).buildPrograms();
   return undefined;
