@@ -32,6 +32,8 @@ export default defineConfig({
   test: {
     globalSetup: SET_UP,
     reporters: ['./src/tools/testing/quiet-reporter.ts'],
+    // otherwise each kind, and each run, would compile the sources again
+    experimental: { fsModuleCache: true },
     coverage: {
       include: ['{src,collect}/**/*.ts'],
       exclude: ['src/tools/**', '**/fixtures/**', '**/*.d.ts'],
