@@ -29,7 +29,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, slow, smoke, kernel]
+        kind: [unit, slow, smoke, cells, kernel]
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
@@ -101,6 +101,7 @@ jobs:
       - run: npm run figures
       - run: npm test
       - run: npm test -- --kind slow
+      - run: npm test -- --kind cells
   # a cluster that its owner runs needs no Docker, no root and no /proc
   macos:
     continue-on-error: true

@@ -14,6 +14,7 @@ export const TEST_KINDS = {
   frames: { about: 'unit tests that load danfojs' },
   smoke: { about: 'from a capture to figures, a notebook and a package' },
   slow: { about: 'unit tests whose file takes more than 2 s' },
+  cells: { about: 'notebook cells, on the built library' },
   linux: { about: 'code that calls Linux, its shell and its programs' },
   command: { about: 'whole commands' },
   committed: { about: 'committed pages and notebooks' },

@@ -45,7 +45,7 @@ test('the committed figures have readable numbers', async () => {
   }
 });
 
-/** legends.test.ts has those of the committed figures. */
+/** legends.slow.test.ts has those of the committed figures. */
 const LEGENDS: Record<string, Record<string, string[]>> = {
   faults: {
     'every-request': ['reads', 'writes', 'failed', 'while the fault lasts'],

@@ -312,7 +312,7 @@ function complaint(file: string, { target, typeOnly }: Import): string | undefin
   if (target.startsWith('src/tools/') && !/^src\/tools\/|\.test\.ts$/.test(file))
     return `${file} may not import ${target}: the product does not use the tools of the repository`;
   const layer = layerOf(file);
-  if (!layer) return `${file} belongs to no layer: add its folder to src/tools/tests/layers.test.ts`;
+  if (!layer) return `${file} belongs to no layer: add its folder to src/tools/tests/layers.slow.test.ts`;
   const allowed = [
     layer,
     ...MAY_IMPORT[layer]!,
