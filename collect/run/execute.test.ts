@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'vitest';
+import { test, vi } from 'vitest';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import pause from '../faults/pause.js';
 import { type CommandContext, execute } from './execute.js';
@@ -45,6 +45,20 @@ test('a node has recovered from a fault only if it knows the leader before the f
 
 test('a node has not recovered if it learns of the leader too late', async () => {
   assert.equal(await recovers({ leaderAtMs: 25_000, repeatedAtMs: 30_000 }), false);
+});
+
+test('a node of which only the name is known is not dialled, and is not said to know the leader', async () => {
+  const { clock, surroundings } = new ScriptedRuntime([{}]);
+  const knowsLeader = vi.spyOn(surroundings.clusterApi, 'knowsLeader');
+  const context = {
+    plan: { faults: [{ target: 'leader' }] },
+    cluster: { nodes: [] },
+    injections: [{ hasEnded: async () => true }],
+    surroundings,
+    state: () => ({ faults: [{ target: 'db0' }] }),
+  } as unknown as CommandContext;
+  const result = await clock.advanceUntilDone(execute({ do: 'recover', fault: 0 }, context));
+  assert.deepEqual([knowsLeader.mock.calls, result?.type === 'done' && result.hadEffect], [[], false]);
 });
 
 test('a fault is measured less often the longer it has been confirmed', async () => {

@@ -164,5 +164,7 @@ async function awaitRecovery(fault: number, target: Node, context: CommandContex
     return waitFor(signsOf(context).areServersBack, SERVERS_PAUSE_MS, forMs);
   }
   if (!(await waitFor(hasEnded, 200))) return false;
-  return context.plan.isLeaderless || waitFor(() => clusterApi.knowsLeader(target), 50);
+  if (context.plan.isLeaderless) return true;
+  // of a node in a cluster that its owner runs, only the name is known, so it cannot be asked
+  return context.cluster.nodes.includes(target) && waitFor(() => clusterApi.knowsLeader(target), 50);
 }
