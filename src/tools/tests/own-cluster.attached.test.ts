@@ -1,3 +1,4 @@
+// These tests mostly wait, each for a cluster of its own, so they run side by side.
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,7 +31,7 @@ const server = require('node:http').createServer((request, response) => {
 });
 server.listen(0, '127.0.0.1', () => process.send(server.address().port));`;
 
-test('of three processes: the failover times are those of their log, and they have the keys that were verified', async (t) => {
+test.concurrent('of three processes: the failover times are those of their log, and they have the keys that were verified', async (t) => {
   const cluster = ownCluster(t, '');
   writeOutputFiles(cluster.folder, { 'node.cjs': NODE });
   const nodes: Record<string, { pid: number; port: number }> = {};
@@ -70,7 +71,7 @@ test('of three processes: the failover times are those of their log, and they ha
   await assertKeysAgree(out, new Map(cluster.keys().map((key) => [key, cluster.read(`keys/${key}`)!])));
 });
 
-test('a fault counts from its call, and the load outlasts an inject that returns late', async (t) => {
+test.concurrent('a fault counts from its call, and the load outlasts an inject that returns late', async (t) => {
   // as with `kubectl delete pod`, the outage is long over when the call returns, and so is the planned load
   const inject = `async () => { writeFileSync('primary', 'b'); stop(); await sleep(3000); start(); await sleep(7000); }`;
   const primary = `primary: async () => (await sleep(20), existsSync('primary') ? 'b' : 'a')`;
@@ -91,7 +92,7 @@ test('a fault counts from its call, and the load outlasts an inject that returns
   assert.ok(Math.abs(down - 3) < 0.5 && Math.abs(call - 10) < 0.5 && load > call + 5, JSON.stringify(times));
 });
 
-test('a queue is only written to: its outage is whole, and its lost messages are counted', async (t) => {
+test.concurrent('a queue is only written to: its outage is whole, and its lost messages are counted', async (t) => {
   const inject = `async () => { stop(); keys().filter((key) => /k\\d+$/.test(key)).slice(0, 10).forEach(remove); await sleep(2000); start(); }`;
   // listing takes the messages out of the queue
   const survivors = `async *survivors() { for (const key of keys()) { remove(key); yield key; } }`;
