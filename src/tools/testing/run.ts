@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { Exit, print } from '../../cli/terminal.js';
-import { interruptible } from '../../common/interrupt.js';
+import { Interrupted, interruptible } from '../../common/interrupt.js';
 import { packageRoot } from '../../common/paths.js';
 import { asDockerUser, type Runner } from './docker-user.js';
 import { installFor } from './install.js';
@@ -18,26 +18,30 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   }
   if (filters.length > 0) return requireAll(await vitest(kinds, filters));
   const stages = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
-  if (kinds.some((kind) => describeKind(kind).needs))
-    stages.push(await stage('installation', () => installAll(kinds)));
-  const inBrowser = kinds.filter((kind) => describeKind(kind).needs?.includes('chromium'));
-  const untimed = kinds.filter((kind) => !describeKind(kind).alone && !inBrowser.includes(kind));
-  const timed = kinds.filter((kind) => describeKind(kind).alone);
-  const parallel = [stage(untimed.join(', '), () => vitest(untimed, []))];
-  if (timed.length > 0) parallel.push(stage('images and programs (in parallel)', buildForClusters));
-  stages.push(...(await Promise.all(parallel)));
-  // each step of an image build adds a network interface, and Chromium then aborts its requests, even to the loopback
-  if (inBrowser.length > 0) stages.push(await stage(inBrowser.join(', '), () => vitest(inBrowser, [])));
-  // busy cores would stall the nodes and their load, so nothing runs beside these
-  for (const kind of timed) stages.push(await stage(kind, () => runKind(kind, [])));
-  if (timed.length > 0) print(`\nTime by stage:\n${stages.map(({ line }) => `  ${line}`).join('')}`);
+  const needNoSetUp = kinds.filter((kind) => !describeKind(kind).needs && !describeKind(kind).alone);
+  const others = kinds.filter((kind) => !needNoSetUp.includes(kind));
+  // installing and building often wait for the network or the disk, so tests use the cores meanwhile
+  const [firstTests, preparations] = await Promise.all([
+    stage(needNoSetUp.join(', '), () => vitest(needNoSetUp, [])),
+    others.length > 0 ? prepare(others) : [],
+  ]);
+  stages.push(firstTests, ...preparations);
+  const [installation] = preparations;
+  if (installation?.passed) stages.push(...(await runPrepared(others)));
+  if (others.length > 0) print(`\nTime by stage:\n${stages.map(({ line }) => `  ${line}`).join('')}`);
   if (!options.rest) print(notRunText(kinds));
+  if (installation?.passed === false) print(`Not run, for lack of programs: ${others.join(', ')}\n`);
   const allPassed = stages.every(({ passed }) => passed);
   if (!allPassed) print('A stage has FAILED: see above.\n');
   requireAll(allPassed);
 }
 
-async function stage(name: string, work: () => Promise<boolean>): Promise<{ passed: boolean; line: string }> {
+interface Stage {
+  readonly passed: boolean;
+  readonly line: string;
+}
+
+async function stage(name: string, work: () => Promise<boolean>): Promise<Stage> {
   const start = performance.now();
   const passed = await work();
   const line = `${passed ? 'passed' : 'FAILED'} in ${Math.round((performance.now() - start) / 1000)} s: ${name}\n`;
@@ -45,26 +49,53 @@ async function stage(name: string, work: () => Promise<boolean>): Promise<{ pass
   return { passed, line };
 }
 
-async function installAll(kinds: readonly Kind[]): Promise<true> {
-  for (const kind of kinds) await installFor(kind);
-  return true;
+/** Returns the stage of the installation and, if that has passed, the stage of the builds. */
+async function prepare(kinds: readonly Kind[]): Promise<Stage[]> {
+  const installs = kinds.map((kind) => () => installFor(kind));
+  const installation = await stage('installation (in parallel)', () => allSucceed(installs));
+  if (!installation.passed) return [installation];
+  const { buildDatabaseImages, buildImages, buildPrograms } = await import('./first-builds.js');
+  const builds = [buildImages, buildDatabaseImages, buildPrograms];
+  return [installation, await stage('images and programs (in parallel)', () => allSucceed(builds))];
 }
 
-async function buildForClusters(): Promise<boolean> {
-  const { buildDatabaseImages, buildImages, buildPrograms } = await import('./first-builds.js');
+/** Runs steps one after another, and prints the error of the first that fails. */
+async function allSucceed(steps: readonly (() => Promise<void>)[]): Promise<boolean> {
   try {
-    for (const build of [buildImages, buildDatabaseImages, buildPrograms]) await build();
+    for (const step of steps) await step();
     return true;
   } catch (error) {
+    if (error instanceof Interrupted) throw error;
     print(`${(error as Error).message}\n`);
     return false;
   }
 }
 
+/** No image may be built meanwhile: each step adds a network interface, and Chromium then aborts its requests, even to the loopback. */
+async function runPrepared(kinds: readonly Kind[]): Promise<Stage[]> {
+  const untimed = kinds.filter((kind) => !describeKind(kind).alone);
+  const stages = [await stage(untimed.join(', '), () => vitest(untimed, []))];
+  // busy cores would stall the nodes and their load, so nothing runs beside these
+  const timed = kinds.filter((kind) => describeKind(kind).alone);
+  // they share one copy of the checkout
+  await asDockerUser(async (runner) => {
+    for (const kind of timed.filter(runsAsDockerUser))
+      stages.push(await stage(kind, () => vitest([kind], [], runner)));
+  });
+  for (const kind of timed)
+    if (!runsAsDockerUser(kind)) stages.push(await stage(kind, () => vitest([kind], [])));
+  return stages;
+}
+
 /** The tests of Compose clusters never run as root. */
+function runsAsDockerUser(kind: Kind): boolean {
+  return describeKind(kind).needs?.includes('collect') ?? false;
+}
+
 function runKind(kind: Kind, args: readonly string[]): Promise<boolean> {
-  const needsDocker = describeKind(kind).needs?.includes('collect');
-  return needsDocker ? asDockerUser((runner) => vitest([kind], args, runner)) : vitest([kind], args);
+  return runsAsDockerUser(kind)
+    ? asDockerUser((runner) => vitest([kind], args, runner))
+    : vitest([kind], args);
 }
 
 function requireAll(...passed: readonly boolean[]): void {
