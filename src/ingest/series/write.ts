@@ -113,7 +113,7 @@ function toFloats(values: ArrayLike<number> | undefined, length: number): Float6
 
 /** Percentiles of intervals do not give those of a run, so the totals have none. */
 const TOTALS_SQL = `
-  WITH runs AS (FROM staged_runs), events AS (FROM staged_events), series AS (FROM staged_series)
+  WITH runs AS (FROM staged_runs), events AS (FROM staged_events)
   SELECT run_id, kind, round(fsum(width_s), 6) AS seconds, ${meanRateSql('throughput_per_s')} AS throughput_per_s,
     ${meanRateSql('failed_per_s')} AS failed_per_s, ${MEAN_LATENCY_SQL} AS mean_ms
   FROM (${PHASED_SERIES_SQL}) WHERE phase = 'during' OR fault_s IS NULL GROUP BY run_id, kind`;
@@ -126,9 +126,9 @@ async function computeTotals(duck: Duck, runs: readonly SeriesRun[], folder: str
   const events = runs.flatMap((run) => run.events);
   await createTable(duck, TABLES.runs, 'staged_runs', rows);
   await createTable(duck, TABLES.events, 'staged_events', events);
-  await defineTable(duck, folder, TABLES.series, 'staged_series');
+  await defineTable(duck, folder, TABLES.series);
   const totals = await runSql<Row<'run_totals'>>(duck, TOTALS_SQL);
-  await duck.connection.run('DROP TABLE staged_runs; DROP TABLE staged_events; DROP VIEW staged_series');
+  await duck.connection.run('DROP TABLE staged_runs; DROP TABLE staged_events; DROP VIEW builtin.series');
   const byKey = new Map(totals.map(({ run_id, ...total }) => [`${total.kind} ${run_id}`, total]));
   for (const run of runs) {
     const kinds = run.series.kinds.map(({ kind }) => kind).sort();

@@ -55,7 +55,7 @@ const WHOLE_RUN_TOTALS_SQL = `
   SELECT totals.* REPLACE (
     coalesce(whole.throughput_per_s, totals.throughput_per_s) AS throughput_per_s, coalesce(whole.mean_ms, totals.mean_ms) AS mean_ms
   )
-  FROM run_totals totals LEFT JOIN series_summary whole ON whole.run_id = totals.run_id AND whole.kind = totals.kind
+  FROM run_totals totals LEFT JOIN builtin.series_summary whole ON whole.run_id = totals.run_id AND whole.kind = totals.kind
     AND fault_s IS NOT NULL AND (totals.throughput_per_s IS NULL OR totals.seconds < whole.seconds - step_s / 2)`;
 
 /** Also has the runs of which only totals are known. Their counts are null. */

@@ -11,7 +11,7 @@ export interface SeriesSummary {
 }
 
 export const seriesSummaryRows = cached((data) =>
-  data.query<SeriesSummaryRow>('FROM series_summary ORDER BY run_id, kind'),
+  data.query<SeriesSummaryRow>('FROM builtin.series_summary ORDER BY run_id, kind'),
 );
 
 export const seriesByRun = cached(async (data): Promise<ReadonlyMap<string, SeriesSummary>> => {

@@ -16,7 +16,7 @@ export const PHASED_SERIES_SQL = `
     SELECT run_id AS window_run, min(from_s) AS from_s, to_s FROM faults GROUP BY ALL
   ), intervals AS (
     SELECT *, time_s + ${EDGE_TOLERANCE} * width_s AS inner_from_s, time_s + (1 - ${EDGE_TOLERANCE}) * width_s AS inner_to_s
-    FROM series JOIN (SELECT run_id, duration_s, inject_at_s AS fault_s, lift_at_s FROM runs) USING (run_id) WHERE time_s < duration_s
+    FROM builtin.series JOIN (SELECT run_id, duration_s, inject_at_s AS fault_s, lift_at_s FROM runs) USING (run_id) WHERE time_s < duration_s
   )
   SELECT intervals.*,
     CASE WHEN window_run IS NOT NULL THEN 'during' WHEN inner_to_s <= fault_s THEN 'before' WHEN inner_from_s >= lift_at_s THEN 'after' END AS phase

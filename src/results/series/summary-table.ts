@@ -40,9 +40,9 @@ export const SERIES_SUMMARY = {
 export type SeriesSummaryRow = RowOf<typeof SERIES_SUMMARY>;
 
 export async function createSeriesSummary(catalog: Catalog): Promise<void> {
-  await createTable(catalog.duck, SERIES_SUMMARY, SERIES_SUMMARY.name);
-  if (await hasRows(catalog, 'series'))
-    await catalog.duck.connection.run(`INSERT INTO ${SERIES_SUMMARY.name} BY NAME ${SUMMARY_SQL}`);
+  await createTable(catalog.duck, SERIES_SUMMARY, 'builtin.series_summary');
+  if (await hasRows(catalog, 'builtin.series'))
+    await catalog.duck.connection.run(`INSERT INTO builtin.series_summary BY NAME ${SUMMARY_SQL}`);
 }
 
 const rateIn = (phase: string): string => meanRateSql('throughput_per_s', `phase = '${phase}'`);
@@ -60,8 +60,8 @@ const MEANS_SQL = `
 /** The times that no row covers. Less than half a step is the jitter of a clock. */
 const MISSING_SQL = `
   SELECT run_id, kind, from_s, least(next_s, duration_s) AS to_s FROM (
-    SELECT run_id, kind, lag(time_s + width_s, 1, 0) OVER (PARTITION BY run_id, kind ORDER BY time_s) AS from_s, time_s AS next_s FROM series
-    UNION ALL SELECT run_id, kind, max(time_s + width_s), 'infinity'::DOUBLE FROM series GROUP BY run_id, kind
+    SELECT run_id, kind, lag(time_s + width_s, 1, 0) OVER (PARTITION BY run_id, kind ORDER BY time_s) AS from_s, time_s AS next_s FROM builtin.series
+    UNION ALL SELECT run_id, kind, max(time_s + width_s), 'infinity'::DOUBLE FROM builtin.series GROUP BY run_id, kind
   ) JOIN means USING (run_id, kind) WHERE least(next_s, duration_s) - from_s > step_s / 2`;
 
 /** Joins adjacent spans of time, from the first fault on. */
@@ -78,7 +78,7 @@ function joinedSpansSql(spans: string): string {
 }
 
 const ZEROS_SQL =
-  'SELECT run_id, kind, time_s AS from_s, time_s + width_s AS to_s FROM series WHERE throughput_per_s = 0';
+  'SELECT run_id, kind, time_s AS from_s, time_s + width_s AS to_s FROM builtin.series WHERE throughput_per_s = 0';
 
 /** The longest time in which the gaps of all operation types overlap. */
 const RUN_GAPS_SQL = `
@@ -111,4 +111,4 @@ const SUMMARY_SQL = `
 export const SERIES_IMPACT_SQL = `
   SELECT run_id, if(bool_or(ends_at_zero), false, NULL) AS series_recovered,
     if(bool_or(is_lower_bound AND NOT ends_at_zero), NULL, max(longest_run_gap_s)) AS series_gap_s
-  FROM series_summary GROUP BY run_id`;
+  FROM builtin.series_summary GROUP BY run_id`;
