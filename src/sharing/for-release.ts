@@ -16,6 +16,7 @@ import {
   readDataPackage,
 } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
+import { withDataset } from '../open/dataset.js';
 import { RESULTS } from '../results/index.js';
 
 type Resource = DataPackage['resources'][number];
@@ -27,14 +28,24 @@ const PARTIAL_IMPACT_VERSION = 3;
 /** Without a row of `evidence`, `runs` still tells whether the fault was confirmed. Without one of `service_levels`, a trial is not measured. */
 const ROWS_MAY_BE_LEFT_OUT = ['evidence', 'service_levels'];
 
+/** The runs of load tools keep their totals without these. */
+const SERIES_TABLES = ['series', 'series_summary'];
+const SERIES_WITHOUT_TOOL =
+  'SELECT run_id FROM runs SEMI JOIN series USING (run_id) WHERE client_version IS NULL ORDER BY run_id LIMIT 1';
+
 /** @throws UserError if the dataset has runs that the release cannot read */
 export async function requireReadableBy(release: EarlierRelease, folder: string): Promise<void> {
   const unknown = unknownTo(release);
   const { resources } = await readDataPackage(folder);
   const advice = 'pack without --for, and ask the receiver to upgrade';
   const unknownTables = resources.map(({ name }) => name).filter(unknown.table);
-  const content = unknownTables.includes('series') ? 'time series' : 'runs that have only totals or slices';
-  if (unknownTables.length > 0) throw new UserError(`${release} cannot read ${content}: ${advice}`);
+  if (unknownTables.includes('series')) {
+    const [run] = await withDataset(folder, (data) => data.query<{ run_id: string }>(SERIES_WITHOUT_TOOL));
+    if (run)
+      throw new UserError(`${release} cannot read time series, such as the run ${run.run_id}: ${advice}`);
+  }
+  if (unknownTables.some((name) => name !== 'series'))
+    throw new UserError(`${release} cannot read runs that have only totals or slices: ${advice}`);
   for (const { name, path } of resources.filter(({ name }) => name === 'runs' || name === 'events'))
     for (const row of parseRows(await readFile(join(folder, path), 'utf8'))) {
       const [column, value] = Object.entries(row).find((cell) => unknown.value(name, ...cell)) ?? [];
@@ -48,10 +59,14 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
 /** Removes what the release does not know from the folder that `copyForSharing` made, and says what that was. */
 export async function convertFor(release: EarlierRelease, copy: string): Promise<DataPackage> {
   const content: DataPackage = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
-  const recomputed = tablesRecomputedBy(release, content.resources);
+  const leftOut = [...tablesRecomputedBy(release, content.resources), ...SERIES_TABLES];
+  if (content.resources.some(({ name }) => name === 'series'))
+    say(
+      `note: left out for ${release}: the throughput over time (series and series_summary). The runs keep their totals`,
+    );
   const resources: Resource[] = [];
   for (const resource of content.resources) {
-    if (recomputed.includes(resource.name)) await rm(join(copy, resource.path));
+    if (leftOut.includes(resource.name)) await rm(join(copy, resource.path));
     else resources.push(await withoutUnknown(release, copy, resource));
   }
   const text = dataPackageText({ ...content, ...(content.format > 2 && { format: 2 }), resources });

@@ -57,6 +57,30 @@ test('series are not packed for a release that cannot read them', async () => {
   assert.match(await run('dataset pack quick old.tar --for 0.5.0', 1), /0\.5\.0 cannot read time series/);
 });
 
+test('the runs of a load tool are packed for that release without their progress lines', async () => {
+  const progress = [1, 2, 3, 4].map(
+    (second) => `progress: ${second}.0 s, 68.0 tps, lat 1.5 ms stddev 0.1, 0 failed\n`,
+  );
+  const summary = 'transaction type: x\ntps = 68.1 (without initial connection time)\n';
+  writeFileSync(join(cwd, 'pgbench.txt'), progress.join('') + summary);
+  await run('ingest pgbench.txt --fault none --out tool');
+  assert.match(
+    await run('dataset pack tool tool.tar --for 0.5.0'),
+    /left out for 0\.5\.0: the throughput over time/,
+  );
+  await run('dataset unpack tool.tar --out tool-sent');
+  const { format, resources } = await readDataPackage(join(cwd, 'tool-sent'));
+  assert.deepEqual([format, resources.filter(({ name }) => name.includes('series'))], [2, []]);
+  const rates = await withDataset(join(cwd, 'tool-sent'), (data) =>
+    data.query('SELECT throughput_per_s FROM performance'),
+  );
+  assert.deepEqual(rates, [{ throughput_per_s: 68.1 }]);
+  assert.match(
+    await run('dataset pack tool older.tar --for 0.4.0', 1),
+    /0\.4\.0 cannot read runs that have only totals/,
+  );
+});
+
 test('summary has the mean time at zero of the trials', async () => {
   assert.match(await run('summary --data quick'), /requests +3 .* 4\.0+ ± 2\.\d/);
 });
