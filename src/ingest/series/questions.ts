@@ -4,12 +4,14 @@ import { UserError } from '../../common/errors.js';
 import { AmbiguousColumns, type ColumnReading, optionName } from '../ambiguous-columns.js';
 import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
 import { UNIT_NS } from '../logs/layout.js';
+import { meansNoFault } from '../totals/fault-words.js';
 import { descriptionIn } from '../totals/headings.js';
 import type { Column } from './cells.js';
 import { isThroughput, type MeasureColumn, type SeriesTable } from './columns.js';
 import { dataRateUnit } from './data-rate.js';
+import type { Rows } from './groups.js';
 import { FORMS, type Form } from './headings.js';
-import { differencesOf, fractionOf, isNumeric } from './numbers.js';
+import { at, differencesOf, fractionOf, isNumeric } from './numbers.js';
 
 const FORM_WORDS: Record<Form, string> = {
   throughput: 'requests per second',
@@ -45,6 +47,36 @@ export function requireClearReading(table: SeriesTable, used: readonly MeasureCo
       `${path} is a time series, but the unit of ${clock.heading}, which rises in steps of ${step}, is not known`,
       clockReadings(table).map(({ words, pair }) => ({ when: `For ${words}`, pairs: [pair] })),
     );
+}
+
+/** A run has one fault. Returns a question if a column says that it changes within these rows. */
+export function askAboutFault(
+  { path, clock, lines, others, measures }: SeriesTable,
+  rows: Rows,
+): AmbiguousColumns | undefined {
+  const withRole = (...roles: string[]) =>
+    others.filter(({ heading }) => roles.includes(descriptionIn(heading)?.role ?? ''));
+  const faults = withRole('fault', 'fault_label').filter(
+    ({ cells }) => !rows.every((row) => meansNoFault(cells[row] ?? '')),
+  );
+  const changeIn = ({ cells }: Column) => rows.find((row) => cells[row] !== cells[at(rows, 0)]);
+  const column = faults.length > 0 && [...faults, ...withRole('severity')].find(changeIn);
+  if (!column) return undefined;
+  const [name, time] = [optionName(column.heading), optionName(clock.heading)];
+  const rate = measures.find(({ form }) => form === 'throughput');
+  return new AmbiguousColumns(
+    `${path} looks like a time series, but its column ${column.heading} changes in line ${lines[changeIn(column) ?? 0]}. If that is a fault within one run, state it with --fault NAME --inject-at TIME`,
+    [
+      {
+        when: 'If each row is a whole run',
+        pairs: [`ignore=${time}`, ...(rate ? [`throughput=${optionName(rate.heading)}`] : [])],
+      },
+      {
+        when: `If each value of ${column.heading} has a time series of its own`,
+        pairs: [`time=${time}`, `${descriptionIn(column.heading)?.role}=${name}`],
+      },
+    ],
+  );
 }
 
 /** Offers each column of numbers as the throughput, and all of them as several series. Undefined if there is none. */

@@ -11,6 +11,7 @@ import type { Table } from '../logs/table.js';
 import { headerlessTable } from '../logs/tables.js';
 import { descriptionIn, headingNamed, isPlainLatency, isResult, measureIn } from '../totals/headings.js';
 import { parseJson } from '../totals/json-records.js';
+import { totalsTableIn } from '../totals/recognise.js';
 import { type Cells, type Column, readCells, type Syntax } from './cells.js';
 import { clockName, isInstant, readClock, toldClock } from './clock.js';
 import { isThroughput, type SeriesTable, withRoles } from './columns.js';
@@ -18,7 +19,7 @@ import { evenness } from './groups.js';
 import { meaningOf } from './headings.js';
 import { findSampleClock } from './json-samples.js';
 import { differencesOf, examplesIn, medianOf } from './numbers.js';
-import { FEW_ROWS, isSampled, MANY_ROWS, risesEvenly } from './sampling.js';
+import { FEW_ROWS, hasStampedRuns, isSampled, MANY_ROWS, risesEvenly } from './sampling.js';
 import { syntaxOf, withAddedClock } from './syntax.js';
 
 export interface FoundSeries {
@@ -45,6 +46,8 @@ export async function seriesIn(head: Head, options: Told): Promise<FoundSeries |
     isToldSeries(told) || isSampled(table) || (namesBoth(table) && risesEvenly(table));
   const sample = mayHaveSigns ? await clockedSample(syntax, head, told, isSeries) : undefined;
   if (!sample) return undefined;
+  const mayBeRuns = !toldClock(told) && syntax.source.format !== 'parquet' && hasStampedRuns(sample);
+  if (mayBeRuns && totalsTableIn(head, told)) return undefined;
   const hasSigns = sample.measures.some((column) => isThroughput(column) || isStatistic(column.heading));
   return isToldSeries(told) || (hasSigns && !hasRequests(sample, told))
     ? { syntax, sample, told }
@@ -68,9 +71,11 @@ export function seriesHint({ columns }: Table, told: Told): string[] {
     ({ name, examples }) => descriptionIn(name) && new Set(examples).size > examples.length / FEW_ROWS + 1,
   );
   const clock = columns.find(({ name, examples }) => {
-    const mayBeClock = clockName(name) || isInstant(examples[0]) || examples.length >= MANY_ROWS;
-    if (!mayBeClock || isResult(name) || examples.length < FEW_ROWS || !name) return false;
-    return evenness(differencesOf(readClock({ heading: name, cells: examples }, told).times)) > 0.75;
+    // several series may share their times
+    const cells = [...new Set(examples)];
+    const mayBeClock = clockName(name) || isInstant(examples[0]) || cells.length >= MANY_ROWS;
+    if (!mayBeClock || isResult(name) || cells.length < FEW_ROWS || !name) return false;
+    return evenness(differencesOf(readClock({ heading: name, cells }, told).times)) > 0.75;
   });
   const hasDuration = columns.some(
     (column) => column !== clock && measureIn(column.name)?.name === 'seconds',

@@ -1,16 +1,20 @@
 // Tells the clock of a sampler from the start times, or the swept duration, of separate runs.
 
+import { plainName } from '../logs/column-names.js';
 import { descriptionIn, measureIn } from '../totals/headings.js';
+import { describesRun } from '../totals/recognise.js';
 import type { Column } from './cells.js';
 import { clockName } from './clock.js';
 import { isThroughput, type SeriesTable } from './columns.js';
 import { evenness, MIN_ROWS, stepsIn } from './groups.js';
-import { at, fractionOf, medianOf } from './numbers.js';
+import { at, differencesOf, fractionOf, medianOf } from './numbers.js';
 
 // These limits are chosen. Beyond them, `--columns time=NAME` makes a table a series.
 const MIN_EVENNESS = 0.6;
 /** Runs usually take longer than this. */
 const SHORT_STEP_S = 10;
+/** No run is this short. */
+const TICK_S = 1.5;
 const MAX_STEP_S = 900;
 export const FEW_ROWS = 5;
 /** Few sweeps have so many values, and few configurations so many trials. */
@@ -38,6 +42,33 @@ export function isSampled(table: SeriesTable): boolean {
 export function risesEvenly(table: SeriesTable): boolean {
   const { length, isEven } = paceOf(table);
   return length >= FEW_ROWS && isEven && (length >= MANY_ROWS || changingRoles(table).length === 0);
+}
+
+/** Whether a column describes runs, and the clock leaves room for them. Such a table is runs if it can be read as that. */
+export function hasStampedRuns(table: SeriesTable): boolean {
+  const { clock, step, others } = table;
+  const settings = others.filter(
+    ({ heading }) => describesRun(heading) || SETTING.test(descriptionIn(heading)?.role ?? ''),
+  );
+  if (settings.length === 0 || step <= TICK_S) return false;
+  if (clock.isAbsolute) return step > SHORT_STEP_S || !beginsAsSamples(table);
+  return step > SHORT_STEP_S && settings.some((column) => changeRate(table, column) > 0);
+}
+
+const SETTING = /^(workload|release|rate|severity|variant|setting)$/;
+const SAMPLE_CLOCK = /^(t|ts|time|timestamp|sec|seconds?)(_(s|secs?|seconds|ms))?$/;
+
+/** Whether the first times follow each other in equal steps, within one trial of one configuration. */
+function beginsAsSamples({ clock: { heading, times }, others }: SeriesTable): boolean {
+  const rows = [...times.keys()]
+    .filter((row) => row === 0 || Math.round(at(times, row) - at(times, row - 1)) !== 0)
+    .slice(0, FEW_ROWS);
+  const steps = differencesOf(rows.map((row) => at(times, row))).map(Math.round);
+  const changes = ({ cells }: Column) => rows.some((row) => cells[row] !== cells[0]);
+  const described = others.filter(
+    (column) => !/^(|kind|database)$/.test(descriptionIn(column.heading)?.role ?? ''),
+  );
+  return SAMPLE_CLOCK.test(plainName(heading)) && new Set(steps).size === 1 && !described.some(changes);
 }
 
 function paceOf({ clock, series }: SeriesTable): Pace {
@@ -74,7 +105,7 @@ function isAbsoluteClock(table: SeriesTable, { steps, length, isEven }: Pace): b
   const leading = others.filter(
     (column) => columns.indexOf(column) < firstMeasure || descriptionIn(column.heading),
   );
-  const mayBeRuns = hasDuration || (step > 1.5 && isSweep(table, leading));
+  const mayBeRuns = hasDuration || (step > TICK_S && isSweep(table, leading));
   // a sampler keeps its step, whereas a run takes its duration and some more
   const isExact = fractionOf(steps, (own) => Math.abs(own - step) < 0.01 * step) > 0.8;
   if (step <= SHORT_STEP_S)

@@ -187,6 +187,7 @@ test.for(
     'a swept interval': `interval_ms,tps\n${rows((i) => `${100 * i},90${i}`)}`,
     'a timestamp and a load': `timestamp,threads,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
     'a timestamp and a trial': `unix_ts,trial,tps\n${rows((i) => `${UNIX + 5 * i},${i + 1},90${i}`)}`,
+    'a clock and a trial': `timestamp,trial,tps\n${rows((i) => `${UNIX + 5 * i},${i + 1},90${i}`)}`,
     'a timestamp and a size': `unix_ts,bytes,tps\n${rows((i) => `${UNIX + 5 * i},${2 ** i},90${i}`)}`,
     'a swept amount of work': `records,elapsed_s,tps\n${rows((i) => `${2160 * (i + 1)},${2.4 * (i + 1)},90${i}`)}`,
     'only a timestamp': `unix_ts,tps\n${rows((i) => `${UNIX + 63 * i},90${i}`)}`,
@@ -194,6 +195,82 @@ test.for(
 )('a table of runs with %s is no series', async ([, text], context) => {
   const { runs, rates } = await read(context, text);
   assert.deepEqual([runs.length, rates], [6, []]);
+});
+
+/** 36 rows, whose throughput rises and falls around 900/s. */
+const stamped = (headings: string, cells: (i: number) => string): string =>
+  `${headings},tps,avg_ms\n${rows((i) => `${cells(i)},${900 + ((i * 7) % 37)},2.${i}`, 36)}`;
+
+test.for(
+  Object.entries({
+    'a minute apart': stamped('timestamp,threads', (i) => `${UNIX + 60 * i},8`),
+    'of one workload': stamped('timestamp,workload', (i) => `${UNIX + 15 * i},a`),
+    'of two systems in turn': stamped('timestamp,system', (i) => `${UNIX + 30 * i},${'ab'[i % 2]}`),
+    'with a fault in turn': stamped('timestamp,fault', (i) => `${UNIX + 5 * i},${i % 2 ? 'slow' : 'none'}`),
+    'of a repeated sweep': stamped('timestamp,threads', (i) => `${UNIX + 5 * i},${2 ** (i % 4)}`),
+    'that take 5 or 6 s': stamped('timestamp,threads', (i) => `${UNIX + Math.floor(5.5 * i)},8`),
+    'with their start': stamped('started_at,threads', (i) => `${UNIX + 10 * i},8`),
+    'of a sweep on a relative clock': stamped('time_s,threads', (i) => `${60 * i},${i < 18 ? 8 : 16}`),
+  }),
+)('timestamped runs %s are runs, unless they are declared a series', async ([, text], context) => {
+  const { runs, notes } = await read(context, text);
+  assert.deepEqual(
+    runs.map(({ totals }) => totals?.[0]?.throughput_per_s).sort(),
+    Array.from({ length: 36 }, (_, i) => 900 + ((i * 7) % 37)).sort(),
+  );
+  const [, columns] = /time series, add --columns (\S+)/.exec(notes) ?? [];
+  assert.equal((await read(context, text, { columns })).rates.flat().length, 36);
+});
+
+test.for(
+  Object.entries({
+    'only a timestamp each minute': stamped('timestamp', (i) => `${UNIX + 60 * i}`),
+    'its threads every 10 s': stamped('timestamp,threads', (i) => `${UNIX + 10 * i},8`),
+    'more users each second': stamped('timestamp,vus', (i) => `${UNIX + i},${i + 1}`),
+    'its threads on a relative clock': stamped('time_s,threads', (i) => `${30 * i},8`),
+    'two faults at the same times': stamped('time_s,fault', (i) => `${i >> 1},${i % 2 ? 'slow' : 'none'}`),
+  }),
+)('a series with %s stays a series', async ([, text], context) => {
+  assert.equal((await read(context, text)).rates.flat().length, 36);
+});
+
+const FAULT_HALFWAY = stamped('timestamp,fault', (i) => `${UNIX + 10 * i},${i < 18 ? 'none' : 'slow'}`);
+
+test('a fault column that changes gets a question, and each answer keeps the fault', async (context) => {
+  const [asRuns, asSeries] = await offers(context, FAULT_HALFWAY);
+  const faultsWith = async (options: Partial<IngestOptions>) =>
+    (await read(context, FAULT_HALFWAY, options)).runs.map(({ row }) => row.fault).sort();
+  assert.deepEqual(await faultsWith({ columns: asRuns }), [
+    ...Array(18).fill('none'),
+    ...Array(18).fill('slow'),
+  ]);
+  assert.deepEqual(await faultsWith({ columns: asSeries }), ['none', 'slow']);
+  assert.deepEqual(await faultsWith({ fault: 'slow', injectAt: 180 }), ['slow']);
+});
+
+test.for([
+  ['a declared series', FAULT_HALFWAY, { columns: 'time=timestamp' }, 'fault changes in line 20'],
+  ['a fault without its time', FAULT_HALFWAY, { fault: 'slow' }, 'fault changes in line 20'],
+  [
+    'a flag',
+    stamped('t,nemesis', (i) => `${i},${Number(i > 9 && i < 20)}`),
+    {},
+    'nemesis changes in line 12',
+  ],
+  [
+    'a level',
+    stamped('t,fault,severity', (i) => `${i},slow,${i < 5 ? 1 : 2}`),
+    {},
+    'severity changes in line 7',
+  ],
+  [
+    'a late row',
+    `t,fault,tps\n${rows((i, rate) => `${i},${i === 4000 ? 'crash' : ''},${rate}`, 4001)}`,
+    {},
+    'line 4002',
+  ],
+] as const)('a change of the fault is not ignored in %s', async ([, text, options, place], context) => {
+  await assertUserError(read(context, text, options), new RegExp(place));
 });
 
 test.for(['qps', 'count'])(

@@ -23,7 +23,7 @@ import { stepsIn, usualStep } from './groups.js';
 import { intervalsOf, type Stamp, toMicroseconds } from './intervals.js';
 import { readingsIn, usedMeasures } from './measures.js';
 import { at, fractionOf } from './numbers.js';
-import { requireClearReading } from './questions.js';
+import { askAboutFault, requireClearReading } from './questions.js';
 import type { FoundSeries } from './recognise.js';
 import type { Intervals, Series } from './run.js';
 import { describeSeries, describingColumns, type Part } from './settings.js';
@@ -42,7 +42,13 @@ export async function readSeriesTable(
   const described = describeSeries(table, used, told);
   const runs = described.map(({ name, settings, parts }): TotalsRun => {
     const series = seriesOf(table, parts, stamp);
-    const run = { totals: [], settings, ...(described.length > 1 && { runName: name || 'trial-1' }) };
+    const faultQuestion = parts.map(({ rows }) => askAboutFault(table, rows)).find(Boolean);
+    const run = {
+      totals: [],
+      settings,
+      faultQuestion,
+      ...(described.length > 1 && { runName: name || 'trial-1' }),
+    };
     return series.kinds.length > 0 ? { ...run, series } : { ...run, failure: 'its rows have no throughput' };
   });
   const notes = [

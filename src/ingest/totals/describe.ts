@@ -119,7 +119,7 @@ function describeRun(
   options: Options,
   hasSummaries: boolean,
 ): RunToIngest {
-  const { settings: own, totals, tool, failure, lacksRate, series } = location.run;
+  const { settings: own, totals, tool, failure, lacksRate, series, faultQuestion } = location.run;
   // where other runs reached their summary, progress lines alone are those of a run that broke off
   const isMeasured = totals.length > 0 || (series && !failure && !(tool && hasSummaries));
   const mapped = findSettings(location, mapping);
@@ -134,6 +134,7 @@ function describeRun(
   const rate = Number(told.facts['rate']);
   if (lacksRate && rate > 0) Object.assign(told, { arrivals: 'open', offered_per_s: rate });
   const { stated, facts, faultDetails, knownSettings, extraColumns, ...columns } = told;
+  if (faultQuestion && !stated?.inject) throw faultQuestion;
   const isPartOfRun = stated?.lift || stated?.inject?.some(({ text }) => !/^[0.]+\D*$/.test(text));
   const note = isPartOfRun ? 'of the whole run, although the fault lasted only for a part of it' : null;
   return {

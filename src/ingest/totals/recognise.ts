@@ -119,7 +119,15 @@ export function hasTotals({ columns }: Table, told: Told): boolean {
       (results.length > 0 && settings.length > 0 && isShort && (namesEachRow || !has('outcome')))
     );
   const varying = statistics.filter(({ examples }) => new Set(examples).size > examples.length / 2);
-  if (varying.length > 1 && statistics.length === results.length && !told.columns.latency) return true;
+  const isNewTrialEachRow = columns.some(
+    ({ name, examples }) => descriptionIn(name)?.role === 'trial' && examples[0] !== examples[1],
+  );
+  if (
+    varying.length > (isNewTrialEachRow ? 0 : 1) &&
+    statistics.length === results.length &&
+    !told.columns.latency
+  )
+    return true;
   const isConstant = ({ examples }: Table['columns'][number]) => new Set(examples).size === 1;
   // runs differ in their settings, or all last equally long
   const looksLikeRuns =
@@ -129,7 +137,7 @@ export function hasTotals({ columns }: Table, told: Told): boolean {
 }
 
 /** `threads` is a number of clients, but `thread` is the client of a request. */
-function describesRun(heading: string): boolean {
+export function describesRun(heading: string): boolean {
   const role = descriptionIn(heading)?.role;
   if (role === 'workers') return findColumn([heading], 'client') < 0;
   return role === 'fault' || role === 'database' || /scenario|experiment/i.test(heading);
