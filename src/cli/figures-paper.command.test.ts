@@ -81,7 +81,7 @@ test('a paper draws a figure of the user, from a file beside it', async (t) => {
   );
 });
 
-test('each entry has its own database, and its labels win over the defaults', async (t) => {
+test('each entry has its own database, also once it is changed, and its labels win over the defaults', async (t) => {
   const { folder, draw, read } = paperIn(t);
   const rows = ['a,none,,100', 'a,flood,leader,50', 'b,none,,100', 'b,flood,leader,20'];
   writeFileSync(join(folder, 'runs.csv'), `database,fault,target_role,throughput\n${rows.join('\n')}\n`);
@@ -94,4 +94,9 @@ figures:
   assert.equal(exitCode, 0, all);
   assert.match(read('figs/first.svg'), /Healthy.*>50%/s);
   assert.match(read('figs/second.svg'), /Calm.*>20%/s);
+  await draw(`out: figs
+defaults: { figure: leader-throughput, data: both, labels: { No fault: Healthy } }
+figures:
+  first: { database: b }`);
+  assert.match(read('figs/first.svg'), /Healthy.*>20%/s);
 });

@@ -103,6 +103,14 @@ test('the fault, the new leader, recovery and the removal of the fault are marke
   assertTells(JSON.stringify(timeline.spec(drawn)), 'Fault removed', 'New leader', 'Recovered');
 });
 
+test('the shading lasts from the fault until its removal', async () => {
+  const [row] = (await timelineOf(systems)).rows;
+  assert.deepEqual(
+    row?.faultPeriods.map((period) => period.map(Math.round)),
+    [[0, 10]],
+  );
+});
+
 test('each run that is named gets a row', async () => {
   const spec = await specOf(systems, 'timeline', { run: 'short,long' });
   assert.deepEqual(areasIn(spec).map(silenceIn), [

@@ -8,36 +8,47 @@ import { COMMITTED_DATASETS } from '../pages/committed-datasets.js';
 const DELAYED_LEADER = `fault = 'network-delay' AND target_role = 'leader' AND failover_s IS NULL
   AND NOT contains(coalesce(note, ''), '${NOTES.leaderReplaced}')`;
 
-/** Each query selects the runs that violate a bound. Every worker may have one request under way when a window begins. */
-const VIOLATIONS = {
+/** Each query selects what a bound applies to, and whether it is violated. Every worker may have one request under way when a window begins. */
+const BOUNDS = {
   'a delayed leader answers each worker at most once per delay': `
-    SELECT run_id FROM performance LEFT JOIN impact USING (run_id)
-    WHERE ${DELAYED_LEADER}
-    GROUP BY run_id, workers, severity HAVING sum(throughput_per_s) > workers * (1000 / severity + 1 / min(seconds))`,
+    SELECT run_id, sum(throughput_per_s) > workers * (1000 / severity + 1 / min(seconds)) AS is_violated
+    FROM performance LEFT JOIN impact USING (run_id) WHERE ${DELAYED_LEADER} GROUP BY run_id, workers, severity`,
   'the median request to a delayed leader takes at least the delay': `
-    SELECT run_id FROM performance LEFT JOIN impact USING (run_id)
-    WHERE ${DELAYED_LEADER} AND p50_ms < severity`,
+    SELECT run_id, p50_ms < severity AS is_violated FROM performance LEFT JOIN impact USING (run_id) WHERE ${DELAYED_LEADER}`,
   'a cluster without power answers nothing': `
-    SELECT run_id FROM performance WHERE fault = 'power-cut'
-    GROUP BY run_id, workers HAVING sum(throughput_per_s * seconds) > workers`,
+    SELECT run_id, sum(throughput_per_s * seconds) > workers AS is_violated
+    FROM performance WHERE fault = 'power-cut' GROUP BY run_id, workers`,
   // the 1% is for the time that requests had waited before the window
   "a closed loop has no more requests under way than workers (Little's law)": `
-    SELECT run_id FROM performance JOIN (SELECT run_id, arrivals FROM runs) USING (run_id) WHERE arrivals IS DISTINCT FROM 'open'
-    GROUP BY run_id, workers HAVING sum(throughput_per_s * mean_ms / 1000) > 1.01 * workers`,
+    SELECT run_id, sum(throughput_per_s * mean_ms / 1000) > 1.01 * workers AS is_violated
+    FROM performance JOIN (SELECT run_id, arrivals FROM runs) USING (run_id) WHERE arrivals IS DISTINCT FROM 'open'
+    GROUP BY run_id, workers`,
   'a window has no more successes than requests were due until its end': `
-    SELECT run_id FROM service_levels levels JOIN seconds counts USING (run_id, kind) WHERE second < to_s
-    GROUP BY run_id, kind, from_s, to_s, levels.served HAVING levels.served > sum(counts.offered)`,
+    SELECT run_id, levels.served > sum(counts.offered) AS is_violated
+    FROM service_levels levels JOIN seconds counts USING (run_id, kind) WHERE second < to_s
+    GROUP BY run_id, kind, from_s, to_s, levels.served`,
   'outcomes add up, and percentiles are in order': `
-    SELECT run_id FROM service_levels
-    WHERE ok + fail + unknown + dropped <> offered OR within_100ms > within_1s OR within_1s > ok OR p50_due_ms > p99_due_ms`,
+    SELECT run_id,
+      ok + fail + unknown + dropped <> offered OR within_100ms > within_1s OR within_1s > ok OR p50_due_ms > p99_due_ms AS is_violated
+    FROM service_levels`,
 };
 
-test.for(COMMITTED_DATASETS)('the results in data/%s are physically possible', (name) =>
-  withDataset(packagePath(`data/${name}`), async (data) => {
-    for (const [bound, sql] of Object.entries(VIOLATIONS))
-      assert.deepEqual({ bound, runs: await data.query(sql) }, { bound, runs: [] });
-  }),
-);
+test('the results in data/ are physically possible, and each bound is tested by some run', async () => {
+  const untested = new Set(Object.keys(BOUNDS));
+  const violations: string[] = [];
+  for (const name of COMMITTED_DATASETS)
+    await withDataset(packagePath(`data/${name}`), async (data) => {
+      for (const [bound, sql] of Object.entries(BOUNDS)) {
+        const rows = await data.query<{ run_id: string; is_violated: boolean }>(
+          `FROM (${sql}) WHERE is_violated IS NOT NULL`,
+        );
+        if (rows.length > 0) untested.delete(bound);
+        for (const { run_id, is_violated } of rows)
+          if (is_violated) violations.push(`${name}, ${run_id}: ${bound}`);
+      }
+    });
+  assert.deepEqual({ violations, untested: [...untested] }, { violations: [], untested: [] });
+});
 
 test.for(COMMITTED_DATASETS)('the files in data/%s have no window that needs a correction', (name) =>
   withDataset(packagePath(`data/${name}`), async (data) => {

@@ -149,6 +149,13 @@ test('a study whose cluster does not fit in memory is refused', async () => {
   requireMemory(await campaignOf(), 1e9);
 });
 
+test('a study is not continued with other loads for its writes', async () => {
+  const withWrites = (curve: string) => `write_curve: ${curve}\ndqlite: { write_curve: [1] }`;
+  const { study } = await campaignOf(withWrites('[1, 4]'));
+  await resume(study, withWrites('[1, 4]'));
+  await assert.rejects(resume(study, withWrites('[1, 8]')), /another value of write_curve/);
+});
+
 test('a study is only continued with the design that it began with', async () => {
   const { study } = await campaignOf(MINE);
   assert.equal((await resume(study, `${MINE}title: New\ntrials: 9`)).study?.trials, 9);
