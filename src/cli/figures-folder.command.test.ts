@@ -77,8 +77,8 @@ test('a caption is available under its dataset’s name and its aliases', async 
   assertTells(
     readFileSync(join(out, 'captions.tex'), 'utf8'),
     '\\dqfigadd{study}{baseline}',
-    '\\dqfigalias{reference/baseline}{study/baseline}',
-    '\\dqfigalias{2022/baseline}{study/baseline}',
+    '\\dqfigalso{reference/baseline}',
+    '\\dqfigalso{2022/baseline}',
     '\\dqfigadd{reference}{databases}',
   );
 });

@@ -1,6 +1,6 @@
 // Turns the command line's choices into the job that src/figures/output/ draws.
 
-import { basename, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { sourceOf } from '../dataset/source.js';
 import { shippedDataOf } from '../figures/index.js';
 import { cacheKey } from '../figures/output/cache.js';
@@ -51,6 +51,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     out: plan.out,
     chosen: plan.chosen,
     dataset: datasetName(data, database),
+    parent: resultsFile ? undefined : parentName(data),
     otherDatasetOf: (figure) => datasetNameUnless(data, figure),
     hasAllFigures: wantsAllFigures(files, options),
     includesAliases: files.length === 0 && !options.only,
@@ -85,6 +86,12 @@ export function datasetFolderOf(
 function datasetName(folder: string, database: string | undefined): string {
   const name = basename(resolve(folder));
   return database === undefined ? name : `${name}/${database}`;
+}
+
+/** `reproduce --out` and `failover` call the folder of every dataset `dataset`. */
+function parentName(folder: string): string | undefined {
+  const path = resolve(folder);
+  return basename(path) === 'dataset' ? basename(dirname(path)) : undefined;
 }
 
 /** --only and --out do not change a figure. For --palette and --width, the parsed values in `style` count. */

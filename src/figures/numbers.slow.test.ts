@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { setupParagraph } from '../format/setup/paragraph.js';
 import { openTotals } from '../tools/testing/five-plots.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { figures } from './index.js';
 import { latexTabular } from './output/latex-table.js';
 import type { FigureOptions } from './parts/figure.js';
@@ -83,4 +85,62 @@ test('systems, loads and similar names get keys of their own', async (context) =
   assert.equal(values['a/leader/flood/8-workers/throughput/ratio'], '20%');
   const ratios = Object.entries(values).flatMap(([key, text]) => (key.endsWith('/ratio') ? text : []));
   assert.deepEqual(ratios.sort(), ['10%', '20%', '30%', '40%']);
+});
+
+const keysOf = (values: Record<string, string>, prefix: string) =>
+  Object.keys(values).flatMap((key) =>
+    key.startsWith(prefix) && !/(trials\/|\/)(trials|margin|range|ratio-ci)$/.test(key)
+      ? key.slice(prefix.length)
+      : [],
+  );
+
+test.for([
+  ['a fault', 'flood,leader,,', ['-in-some-trials', '-in-some-trials/ratio'], ['']],
+  ['the baseline', 'none,,,', ['', '-in-some-trials/ratio'], ['-in-some-trials']],
+] as const)(
+  'if a run of %s failed, what leaves it out has another key',
+  async ([, failedRun, ofFault, ofBaseline], context) => {
+    const runs = `fault,target_role,throughput,mean_ms\nnone,,100,1\nflood,leader,98,2\n${failedRun.replace(/,,$/, ',n/a,n/a')}`;
+    for (const [figure, measure] of [
+      ['leader-throughput', 'throughput'],
+      ['leader-latency', 'mean-latency'],
+    ]) {
+      const { values } = await numbersOf(context, runs, {}, figure);
+      assert.deepEqual(keysOf(values, `leader/flood/${measure}`), ofFault);
+      assert.deepEqual(keysOf(values, `no-fault/${measure}`), ofBaseline);
+      assert.equal(values[`leader/flood/${measure}/trials`], '1');
+    }
+  },
+);
+
+test('a latency that a trial lacks has another key', async (context) => {
+  const runs = 'fault,target_role,throughput,mean_ms\nnone,,100,1\nflood,leader,98,2\nflood,leader,3,';
+  const { values } = await numbersOf(context, runs, {}, 'leader-latency');
+  assert.deepEqual(keysOf(values, 'leader/flood/mean-latency'), ['-in-some-trials', '-in-some-trials/ratio']);
+});
+
+const crash = (database: string, trial: number, toS: number, run: MadeUpLoad['run'] = {}): MadeUpLoad => ({
+  outage: { fromS: 5, toS },
+  verify: {},
+  run: { database, trial, scenario: 'crash', fault: 'crash', target_role: 'leader', ...run },
+});
+
+test('outages and losses that leave out a failed or unrecovered trial have other keys', async (context) => {
+  const data = await openDatasetOfLoads(context, {
+    whole: crash('dqlite', 1, 8),
+    recovered: crash('etcd', 1, 8),
+    unrecovered: crash('etcd', 2, 60),
+    measured: crash('postgres', 1, 8),
+    failed: crash('postgres', 2, 8, { status: 'failed', failure: 'no_leader' }),
+  });
+  for (const name of ['outage-anatomy', 'databases']) {
+    const figure = figures.find((candidate) => candidate.name === name);
+    const values = figure?.numbers?.(await figure.query(data, {}))?.values ?? {};
+    const quoted = (system: string) =>
+      keysOf(values, `${system}/leader/crash/`).filter((key) => /^(outage|lost)/.test(key));
+    assert.deepEqual(quoted('dqlite'), ['outage', 'lost-writes']);
+    assert.deepEqual(quoted('etcd'), ['outage-in-some-trials', 'lost-writes']);
+    assert.deepEqual(quoted('postgres'), ['outage-in-some-trials', 'lost-writes-in-some-trials']);
+    assert.equal(values['etcd/leader/crash/outage-in-some-trials'], '3.0');
+  }
 });

@@ -12,9 +12,10 @@ import { faultOnRole, formatFaultVariant, joinWithCommas, uncapitalize } from '.
 import { meanOutage, meanReading, outageMeasureOf, phraseOf } from '../format/readings.js';
 import { mainSetup } from '../results/core/run-filters.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
-import { isUnrecovered, type LeaderOutage, leaderOutages, worstFirst } from '../results/derived/impacts.js';
+import { isUnrecovered, worstFirst } from '../results/derived/impacts.js';
 import type { TrialRecovery } from '../results/derived/leader-losses.js';
 import { trials } from '../results/derived/trials.js';
+import { type AttemptedOutage, attemptedOutages } from '../results/performance/excluded-trials.js';
 import { isStack } from '../vocabulary/databases.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
 import { COLUMN_PX, figure, MissingData, type Queryable, type Spec } from './parts/figure.js';
@@ -31,9 +32,9 @@ const MIN_WAIT_S = 0.05;
 
 export interface Anatomy {
   /** The worst comes last. */
-  outages: LeaderOutage[];
+  outages: AttemptedOutage[];
   /** Also those that are not drawn. In an array, `databaseToName` would take them for drawn. */
-  allOutages?: ReadonlySet<LeaderOutage>;
+  allOutages?: ReadonlySet<AttemptedOutage>;
   omitted: string[];
   choices: Choices;
 }
@@ -54,7 +55,7 @@ export default figure<Anatomy>({
 });
 
 async function query(data: Queryable, options: Choices): Promise<Anatomy> {
-  const all = await leaderOutages(data);
+  const all = await attemptedOutages(data);
   const noticed = all.filter(({ recovered, runs }) => recovered.some(isNoticed) || formatSomeLost(runs));
   if (noticed.length === 0)
     throw new MissingData('no loss of the leader after which clients were seen to wait');
@@ -78,7 +79,7 @@ function isNoticed({ firstWrite, back, leader_survived_s }: TrialRecovery): bool
 }
 
 /** While there are too many rows, keeps only the database, release and campaign that the other figures show. A user's systems all stay. */
-async function preferMainSetting(data: Queryable, all: LeaderOutage[]): Promise<LeaderOutage[]> {
+async function preferMainSetting(data: Queryable, all: AttemptedOutage[]): Promise<AttemptedOutage[]> {
   if (all.some(isStack)) return all;
   const main = await mainSetup(data);
   let kept = all;
@@ -105,7 +106,7 @@ function spec(anatomy: Anatomy, widthPx = COLUMN_PX): Spec {
 }
 
 /** A wait below the latency threshold is no outage, and the oldest runs measured none. Both get the longest time without a response. */
-function resultOf(outage: LeaderOutage): string {
+function resultOf(outage: AttemptedOutage): string {
   const { mean, remarks } = shortOutage(outage);
   const length = isMostlyUnrecovered(outage) ? undefined : meanOutage(outage);
   const lost = formatSomeLost(outage.runs, false);

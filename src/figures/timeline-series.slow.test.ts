@@ -127,3 +127,17 @@ test('a data rate has its unit on the axis, in the caption, in the CSV file and 
   assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s\n$/);
   assertTells(await formatRunResults(data), '1,000 MB/s before the fault');
 });
+
+test('values that leave out a trial without any throughput have other keys', async (t) => {
+  const { values } = await draw(t, [
+    'time_s,trial,throughput',
+    ...linesOf((s) => [1, rateAt(s, 6)]),
+    ...linesOf(() => [2, '']),
+  ]);
+  assert.equal(values['leader/crash/throughput-during-in-some-trials'], '850');
+  assert.equal(values['leader/crash/time-at-zero-in-some-trials'], '6');
+  assert.deepEqual(
+    Object.keys(values).filter((key) => !key.endsWith('-in-some-trials')),
+    ['leader/crash/step', 'leader/crash/trials'],
+  );
+});

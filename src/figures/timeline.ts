@@ -7,6 +7,7 @@ import { MissingData, orEmpty, type Queryable } from '../results/core/query.js';
 import { isOwnLoad } from '../results/core/run-filters.js';
 import { type Impact, worstFirst } from '../results/derived/impacts.js';
 import { bySystem, systemKey } from '../results/derived/systems.js';
+import { type ExcludedTrials, excludedTrials } from '../results/performance/excluded-trials.js';
 import { configurationSummaries } from '../results/performance/summaries.js';
 import { allRuns, splitRunNames } from '../results/runs/run.js';
 import { type Timeline, type TimelineRow, timelineOf } from '../results/runs/timeline.js';
@@ -39,6 +40,8 @@ interface TimelinePlot extends Timeline {
   leftOut: Impact[];
   /** For each row, the runs that failed, in words. */
   failures: string[];
+  /** Only for the means of time series. */
+  excluded?: ExcludedTrials;
 }
 
 export default figure<TimelinePlot>({
@@ -52,7 +55,7 @@ export default figure<TimelinePlot>({
   isWide: (plot) => bySystem(configurationsOf(plot)).length > 2 || plot.rows.length > 6,
   spec,
   offer,
-  numbers: (plot) => seriesNumbers(plot.rows.filter(isSeries), (row) => shortName(row, plot)),
+  numbers: (plot) => seriesNumbers(plot.rows.filter(isSeries), (row) => shortName(row, plot), plot.excluded),
   tables: (plot) => seriesCsv(plot.rows.filter(isSeries), (row) => shortName(row, plot)),
   ...captionsFrom(caption),
 });
@@ -78,6 +81,7 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
     ...timeline,
     choices: choicesIn(options),
     leftOut: available.filter((configuration) => !drawn.includes(configuration)),
+    excluded: run || !timeline.rows.some(isSeries) ? undefined : await excludedTrials(data),
     failures: await Promise.all(
       timeline.rows.map(({ configuration }) => (run ? statusOf : failuresOf)(data, configuration)),
     ),

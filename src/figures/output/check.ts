@@ -108,7 +108,7 @@ function checkLinks(out: string, list: FileList, outcomes: readonly FigureOutcom
 /** Outside a paper, captions.tex also depends on which figures were drawn earlier. */
 function checkCaptions(job: FigureJob, outcomes: readonly FigureOutcome[]): string[] {
   if (!job.paperFile) return [];
-  const expected = captionsTex(entriesOf(job, outcomes), job.dataset);
+  const expected = captionsTex(entriesOf(job, outcomes), job);
   return checkContent(join(job.out, 'captions.tex'), checksumOf(expected));
 }
 

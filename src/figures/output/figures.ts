@@ -137,7 +137,7 @@ function aliasLinks(job: FigureJob, outcomes: readonly FigureOutcome[]): AliasLi
 function pageContents(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
   if (!job.paperFile) return pagesOf(job, outcomes);
   const entries = entriesOf(job, outcomes);
-  return { 'captions.tex': captionsTex(entries, job.dataset), 'index.html': indexPage(entries, job) };
+  return { 'captions.tex': captionsTex(entries, job), 'index.html': indexPage(entries, job) };
 }
 
 /** Returns the named figures. Without names, it returns all, or with `run` those that show single runs. */

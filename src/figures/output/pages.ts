@@ -8,7 +8,7 @@ import { figures } from '../index.js';
 import { successorsAmong } from '../parts/aliases.js';
 import { type Captions, type Figure, groupByReason } from '../parts/figure.js';
 import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
-import { FILE_NAME } from './file-list.js';
+import { checksumOf, FILE_NAME } from './file-list.js';
 import { definitionLines, idLine, NUMBER_MACROS, type PaperTexts } from './latex-numbers.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
@@ -38,7 +38,9 @@ export const PAGE_FILES = ['index.html', 'captions.tex', CAPTIONS_FILE] as const
 export interface PagesJob extends DrawOptions {
   /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
   dataset: string;
-  /** The same for a figure that is drawn from another dataset. */
+  /** The name of the folder above it, if the dataset's own says nothing. */
+  parent?: string;
+  /** Like `dataset`, for a figure that is drawn from another dataset. */
   otherDatasetOf?(figure: Pick<Figure, 'name'>): string | undefined;
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
@@ -66,7 +68,7 @@ export function pagesOf(
   const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   return {
     'index.html': indexPage(entries, job),
-    'captions.tex': captionsTex(entries, job.dataset),
+    'captions.tex': captionsTex(entries, job),
     [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n`,
   };
 }
@@ -165,22 +167,23 @@ ${rows}</table>
 }
 
 /** Returns the file for `\input{captions}`. A paper then uses `\figcaption{name}`, or `\figcaption{dataset/name}` for several datasets. */
-export function captionsTex(entries: readonly Entry[], dataset: string): string {
+export function captionsTex(entries: readonly Entry[], { dataset, parent }: PagesJob): string {
   const drawn = entries.filter(hasCaptions);
   const lacking = entries.flatMap(({ name, lacksData }) => (lacksData ? name : []));
   // papers may still use the former names of figures, so these names also get captions
   const former = successorsAmong(drawn, lacking).map(([name, successor]) => ({ ...successor, name }));
-  // replaces characters that can break LaTeX, such as % and #
-  const folderOf = (entry?: Entry) => (entry?.dataset ?? dataset).replace(/[^\w.-]/g, '-');
+  const folderOf = (entry?: Entry) => latexName(entry?.dataset ?? dataset);
+  const pathOf = (entry?: Entry) => (parent ? `${latexName(parent)}/` : '') + folderOf(entry);
   const lines = [...drawn, ...former].map((entry) => {
     const { name, title, short, long } = entry;
     const texts = [title, short, long].map((text) => `{${escapeLatex(text)}}`);
     const line = `\\dqfigadd{${folderOf(entry)}}{${name}}%\n${texts.join('%\n')}`;
     // earlier releases filed all figures of a folder under one dataset, and then the five plots under 2022. Papers use those names
     const formerFolders = entry.dataset ? [folderOf(), ...(entry.dataset === 'study' ? ['2022'] : [])] : [];
-    const aliases = formerFolders.map((one) => `\\dqfigalias{${one}/${name}}{${folderOf(entry)}/${name}}`);
+    const otherFolders = parent ? [...formerFolders, pathOf(entry)] : formerFolders;
+    const aliases = otherFolders.map((folder) => `\\dqfigalso{${folder}/${name}}`);
     const definitions = drawn.includes(entry) ? definitionLines(entry) : [];
-    return [idLine(entry), line, ...aliases, ...definitions].join('\n');
+    return [idLine(entry), dataLine(entry), line, ...aliases, ...definitions].join('\n');
   });
   const example = drawn[0]?.name ?? 'name';
   return `% This file was written together with the figures.
@@ -188,7 +191,7 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
 % \\figcaptionlong{${example}} is the long caption.
 % index.html lists what \\figtable{FIGURE}, \\figvalue{FIGURE}{KEY} and \\figsetup{FIGURE} give.
 % If you input the captions of several datasets, \\figcaption{${example}} takes the first figure of that name.
-% \\figcaption{${folderOf(drawn[0])}/${example}} takes the figure of this dataset.
+% \\figcaption{${pathOf(drawn[0])}/${example}} takes the figure of this dataset, or stops if another has that name too.
 \\DeclareRobustCommand{\\figtitle}[1]{\\dqfigtext{#1}{title}}
 \\DeclareRobustCommand{\\figcaption}[1]{\\dqfigtext{#1}{short}}
 \\DeclareRobustCommand{\\figcaptionlong}[1]{\\dqfigtext{#1}{long}}
@@ -197,24 +200,46 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
   \\else\\errmessage{No figure is called '#1'; there are: \\dqfignames}\\fi}
 \\providecommand*{\\dqfignames}{}
 \\def\\dqfigadd#1#2#3#4#5{%
-  \\ifcsname dqfig@#1/#2@added\\endcsname\\else
+  \\def\\dqfiglast{{#3}{#4}{#5}}%
+  \\ifcsname dqfig@#1/#2@added\\endcsname\\dqfigagain{#1/#2}\\else
     \\expandafter\\def\\csname dqfig@#1/#2@added\\endcsname{}%
     \\dqfigset{#1/#2}{#3}{#4}{#5}%
     \\ifcsname dqfig@#2@title\\endcsname\\dqfiglist{#1/#2}\\else\\dqfigset{#2}{#3}{#4}{#5}\\dqfiglist{#2}\\fi
   \\fi}
 \\def\\dqfigset#1#2#3#4{%
   \\expandafter\\let\\csname dqfig@#1@id\\endcsname\\dqfigid
+  \\expandafter\\let\\csname dqfig@#1@data\\endcsname\\dqfigdata
   \\expandafter\\def\\csname dqfig@#1@title\\endcsname{#2}%
   \\expandafter\\def\\csname dqfig@#1@short\\endcsname{#3}%
   \\expandafter\\def\\csname dqfig@#1@long\\endcsname{#4}}
-\\def\\dqfigalias#1#2{%
-  \\ifcsname dqfig@#1@title\\endcsname\\else
-    \\dqfigset{#1}{\\dqfigtext{#2}{title}}{\\dqfigtext{#2}{short}}{\\dqfigtext{#2}{long}}%
+\\def\\dqfigalso#1{%
+  \\ifcsname dqfig@#1@added\\endcsname\\else
+    \\ifcsname dqfig@#1@title\\endcsname\\dqfigagain{#1}\\else
+      \\def\\dqfignext{\\dqfigset{#1}}\\expandafter\\dqfignext\\dqfiglast
+    \\fi
   \\fi}
+\\def\\dqfigagain#1{%
+  \\expandafter\\ifx\\csname dqfig@#1@data\\endcsname\\dqfigdata\\else
+    \\dqfigset{#1}{\\dqfigclash{#1}}{\\dqfigclash{#1}}{\\dqfigclash{#1}}%
+    \\expandafter\\def\\csname dqfig@#1@id\\endcsname{clash}%
+  \\fi}
+\\protected\\def\\dqfigclash#1{%
+  \\errmessage{Two datasets define the figure '#1'. Use the name at the top of its captions.tex. If both files give the same,
+    rename one dataset (its folder, results file or paper file), and draw its figures again}\\textbf{??}}
 \\def\\dqfiglist#1{\\edef\\dqfignames{\\ifx\\dqfignames\\empty\\else\\dqfignames, \\fi#1}}
 ${NUMBER_MACROS}
 ${lines.join('\n')}
 `;
+}
+
+/** Replaces characters that can break LaTeX, such as % and #. */
+function latexName(name: string): string {
+  return name.replace(/[^\w.-]/g, '-');
+}
+
+/** Tells datasets of the same name apart. The figures of a paper's file have no source, so their texts do that. */
+function dataLine(entry: Entry): string {
+  return `\\def\\dqfigdata{${entry.source?.checksum ?? checksumOf(`${idLine(entry)}${entry.long}`).slice(0, 16)}}%`;
 }
 
 function hasCaptions(entry: Entry): entry is Entry & { short: string; long: string } {

@@ -12,6 +12,7 @@ import {
 } from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { comparableDurationS } from '../../results/derived/trials.js';
+import type { ExcludedRun } from '../../results/performance/excluded-runs.js';
 import { excludedTrials } from '../../results/performance/excluded-trials.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseKey, databaseLabel, isStack } from '../../vocabulary/databases.js';
@@ -34,6 +35,7 @@ export interface Cell extends Impact {
   curve: Step[];
   /** Whether the load fell behind its schedule in a trial, which can add to a time. */
   isFlagged: boolean;
+  excluded: ExcludedRun[];
   /** Such as `2 of 7 runs failed`, or empty. */
   failedRuns: string;
   /** `lost` is such as `509 lost in 2 of 10`, and empty if there is nothing to tell. */
@@ -46,7 +48,7 @@ const MIN_OUTAGE_S = 1;
 const SOFTWARE = ['database', 'database_label', 'debian_release'] as const;
 const SETTINGS = ['client_settings', 'node_settings'] as const;
 type Field = (typeof SOFTWARE | typeof SETTINGS)[number];
-type Place = Omit<Cell, 'curve' | 'isFlagged' | 'failedRuns' | 'words'>;
+type Place = Omit<Cell, 'curve' | 'isFlagged' | 'excluded' | 'failedRuns' | 'words'>;
 
 /**
  * Returns a column for each fault: the usual ones in their fixed order, and then the others, the worst first. To draw them, take
@@ -76,11 +78,11 @@ async function cellOf(data: Queryable, one: Place): Promise<Cell> {
   const isFlagged = (await allRuns(data)).some((run) => ids.has(run.run_id) && hasFlag(run, 'load_behind'));
   const outage = matrixOutage(one);
   const mean = `${outage.mean}${isFlagged ? FLAGGED : ''}`;
-  const { excludedFrom } = await excludedTrials(data);
-  const failedRuns = formatSystemFailures({ rows: one.trials, excluded: excludedFrom(one) });
+  const excluded = (await excludedTrials(data)).excludedFrom(one);
+  const failedRuns = formatSystemFailures({ rows: one.trials, excluded });
   const remarks = failedRuns ? [...outage.remarks, failedRuns] : outage.remarks;
   const words = { ...outage, mean, remarks, lost: lostInTrialsText(one.runs) };
-  return { ...one, isFlagged, failedRuns, words, curve: await downtimeCurve(data, one) };
+  return { ...one, isFlagged, excluded, failedRuns, words, curve: await downtimeCurve(data, one) };
 }
 
 /** The labels of the variants of a system begin with the same word: `MongoDB, w=1` and `MongoDB, majority`. */

@@ -2,6 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
 import { type Configuration, configurationKey, confirmedConfigurations } from '../derived/configurations.js';
+import { type LeaderOutage, leaderOutages } from '../derived/impacts.js';
 import type { Trial } from '../derived/trials.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 
@@ -30,4 +31,13 @@ export const excludedTrials = cached(async (data): Promise<ExcludedTrials> => {
       return run && run.fault !== NO_FAULT && !measuredKeys.has(key) ? { run, excluded } : [];
     }),
   };
+});
+
+export type AttemptedOutage = LeaderOutage & { excluded: ExcludedRun[] };
+
+/** Like `leaderOutages`, with the runs that each leaves out. */
+export const attemptedOutages = cached(async (data): Promise<AttemptedOutage[]> => {
+  const outages = await leaderOutages(data);
+  const { excludedFrom } = await excludedTrials(data);
+  return outages.map((outage) => ({ ...outage, excluded: excludedFrom(outage) }));
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
@@ -15,7 +15,10 @@ const runsWith = (throughput: number, fault = 'flood') =>
 
 function workspace(context: TestContext) {
   const cwd = temporaryFolder(context);
-  const write = (file: string, text: string) => writeFileSync(join(cwd, file), text);
+  const write = (file: string, text: string) => {
+    mkdirSync(dirname(join(cwd, file)), { recursive: true });
+    writeFileSync(join(cwd, file), text);
+  };
   const figures = async (...options: string[]) => {
     const { exitCode, all } = await runCli(['figures', ...options], { cwd });
     assert.equal(exitCode, 0, all);
@@ -23,6 +26,12 @@ function workspace(context: TestContext) {
   const draw = (runs: string, out = 'figs', only = 'leader-throughput') => {
     write(`${out}.csv`, runs);
     return figures('--data', `${out}.csv`, '--only', only, '--out', out);
+  };
+  /** Uses the folders of `reproduce --out`. */
+  const drawStudy = async (folder: string, runs: string, only = 'leader-throughput') => {
+    write('runs.csv', runs);
+    await runCli(['ingest', 'runs.csv', '--out', `${folder}/dataset`], { cwd });
+    await figures('--data', `${folder}/dataset`, '--only', only, '--out', `${folder}/figures`);
   };
   /** Returns the log, and rejects with it on an error. */
   const compile = async () => {
@@ -40,6 +49,7 @@ function workspace(context: TestContext) {
     write,
     figures,
     draw,
+    drawStudy,
     compile,
     typeset,
     read: (file: string) => readFileSync(join(cwd, file), 'utf8'),
@@ -99,6 +109,64 @@ test('with two datasets, a bare name gives the values of the first', async (cont
   const body = String.raw`${INPUT}\input{second/captions}
 \typeout{<\figvalue${RATIO},\figvalue{second/leader-throughput}{leader/flood/throughput/ratio}>}`;
   assert.match(await typeset(body, ''), /<50\\%,20\\%>/);
+});
+
+const ratioOf = (figure: string) => String.raw`\figvalue{${figure}}{leader/flood/throughput/ratio}`;
+
+test('a name that two datasets define stops every macro, and their other names work', async (context) => {
+  const { drawStudy, typeset } = workspace(context);
+  await drawStudy('before', runsWith(25));
+  await drawStudy('after', `${runsWith(75)}flood,follower,90\n`, 'leader-throughput,follower-throughput');
+  const inputs = String.raw`\input{before/figures/captions}\input{after/figures/captions}\input{before/figures/captions}`;
+  const name = 'dataset/leader-throughput';
+  const macros = ['title', 'caption', 'captionlong', 'table', 'setup'].map(
+    (macro) => `\\fig${macro}{${name}}`,
+  );
+  for (const body of [...macros, ratioOf(name)])
+    await assert.rejects(
+      typeset(body, inputs),
+      /! Two datasets define the figure 'dataset\/leader-throughput'\. Use the name/,
+    );
+  await assert.rejects(typeset(String.raw`\typeout{${ratioOf(name)}}x`, inputs), /TwoDatasetsDefineThisName/);
+
+  const values = ['', 'before/dataset/', 'after/dataset/'].map((folder) =>
+    ratioOf(`${folder}leader-throughput`),
+  );
+  const body = String.raw`\typeout{<${values.join()}>}\figcaption{dataset/follower-throughput}
+\figcaption{after/dataset/leader-throughput}`;
+  assert.match(await typeset(body, inputs), /<25\\%,25\\%,75\\%>/);
+});
+
+test('a dataset keeps its name if it is input twice, or drawn into two folders', async (context) => {
+  const { drawStudy, figures, typeset } = workspace(context);
+  await drawStudy('one', runsWith(25));
+  await figures(...'--data one/dataset --only leader-throughput --labels flood=Deluge --out figs'.split(' '));
+  const body = String.raw`\typeout{<${ratioOf('dataset/leader-throughput')}>}\figcaption{dataset/leader-throughput}`;
+  assert.match(await typeset(body, String.raw`\input{one/figures/captions}${INPUT}${INPUT}`), /<25\\%>/);
+});
+
+test('the files of two papers with the same name stop LaTeX too', async (context) => {
+  const { write, figures, typeset } = workspace(context);
+  for (const [folder, throughput] of Object.entries({ a: 25, b: 75 })) {
+    write(`${folder}/runs.csv`, runsWith(throughput));
+    write(`${folder}/paper.yml`, 'out: figs\nfigures: { leader-throughput: { data: runs.csv } }');
+    await figures('--paper', `${folder}/paper.yml`);
+  }
+  await assert.rejects(
+    typeset(ratioOf('paper/leader-throughput'), String.raw`\input{a/figs/captions}\input{b/figs/captions}`),
+    /! Two datasets define/,
+  );
+});
+
+test('the plain key of a value that leaves out a failed run names the key to use', async (context) => {
+  const { draw, typeset } = workspace(context);
+  await draw(`${runsWith(98)}flood,leader,n/a\n`);
+  const key = 'leader/flood/throughput-in-some-trials/ratio';
+  await assert.rejects(
+    typeset(ratioOf('leader-throughput')),
+    new RegExp(`! The value .* leaves out runs.* Use the key ${key},`),
+  );
+  assert.match(await typeset(String.raw`\typeout{<\figvalue{leader-throughput}{${key}}>}x`), /<98\\%>/);
 });
 
 test('a table with long names and special characters fits a column', async (context) => {

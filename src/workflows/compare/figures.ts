@@ -6,7 +6,7 @@ import { plotOf } from '../../figures/parts/faults/query.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import type { LoadPlot } from '../../figures/parts/load/plot.js';
 import { joinWithCommas } from '../../format/phrases.js';
-import type { LeaderOutage } from '../../results/derived/impacts.js';
+import type { AttemptedOutage } from '../../results/performance/excluded-trials.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { releaseOf } from '../../vocabulary/databases.js';
@@ -16,7 +16,7 @@ export interface FigureData {
   faults: Faults;
   /** Without a fault. */
   curves: readonly ConfigurationSummary[][];
-  losses: readonly LeaderOutage[];
+  losses: readonly AttemptedOutage[];
 }
 
 /** Returns the figures that show the two sides of a comparison together, each as a source with the side's name. */

@@ -4,7 +4,7 @@ import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../datase
 import { faultsOf } from '../../figures/parts/faults/choice.js';
 import { withDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
-import { leaderOutages } from '../../results/derived/impacts.js';
+import { attemptedOutages } from '../../results/performance/excluded-trials.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import { runMetrics } from '../../results/performance/run-measures.js';
 import { allRuns } from '../../results/runs/run.js';
@@ -71,6 +71,6 @@ function readResults(folder: string) {
     runRows: await allRuns(data),
     faults: await faultsOf(data),
     curves: await loadCurves(data),
-    losses: await orEmpty(leaderOutages(data)),
+    losses: await orEmpty(attemptedOutages(data)),
   }));
 }

@@ -9,8 +9,8 @@ import { cached, MissingData, orEmpty, type Queryable } from '../../../results/c
 import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { isZeroLevel } from '../../../results/derived/baseline.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
-import { type LeaderOutage, leaderOutages } from '../../../results/derived/impacts.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
+import { type AttemptedOutage, attemptedOutages } from '../../../results/performance/excluded-trials.js';
 import { hasOutage } from '../../../results/performance/notes.js';
 import {
   type ConfigurationSummary,
@@ -27,7 +27,7 @@ export interface Faults {
   /** A summary for each bar. One without a usable trial is included, so that its row can give the reason. */
   means: readonly ConfigurationSummary[];
   /** Leaders that were lost under load. They get no bar, because it would only reflect the run's length. */
-  outages: readonly (LeaderOutage & Remark)[];
+  outages: readonly (AttemptedOutage & Remark)[];
 }
 
 export interface ChosenFaults extends Faults {
@@ -61,8 +61,8 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   };
 });
 
-async function readOutages(data: Queryable): Promise<LeaderOutage[]> {
-  const outages = await orEmpty(leaderOutages(data));
+async function readOutages(data: Queryable): Promise<AttemptedOutage[]> {
+  const outages = await orEmpty(attemptedOutages(data));
   return outages.filter(hasOutage);
 }
 
@@ -72,9 +72,9 @@ function hasFault(configuration: Configuration): boolean {
 
 /** Describes an outage once for each origin of its runs. A merged dataset can have several. */
 function outageRemarks(
-  outage: LeaderOutage,
+  outage: AttemptedOutage,
   summaries: readonly ConfigurationSummary[],
-): (LeaderOutage & Remark)[] {
+): (AttemptedOutage & Remark)[] {
   const text = joinWithCommas(
     formatSomeLost(outage.runs, false),
     formatMeanOutage(outage, { isShort: true }),

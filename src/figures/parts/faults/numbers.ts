@@ -3,13 +3,12 @@ import { formatMeanTrials } from '../../../format/impact.js';
 import { withThreshold } from '../../../format/outage.js';
 import { joinWithCommas, labelOnRole } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
-import type { Impact } from '../../../results/derived/impacts.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { relabel } from '../choices.js';
 import { absoluteCell, commonestTrialCount, meanRow, methodNote, runIdsOf } from '../numbers/mean-table.js';
 import type { FigureNumbers, TableRow, TableSection } from '../numbers/numbers.js';
-import { valuesOf } from '../numbers/quoted-values.js';
+import { type AttemptedImpact, valuesOf } from '../numbers/quoted-values.js';
 import { configurationKeys } from '../numbers/value-keys.js';
 import { absenceText, amountText, axisNames, type DrawnStatistic } from '../statistic.js';
 import { caveats } from '../text/captions.js';
@@ -46,7 +45,7 @@ export function faultNumbers(faults: ChosenFaults, statistics: readonly DrawnSta
   };
 }
 
-const configurationsIn = ({ means, outages }: Faults): (ConfigurationSummary | Impact)[] => [
+const configurationsIn = ({ means, outages }: Faults): (ConfigurationSummary | AttemptedImpact)[] => [
   ...withBaselines(means),
   ...outages,
 ];

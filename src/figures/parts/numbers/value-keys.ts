@@ -11,6 +11,9 @@ import { NO_FAULT } from '../../../vocabulary/faults.js';
 type Keyed = Configuration & Partial<Pick<ConfigurationSummary, 'kind' | 'origin' | 'variant'>>;
 type KeyPart = (item: Keyed) => string | null | undefined;
 
+/** Follows the name of a measure whose value leaves out runs, so that it cannot pass for that of all. */
+export const SOME_TRIALS = '-in-some-trials';
+
 const SYSTEM_PARTS: readonly KeyPart[] = [
   (item) => item.database,
   (item) => item.debian_release,

@@ -1,3 +1,4 @@
+import { formatSystemFailures } from '../../../format/failed-runs.js';
 import { formatSomeLost } from '../../../format/impact.js';
 import { faultLabels } from '../../../format/labels.js';
 import { cellsOf, isCell, type Matrix } from '../../../format/matrix/matrix.js';
@@ -8,7 +9,7 @@ import type { Impact } from '../../../results/derived/impacts.js';
 import { NOTES } from '../../../vocabulary/notes.js';
 import { runIdsOf } from '../numbers/mean-table.js';
 import type { FigureNumbers, TableRow } from '../numbers/numbers.js';
-import { valuesOf } from '../numbers/quoted-values.js';
+import { type AttemptedImpact, valuesOf } from '../numbers/quoted-values.js';
 import { configurationKeys } from '../numbers/value-keys.js';
 
 const HEADINGS = ['Trials', 'Outage'];
@@ -16,12 +17,15 @@ const METHOD_NOTE = 'Mean and range of the trials that recovered.';
 
 /** `all` includes the outages that are not drawn. They have values too, because the choice depends on the results. */
 export function outageNumbers(
-  drawn: readonly Impact[],
-  all: readonly Impact[],
+  drawn: readonly AttemptedImpact[],
+  all: readonly AttemptedImpact[],
   omitted: readonly string[],
 ): FigureNumbers {
   const labelOf = faultLabels(drawn);
-  const rows = drawn.map((outage) => outageRow(outage, labelOf(outage)));
+  const rows = drawn.map((outage) => ({
+    ...outageRow(outage, labelOf(outage)),
+    footnote: formatSystemFailures({ rows: outage.trials, excluded: outage.excluded }),
+  }));
   const notes = [METHOD_NOTE, omitted.length > 0 ? `Not shown: ${omitted.join('; ')}.` : ''];
   return {
     table: { sections: [{ title: 'Fault on the leader', headings: HEADINGS, rows }], notes },

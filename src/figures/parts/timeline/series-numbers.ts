@@ -3,11 +3,13 @@
 import { spreadsheetCsv } from '../../../common/csv.js';
 import { joinWithCommas, number } from '../../../format/phrases.js';
 import { formatSeriesRate, gapText, seriesTime } from '../../../format/series.js';
+import type { ExcludedTrials } from '../../../results/performance/excluded-trials.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-series.js';
 import type { SeriesSummaryRow } from '../../../results/series/summary-table.js';
 import type { FigureNumbers } from '../numbers/numbers.js';
-import { configurationKeys } from '../numbers/value-keys.js';
+import { hasFailedRuns } from '../numbers/quoted-values.js';
+import { configurationKeys, SOME_TRIALS } from '../numbers/value-keys.js';
 import { describeRange } from '../text/range.js';
 
 export type SeriesRow = TimelineRow & { series: SeriesResult };
@@ -68,7 +70,11 @@ export function precisionSentence(rows: readonly SeriesRow[]): string {
   return `Time at zero is the longest stretch${since}, in steps of ${step}.`;
 }
 
-export function seriesNumbers(rows: readonly SeriesRow[], nameOf: NameOf): FigureNumbers | undefined {
+export function seriesNumbers(
+  rows: readonly SeriesRow[],
+  nameOf: NameOf,
+  excluded?: ExcludedTrials,
+): FigureNumbers | undefined {
   if (rows.length === 0) return undefined;
   const rates = SERIES_RATES.filter((name) => rows.some(({ series }) => name in series.means));
   const cellsOf = (series: SeriesResult) => [
@@ -92,7 +98,7 @@ export function seriesNumbers(rows: readonly SeriesRow[], nameOf: NameOf): Figur
       ],
     },
     values: Object.fromEntries(
-      rows.flatMap(({ configuration, series }) => valuesOf(series, keys.get(configuration) ?? '')),
+      rows.flatMap((row) => valuesOf(row, keys.get(row.configuration) ?? '', excluded)),
     ),
     runIds: [...new Set(rows.flatMap(({ series }) => series.trials.map(({ run_id }) => run_id)))],
   };
@@ -107,14 +113,23 @@ export function seriesCsv(rows: readonly SeriesRow[], nameOf: NameOf): Record<st
   return lines.length > 0 ? { csv: spreadsheetCsv(columns, lines) } : {};
 }
 
-function valuesOf(series: SeriesResult, configurationKey: string): [string, string][] {
+function valuesOf(
+  { configuration, series }: SeriesRow,
+  configurationKey: string,
+  excluded?: ExcludedTrials,
+): [string, string][] {
+  // the series of a failed run is drawn, and is in the means
+  const omitted = excluded
+    ?.excludedFrom(configuration)
+    .filter(({ run }) => !series.trials.some(({ run_id }) => run_id === run.run_id));
+  const suffix = hasFailedRuns(omitted ?? []) ? SOME_TRIALS : '';
   const prefix = `${configurationKey}/${series.kind === 'request' ? '' : `${series.kind}-`}`;
   const values: [string, string][] = [
     ...SERIES_RATES.map((name): [string, string] => [
-      prefix + RATE_NAMES[name].key,
+      prefix + RATE_NAMES[name].key + suffix,
       rateText(series.means[name]),
     ]),
-    [`${prefix}time-at-zero`, gapRange(series)],
+    [`${prefix}time-at-zero${suffix}`, gapRange(series)],
     [`${configurationKey}/step`, stepRange(series.trials)],
     [`${configurationKey}/trials`, String(series.trials.length)],
   ];
