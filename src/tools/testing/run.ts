@@ -20,6 +20,8 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   const stages = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
   const needNoSetUp = kinds.filter((kind) => !describeKind(kind).needs && !describeKind(kind).alone);
   const others = kinds.filter((kind) => !needNoSetUp.includes(kind));
+  // dry runs of commands read Compose files with Docker's Compose
+  if (others.length > 0) await installFor('cluster');
   // installing and building often wait for the network or the disk, so tests use the cores meanwhile
   const [firstTests, preparations] = await Promise.all([
     stage(needNoSetUp.join(', '), () => vitest(needNoSetUp, [])),
