@@ -189,7 +189,10 @@ export async function totalsSources(runs: readonly RunToIngest[]): Promise<Row<'
     ({ folder }) => folder,
   )) {
     const file = { file: basename(path), worker: null, op: null, ...(await checksum(path)), ...lines };
-    for (const { row } of own) sources.push({ run_id: row.run_id, ...file });
+    for (const { run_id, client_version } of own.map(({ row }) => row)) {
+      const part = own.length > 1 && client_version ? `, run ${basename(run_id)}` : '';
+      sources.push({ run_id, ...file, file: file.file + part });
+    }
   }
   return sources;
 }

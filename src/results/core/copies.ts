@@ -3,11 +3,11 @@ import { cached } from './query.js';
 
 /**
  * SQL for the imported runs that are a copy of another trial: they have the same files, byte for byte. Runs that were split from one
- * file differ in their start or their requests.
+ * file are never copies of each other: `sources` names them `FILE, run NAME`.
  */
 const COPIES_SQL = `
   SELECT run_id FROM runs
-    JOIN (SELECT run_id, list(sha256 ORDER BY sha256) AS files FROM sources GROUP BY run_id) USING (run_id)
+    JOIN (SELECT run_id, list_sort(list(sha256 || regexp_extract(file, ', run .*'))) AS files FROM sources GROUP BY run_id) USING (run_id)
     JOIN (
       SELECT run_id, [sum(n), sum(wait_ns)] AS sums FROM errors GROUP BY run_id
       UNION ALL -- equal rows of a table can be trials, so only the summaries of load tools count
