@@ -25,8 +25,10 @@ export interface Samples {
 
 /** @param fallbackStep the width of the interval of a single row */
 export function intervalsOf(samples: Samples, stamp: Stamp, fallbackStep: number): Intervals {
-  const { kind, times, readings } = withoutRepeatedTimes(samples);
+  const { kind, times, readings } = withoutRepeatedTimes(withoutEmptyTotals(samples));
   const widths = widthsOf(times, stamp, fallbackStep);
+  // a running total also counts what happened while rows were missing
+  if (runningTotalOf(samples) && times.length > 1) widths.set(differencesOf(times).map(toMicroseconds), 1);
   const columns = new Map(readings.map((own) => [own.measure, ratesOf(own, times, widths)]));
   const rates = columns.get('throughput_per_s') ?? [];
   const kept = Float64Array.from(widths.keys()).filter((i) => at(widths, i) > 0 && at(rates, i) >= 0);
@@ -45,6 +47,18 @@ export function intervalsOf(samples: Samples, stamp: Stamp, fallbackStep: number
 }
 
 export const toMicroseconds = (seconds: number): number => Math.round(seconds * 1e6) / 1e6;
+
+const runningTotalOf = ({ readings }: Samples): Readings | undefined =>
+  readings.find(({ measure, form }) => measure === 'throughput_per_s' && form === 'cumulative');
+
+function withoutEmptyTotals(samples: Samples): Samples {
+  const total = runningTotalOf(samples);
+  if (!total) return samples;
+  const filled = (values: ArrayLike<number>) =>
+    Array.from(values).filter((_, i) => !Number.isNaN(at(total.values, i)));
+  const readings = samples.readings.map((own) => ({ ...own, values: filled(own.values) }));
+  return { ...samples, times: filled(samples.times), readings };
+}
 
 /** A coarse clock sometimes gives two rows one time. Their counts are added, and of a rate or a latency the first stays. */
 function withoutRepeatedTimes(samples: Samples): Samples {

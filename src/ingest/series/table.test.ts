@@ -143,6 +143,19 @@ test('values that keep rising may be running totals, and a reset is no outage', 
   assert.deepEqual(rates, [[100, 0, 80, 120, 70]]);
 });
 
+test.for([
+  ['missing rows', ''],
+  ['empty cells', rows((i) => `${i + 4},`, 19)],
+] as const)('a running total covers the time of %s', async ([, gap], context) => {
+  const text = `t,cumulative_ops\n1,100\n2,200\n3,300\n${gap}23,300\n24,400\n25,500\n26,600\n`;
+  const { rates, column } = await read(context, text);
+  assert.deepEqual(rates, [[100, 100, 100, 0, 100, 100, 100]]);
+  assert.deepEqual(
+    [column('time_s'), column('width_s')],
+    [[[0, 1, 2, 3, 23, 24, 25]], [[1, 1, 1, 20, 1, 1, 1]]],
+  );
+});
+
 test('ops may be rates or counts, unless the step is a second', async (context) => {
   const text = `t,ops\n${rows((i, rate) => `${i / 2},${rate}`)}`;
   assert.deepEqual(await offers(context, text), ['time=t,throughput=ops', 'time=t,count=ops']);
