@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, test } from 'vitest';
 import { withFault, withoutFault } from '../../collect/study/configurations.js';
@@ -79,6 +79,7 @@ test('two tables are compared, and what only one has is listed', async () => {
   const { exitCode, stdout } = await compare('a.csv', 'b.csv', '--fail-if-worse');
   assert.equal(exitCode, 1);
   assert.match(stdout, /No fault +requests +50% .* worse/);
+  assert.match(stdout, /Of A's 2 configurations.*: 1 missing in B, 0 not fully testable\.$/);
   assert.match(stdout, /Only in a,.*\n +backup.*\n\nOnly in b,.*\n +vacuum/i);
 });
 
@@ -113,9 +114,9 @@ test('studies from two machines get a short report, unless all rows are wanted',
   await writeStudy('theirs', 'Slow CPU', 10);
   const short = await compare('ours', 'theirs', '--out', 'replication');
   assert.match(short.stdout, /^A: ours.*3 trials\n.*Fast CPU.*\nB: theirs.*3 trials\n.*Slow CPU/);
-  assert.match(short.stdout, /The findings replicate: both sides show 2 of 2/);
+  assert.match(short.stdout, /^Of A's 2 large effects on throughput: 2 recur,.*^The findings replicate/ms);
   assert.match(short.stdout, /Absolute throughput.*: reads 50%/);
-  assert.match(short.stdout.trimEnd(), /Main figure: replication.overview\.png$/);
+  assert.match(short.stdout, /Main figure: replication.overview\.png\nOf A's 4 .* 0 missing in B, 0 not .*$/);
   assert.doesNotMatch(short.stdout, /Is B slower/);
   assert.ok(readdirSync(join(folder, 'replication')).includes('comparison.csv'));
 
@@ -124,4 +125,35 @@ test('studies from two machines get a short report, unless all rows are wanted',
   assert.doesNotMatch(`${short.stdout}\n${full.stdout}`, /^.{101}/m);
   const checked = await compare('ours', 'theirs', '--fail-if-worse');
   assert.deepEqual([checked.exitCode, checked.stdout], [1, full.stdout]);
+});
+
+test('two studies from one machine get the short report too, in which absolute speed counts', async () => {
+  await writeStudy('monday', 'Fast CPU', 5);
+  await writeStudy('friday', 'Fast CPU', 10);
+  const { stdout } = await compare('monday', 'friday');
+  assert.match(stdout, /^Of A's 2 large effects on throughput: 2 recur,.*^Absolute speed: 4 worse/ms);
+  assert.doesNotMatch(stdout, /replicate|Is B slower/);
+});
+
+test('a running total that rises across missing rows may hide an outage', async () => {
+  const totals = (hole: number) =>
+    [1, 2, 3].flatMap((trial) =>
+      Array.from({ length: 40 }, (_, t) =>
+        t > 10 && t < 10 + hole ? '' : `${trial},${t},${(100 + trial) * t}\n`,
+      ),
+    );
+  writeFileSync(join(folder, 'whole.csv'), `trial,t,cumulative_ops\n${totals(0).join('')}`);
+  writeFileSync(join(folder, 'holed.csv'), `trial,t,cumulative_ops\n${totals(20).join('')}`);
+  const { stdout } = await compare('whole.csv', 'holed.csv', '--fault', 'backup', '--inject-at', '5');
+  assert.match(stdout, /requests +100% .*rows missing in B +inconclusive.*1 not fully testable/s);
+});
+
+test('a run that does not count is named', async () => {
+  const summary = (tps: number) =>
+    `transaction type: a.sql\nlatency average = 2 ms\ntps = ${tps} (excluding connections establishing)\n`;
+  const files = { 'old/a': 100, 'old/b': 101, 'new/a': 100, 'new/b': 102, 'new/copy': 102 };
+  for (const side of ['old', 'new']) mkdirSync(join(folder, side));
+  for (const [name, tps] of Object.entries(files)) writeFileSync(join(folder, name), summary(tps));
+  const { stdout } = await compare('old', 'new', '--fault', 'none');
+  assert.match(stdout, /Runs of new that do not count:\n.*a copy of another run\): copy/);
 });

@@ -31,7 +31,7 @@ export const compare: DefineCommand = (program) => {
         .argParser(percentage)
         .default(0.1, '10%'),
     )
-    .option('--all-rows', 'print every row, even if A and B were measured on different machines')
+    .option('--all-rows', 'print every row, even for two studies, or datasets from different machines')
     .option('--out <dir>', 'the folder for the figures and comparison.csv; default: figures/compare/<A>-<B>')
     .option(
       '--fail-if-worse',
@@ -50,7 +50,7 @@ export const compare: DefineCommand = (program) => {
       'after',
       `
 Reports whether B is slower than A, whether a fault hurts B more, and whether its outages are
-longer. For datasets from different machines, it reports which effects recur.
+longer. For two studies, or datasets from different machines, it reports which effects recur.
 
 Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to
 an hour. If you stop the command, run it again to continue. With two datasets, or with --data,
@@ -70,7 +70,7 @@ nothing is measured.`,
       const misplaced = logOptions().find((option) => option.attributeName() in options);
       if (misplaced && ingested.size === 0)
         throw new UserError(`${misplaced.long} describes a file, but neither A nor B is one: leave it out`);
-      const { text, isWorse, isTested, folder, csv, figures } = await compare([a, b], {
+      const { text, coverage, isWorse, isTested, folder, csv, figures } = await compare([a, b], {
         ...options,
         ingested,
         allRows: options.allRows ?? options.failIfWorse,
@@ -78,6 +78,7 @@ nothing is measured.`,
       print(`${text}\nEvery ratio, with the values of A and B: ${csv}\n`);
       const picture = figures.flatMap(({ files }) => files).find((file) => file.endsWith('.png'));
       if (picture) print(`Main figure: ${join(folder, picture)}\n`);
+      print(coverage);
       reportBroken(figures);
       if (options.failIfWorse && !isTested)
         throw new UserError(

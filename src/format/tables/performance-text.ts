@@ -34,7 +34,13 @@ export async function performanceText(data: Queryable, format: TableFormat = 'ta
     latencyTable(all),
     failureTable(all),
   ];
-  const remarks = [...(await unmeasuredNotes(data)), ...(await leftOutLines(data, all))];
+  const remarks = [
+    ...(await unmeasuredNotes(data)),
+    ...(await leftOutLines(
+      data,
+      all.flatMap(({ rows }) => rows),
+    )),
+  ];
   const { table, remark } = TABLE_FORMATS[format];
   return [...tables.filter(({ rows }) => rows.length > 0).map(table), ...remarks.map(remark)].join('\n');
 }
@@ -128,9 +134,9 @@ function footnotes(all: readonly Pick<ConfigurationSummary, 'notes'>[]) {
   };
 }
 
-async function leftOutLines(data: Queryable, all: readonly ConfigurationSummary[]): Promise<string[]> {
+export async function leftOutLines(data: Queryable, used: readonly { run_id: string }[]): Promise<string[]> {
   const copies = await copiedRuns(data);
-  const inMeans = new Set(all.flatMap(({ rows }) => rows.map(({ run_id }) => run_id)));
+  const inMeans = new Set(used.map(({ run_id }) => run_id));
   const leftOut = (await allRuns(data)).filter(({ run_id }) => !inMeans.has(run_id));
   return [
     ...groupBy(leftOut, (run) => (copies.has(run.run_id) ? 'a copy of another run' : whyLeftOut(run))),

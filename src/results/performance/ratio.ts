@@ -132,27 +132,6 @@ export function pValue(
   return 2 * jstat.studentt.cdf(-Math.abs(t), degreesOfFreedom);
 }
 
-/**
- * A t-test of whether the logarithms of two samples differ. Unlike with `pValue`, one extreme trial cannot
- * make the difference significant.
- */
-export function logPValue(own: readonly BlockValue[], baseline: readonly BlockValue[]): number | null {
-  const blocks = pairedBlocks(own, baseline);
-  if (blocks.length === 0) {
-    const ratio = quotient(geometricMean(valuesOf(own)), geometricMean(valuesOf(baseline)));
-    return pValue(ratio, 1);
-  }
-  const divisors = blockMeans(baseline, blocks);
-  const blockRatios = blockMeans(own, blocks).map((mean, i) => mean / (divisors[i] ?? Number.NaN));
-  return pValue(geometricMean(blockRatios), 1);
-}
-
-function geometricMean(values: readonly number[]): Uncertain {
-  const logMean = uncertainMean(values.map(Math.log));
-  const value = Math.exp(logMean.value);
-  return { ...logMean, value, standardError: value * logMean.standardError };
-}
-
 function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {
   const byBlock = groupBy(values, ({ block }) => block);
   return blocks.map((block) => meanOf(valuesOf(byBlock.get(block) ?? [])));

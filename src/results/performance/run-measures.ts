@@ -7,6 +7,7 @@ import { impactByRun, type RunImpact } from '../derived/impacts.js';
 import { leaderLosses, losesLeaderOrPeer, type TrialRecovery } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
+import { POSSIBLE_GAPS_SQL } from '../series/summary-table.js';
 import { hasOutage } from './notes.js';
 import { type ConfigurationSummary, configurationSummaries, countUnbounded } from './summaries.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
@@ -33,6 +34,8 @@ export interface MeasuredValues extends Record<TimeMetric, number | null> {
   censored: readonly TimeMetric[];
   /** For a time series: the precision of its gap. */
   step_s?: number | undefined;
+  /** For a time series whose missing rows may hide a longer gap: how long that could be. */
+  possible_gap_s?: number | undefined;
   /** Set if the run failed. It then has no values. */
   failure?: 'system' | 'toolkit';
 }
@@ -49,6 +52,7 @@ interface RunResults {
   recoveries: ReadonlyMap<string, TrialRecovery>;
   impacts: ReadonlyMap<string, RunImpact>;
   series: ReadonlyMap<string, SeriesSummary>;
+  possibleGaps: ReadonlyMap<string, number>;
 }
 
 /** Returns an entry for each run and operation type, including the runs that failed. */
@@ -62,11 +66,15 @@ async function readRunResults(data: Queryable): Promise<RunResults> {
   const serviceLevelOf = await serviceLevelFinder(data);
   const losses = await orEmpty(leaderLosses(data));
   const recoveries = losses.flatMap((loss) => loss.recovered);
+  const series = await seriesByRun(data);
+  const possibleGaps =
+    series.size > 0 ? await data.query<{ run_id: string; gap_s: number }>(POSSIBLE_GAPS_SQL) : [];
   return {
     serviceLevelOf,
     recoveries: new Map(recoveries.map((recovery) => [recovery.run, recovery])),
     impacts: await impactByRun(data),
-    series: await seriesByRun(data),
+    series,
+    possibleGaps: new Map(possibleGaps.map(({ run_id, gap_s }) => [run_id, gap_s])),
   };
 }
 
@@ -110,6 +118,7 @@ function measureRun(
     kind,
     ...eachTimeMetric((metric) => durations[metric]?.time ?? null),
     step_s: results.series.get(run_id)?.worst.step_s,
+    possible_gap_s: results.possibleGaps.get(run_id),
     served: row.throughput_per_s,
     onTime: onTimeFraction(trial, kind, results),
     lost_writes: lostWrites(impactOf(trial, kind, results)),
@@ -172,11 +181,9 @@ function impactDuration(
 
 /** The longest gap is per run, so it goes with the reads only if the series has nothing else. */
 function gapInSeries(series: SeriesSummary | undefined, kind: Kind): Duration | null {
-  if (!series) return null;
+  if (!series || series.worst.longest_gap_s === null) return null;
   if (kind === 'read' && series.kinds.at(-1)?.kind !== 'read') return null;
-  const mayBeInMissingRows = series.kinds.some((row) => row.is_lower_bound && !row.ends_at_zero);
-  if (mayBeInMissingRows) return null;
-  return { time: series.worst.longest_gap_s, censored: series.kinds.some((row) => row.ends_at_zero) };
+  return { time: series.worst.longest_gap_s, censored: series.kinds.some((row) => row.is_lower_bound) };
 }
 
 function onTimeFraction(trial: Trial, kind: Kind, { serviceLevelOf }: RunResults): number | null {

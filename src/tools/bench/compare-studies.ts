@@ -3,7 +3,8 @@ import { createRandom, shuffled } from '../../common/random.js';
 import { withDataset } from '../../open/dataset.js';
 import { runMetrics } from '../../results/performance/run-measures.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
-import { judge, type Point } from '../../workflows/compare/judge.js';
+import { judge } from '../../workflows/compare/judge.js';
+import type { Point } from '../../workflows/compare/measures.js';
 import { commonConditions } from '../../workflows/compare/sides.js';
 
 /**

@@ -9,7 +9,8 @@ import { withDataset } from '../../open/dataset.js';
 import { configurationKey } from '../../results/derived/configurations.js';
 import { type MeasuredValues, runMetrics } from '../../results/performance/run-measures.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { judge, type Point } from '../../workflows/compare/judge.js';
+import { judge } from '../../workflows/compare/judge.js';
+import type { Point } from '../../workflows/compare/measures.js';
 import { simulateStudies } from './compare-studies.js';
 import { reportMetric } from './measure-commands.js';
 

@@ -5,37 +5,35 @@ import { renderFigures } from '../../figures/output/figures.js';
 import { OutputFolder } from '../../figures/output/folder.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { filterFaults, roleOf } from '../../figures/parts/faults/choice.js';
-import { formatSystemFailures } from '../../format/failed-runs.js';
-import { configurationLabel } from '../../format/labels.js';
-import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { countUnmeasured, formatCoverage, formatUnmatched, type Judged } from './coverage.js';
 import { compareEffects, type Effect } from './effects.js';
-import type { FailureJudgement } from './failures.js';
 import { judgeFailures } from './failures.js';
 import { comparisonFigures } from './figures.js';
 import { comparisonCsv, comparisonText } from './format.js';
 import { formatReplication, formatSetups } from './format-replication.js';
-import type { Judgement } from './judge.js';
-import { judge } from './judge.js';
+import { isTested, judge } from './judge.js';
 import { labeller, nameWithoutRole, nameWithRole, storedFaultName } from './labels.js';
 import { type LoadedSide, loadSides, type Pair, type Sources } from './load-sides.js';
 import { comparisonOverview, type DrawnEffect } from './overview.js';
 import { machinesDiffer } from './setups.js';
-import { type CommonCondition, commonConditions, type Side } from './sides.js';
+import { type CommonCondition, commonConditions, pointsUnder, rowsUnder } from './sides.js';
 
 export interface CompareOptions extends Sources {
   /** The largest difference that counts as the same, as a fraction: 0.1 for 10 %. */
   margin: number;
   out?: string;
-  /** Whether to print every row, even if the machines differ. */
+  /** Whether to print every row, even for two studies. */
   allRows?: boolean;
 }
 
 export interface Comparison {
   /** The table, and the notes below it. */
   readonly text: string;
+  /** A line that counts what was not compared. */
+  readonly coverage: string;
   readonly isWorse: boolean;
   /** False if no ratio had enough trials for a test. */
   readonly isTested: boolean;
@@ -45,22 +43,17 @@ export interface Comparison {
   readonly figures: readonly FigureOutcome[];
 }
 
-interface Findings {
+interface Findings extends Judged {
   sides: Pair<LoadedSide>;
-  conditions: readonly CommonCondition[];
-  judgements: readonly Judgement[];
-  failures: readonly FailureJudgement[];
   effects: readonly Effect[];
 }
-
-const paragraph = TABLE_FORMATS.table.remark;
 
 /** Reports for each fault whether B is worse than A, and writes the ratios and their figures. */
 export async function compare(args: Pair<string>, options: CompareOptions): Promise<Comparison> {
   const findings = judgeSides(await loadSides(args, options), options.margin);
   const { sides, conditions, judgements, failures } = findings;
   const names = sides.map(({ name }) => name);
-  const unmatched = formatUnmatched(findings);
+  const unmatched = formatUnmatched(sides, findings);
   if (judgements.length + failures.length === 0)
     throw new UserError(
       `${names.join(' and ')} cannot be compared: they need runs with the same fault, load, settings and metric${unmatched.trimEnd()}`,
@@ -75,7 +68,8 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   const isWorse = [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   return {
     text: formatFindings(findings, options) + unmatched,
-    isTested: isWorse || judgements.some(({ ratios }) => ratios.some(({ p }) => p !== null)),
+    coverage: formatCoverage(sides[0], findings),
+    isTested: isWorse || judgements.some(({ ratios }) => ratios.some(isTested)),
     isWorse,
     folder,
     csv,
@@ -83,19 +77,9 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   };
 }
 
-const pointsOf = (conditions: readonly CommonCondition[]) => conditions.flatMap(({ points }) => points);
-
-function rowsUnder<Row extends { condition: string }>(
-  conditions: readonly CommonCondition[],
-  rows: readonly Row[],
-): Row[] {
-  const ids = new Set(pointsOf(conditions).map(({ condition }) => condition));
-  return rows.filter(({ condition }) => ids.has(condition));
-}
-
 function judgeSides(sides: Pair<LoadedSide>, margin: number): Findings {
   const conditions = commonConditions(...sides);
-  const points = pointsOf(conditions);
+  const points = pointsUnder(conditions);
   const judgements = judge(points, margin);
   return {
     sides,
@@ -106,54 +90,42 @@ function judgeSides(sides: Pair<LoadedSide>, margin: number): Findings {
   };
 }
 
-/** Absolute speeds of two machines say little, so these get a short report on their ratios. */
-function formatFindings(findings: Findings, { margin, allRows }: CompareOptions): string {
+/** Two studies have many rows, and the absolute speeds of two machines say little, so these get a short report on their ratios. */
+function formatFindings(findings: Findings, { margin, allRows, data }: CompareOptions): string {
   const { sides, conditions, effects } = findings;
   const [a, b] = sides;
   const withLabel = labeller(conditions, nameWithRole);
   const judgements = findings.judgements.map(withLabel);
   const failures = findings.failures.map(withLabel);
-  const isReplication = machinesDiffer(a.setup, b.setup);
+  const isOneMachine = !machinesDiffer(a.setup, b.setup);
+  const isReplication = !isOneMachine || (!data && a.setup.isStudy && b.setup.isStudy);
   const heading = isReplication ? formatSetups([a.setup, b.setup]) : `A: ${a.name}\nB: ${b.name}\n`;
   if (!isReplication || allRows || effects.length === 0)
     return `${heading}\n${comparisonText([a.name, b.name], judgements, margin, failures)}${formatOpenLoopNote(conditions)}`;
   const healthy = conditions.filter(({ configuration }) => configuration.fault === NO_FAULT);
   const baselines = rowsUnder(healthy, findings.judgements).filter(({ question }) => question === 'speed');
   const withEffect = conditions.filter((condition) => rowsUnder([condition], effects).length > 0);
-  const report = formatReplication({ judgements, baselines, failures, margin });
+  const unmeasured = countUnmeasured(a, findings, margin);
+  const hasCheckedWrites = pointsUnder(conditions).some(({ lost_writes }) => lost_writes !== null);
+  const report = formatReplication({
+    judgements,
+    baselines,
+    failures,
+    margin,
+    unmeasured,
+    isOneMachine,
+    hasCheckedWrites,
+  });
   return `${heading}\n${report}${formatOpenLoopNote(withEffect)}`;
 }
 
 function formatOpenLoopNote(conditions: readonly CommonCondition[]): string {
-  const hasOpenLoop = pointsOf(conditions).some(({ onTime, served }) => onTime !== null && served === onTime);
+  const hasOpenLoop = pointsUnder(conditions).some(
+    ({ onTime, served }) => onTime !== null && served === onTime,
+  );
   return hasOpenLoop
     ? 'In an open loop, throughput is the fraction of requests served within 1 s, counted as at least 1%.\n'
     : '';
-}
-
-function formatUnmatched({ sides, conditions, judgements, failures }: Findings): string {
-  const judged = new Set([
-    ...judgements.map(({ condition, kind }) => `${condition} ${kind}`),
-    ...failures.flatMap(({ condition, kinds }) => kinds.map((kind) => `${condition} ${kind}`)),
-  ]);
-  const judgedPoints = pointsOf(conditions).filter(
-    ({ condition, kind, isBaseline }) => !isBaseline && judged.has(`${condition} ${kind}`),
-  );
-  const compared = new Set(judgedPoints.map(({ configuration }) => configuration));
-  return sides.map((side) => unmatchedText(side, compared)).join('');
-}
-
-/** Lists the configurations of a side that are in no row of the comparison. */
-function unmatchedText({ name, runs }: Side, compared: ReadonlySet<ConfigurationSummary>): string {
-  const unmatched = new Set(
-    runs.map(({ configuration }) => configuration).filter((mean) => !compared.has(mean)),
-  );
-  const describeKind = (mean: ConfigurationSummary) =>
-    [`${mean.kind}s`, formatSystemFailures(mean)].filter(Boolean).join(': ');
-  const lines = [...groupBy([...unmatched], configurationLabel)].map(([setting, means]) =>
-    paragraph(`  ${setting} (${means.map(describeKind).join(', ')})`),
-  );
-  return lines.length > 0 ? `\nOnly in ${name}, so not compared:\n${lines.join('')}` : '';
 }
 
 async function drawComparison(findings: Findings, out: string): Promise<FigureOutcome[]> {

@@ -1,13 +1,18 @@
 // Decides whether a fault has the same effect on throughput in two studies.
 
 import type { Estimate } from '../../results/core/interval.js';
-import { difference } from '../../results/performance/ratio.js';
+import {
+  difference,
+  quotient,
+  type RatioEstimate,
+  withLogInterval,
+} from '../../results/performance/ratio.js';
 import type { JudgedRatio, Judgement } from './judge.js';
 
-/** If at least one side has a large effect. */
-type Recurrence = 'recurs' | 'other size' | 'only in A' | 'only in B' | 'too noisy';
-/** If neither has. */
-type Agreement = 'agrees' | 'differs' | 'too noisy';
+/** Of a large effect of A. */
+type Recurrence = 'recurs' | 'other size' | 'reversed' | 'only in A' | 'too noisy';
+/** Where A has none. */
+type Agreement = 'only in B' | 'may be new' | 'agrees' | 'too noisy';
 
 export interface Effect extends Pick<Judgement, 'condition' | 'kind'> {
   /** Throughput relative to the side's own baseline. */
@@ -15,44 +20,61 @@ export interface Effect extends Pick<Judgement, 'condition' | 'kind'> {
   b: Estimate;
   /** B − A. */
   difference: Estimate;
-  /** Whether the confidence interval of a side lies beyond the margin. */
+  /** Whether the confidence interval of A lies beyond the margin. */
   isLarge: boolean;
   outcome: Recurrence | Agreement;
 }
 
-/** Ratios that are further apart than this factor are not the same finding. */
-const MAX_SIZE_FACTOR = 2;
+/** Values that are further apart than this factor are not the same finding. */
+export const MAX_SIZE_FACTOR = 2;
 
 export function compareEffects(judgements: readonly Judgement[], margin: number): Effect[] {
   return judgements.flatMap(({ condition, kind, ratios }) => {
     const change = ratios.find(({ measure }) => measure === 'served');
     if (!change?.relative) return [];
     const { A: a, B: b } = change.relative;
-    const isLarge = directionOf(a, margin) !== 0 || directionOf(b, margin) !== 0;
-    const outcome = isLarge ? recurrenceOf(a, b, change, margin) : agreementOf(change, margin);
+    const isLarge = directionOf(a, margin) !== 0;
+    const outcome = isLarge ? recurrenceOf(a, b, change, margin) : agreementOf(b, change, margin);
     return { condition, kind, a, b, difference: difference(b, a), isLarge, outcome };
   });
 }
 
 export function contradicts({ outcome }: Effect): boolean {
-  return ['other size', 'only in A', 'only in B'].includes(outcome);
+  return ['other size', 'reversed', 'only in A', 'only in B'].includes(outcome);
 }
 
-function recurrenceOf(a: Estimate, b: Estimate, change: JudgedRatio, margin: number): Recurrence {
-  const differsBy = (fraction: number) => directionOf(change, 0) !== 0 && isBeyond(change.value, fraction);
-  const isInBoth = directionOf(a, 0) === directionOf(b, 0);
-  const areBothLarge = isBeyond(a.value, margin) && isBeyond(b.value, margin);
-  if (isInBoth && areBothLarge) return differsBy(MAX_SIZE_FACTOR - 1) ? 'other size' : 'recurs';
-  if (differsBy(margin)) return directionOf(a, margin) === 0 ? 'only in B' : 'only in A';
-  return isInBoth ? 'recurs' : 'too noisy';
+export const mayBeNew = ({ outcome }: Effect): boolean => outcome === 'only in B' || outcome === 'may be new';
+
+function recurrenceOf(a: RatioEstimate, b: RatioEstimate, change: Estimate, margin: number): Recurrence {
+  if (directionOf(b, margin) === -directionOf(a, 0)) return 'reversed';
+  if (isSimilar(a, b, change)) return 'recurs';
+  const sizes = [change, sizeRatio(a, b)];
+  if (sizes.every((size) => directionOf(size, 0) === 0)) return 'too noisy';
+  if (!isBeyond(b.value, 1 + margin) && isBeyond(change.value, 1 + margin)) return 'only in A';
+  return sizes.some(({ value }) => isBeyond(value, MAX_SIZE_FACTOR)) ? 'other size' : 'too noisy';
 }
 
-function agreementOf(change: JudgedRatio, margin: number): Agreement {
+function agreementOf(b: Estimate, change: JudgedRatio, margin: number): Agreement {
   if (change.verdict === 'the same') return 'agrees';
-  return directionOf(change, 0) !== 0 && isBeyond(change.value, margin) ? 'differs' : 'too noisy';
+  const differs = isBeyond(change.value, 1 + margin);
+  if (directionOf(b, margin) !== 0 && differs && directionOf(change, 0) !== 0) return 'only in B';
+  return differs && isBeyond(b.value, 1 + margin) ? 'may be new' : 'too noisy';
 }
 
-const isBeyond = (ratio: number, margin: number): boolean => Math.max(ratio, 1 / ratio) > 1 + margin;
+/** Both what remains of the throughput and what is lost must be alike: 89% is within twofold of 48%, but the loss is a fifth. */
+function isSimilar(a: RatioEstimate, b: RatioEstimate, change: Estimate): boolean {
+  const isInside = ({ low, high }: Estimate) =>
+    low !== null && high !== null && low >= 1 / MAX_SIZE_FACTOR && high <= MAX_SIZE_FACTOR;
+  return directionOf(a, 0) === directionOf(b, 0) && isInside(change) && isInside(sizeRatio(a, b));
+}
+
+/** B's distance from its baseline, divided by A's. */
+function sizeRatio(a: RatioEstimate, b: RatioEstimate): Estimate {
+  const sizeOf = (ratio: RatioEstimate) => ({ ...ratio, value: Math.abs(1 - ratio.value) });
+  return withLogInterval(quotient(sizeOf(b), sizeOf(a)));
+}
+
+const isBeyond = (ratio: number, factor: number): boolean => Math.max(ratio, 1 / ratio) > factor;
 
 /** −1 or 1 if the whole confidence interval lies below or above the margin around 1. */
 function directionOf({ low, high }: Estimate, margin: number): -1 | 0 | 1 {

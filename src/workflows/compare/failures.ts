@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../common/group.js';
 import { type FailureCount, fisherPValue } from '../../results/core/fisher.js';
-import { holm } from '../../results/core/holm.js';
 import { sumOf } from '../../results/core/interval.js';
-import type { Point, Verdict } from './judge.js';
+import type { Verdict } from './judge.js';
+import type { Point } from './measures.js';
 
 type Run = Pick<Point, 'side' | 'condition' | 'kind' | 'failure' | 'isBaseline'> & { run_id: string };
 
@@ -24,6 +24,8 @@ export interface FailureJudgement {
 
 type Counts = Omit<FailureJudgement, 'verdict'>;
 
+const SIGNIFICANCE_LEVEL = 0.05;
+
 /** Returns a row for each condition with a failed run, and one for their sum, which shows failures that are spread thinly. */
 export function judgeFailures(runs: readonly Run[]): FailureJudgement[] {
   const rows = countFailures(runs);
@@ -35,9 +37,12 @@ export function judgeFailures(runs: readonly Run[]): FailureJudgement[] {
     rows.push(total);
   }
   const failsMore = (side: 'a' | 'b', other: 'a' | 'b') => {
-    const pValues = tests.map(({ parts }) => fisherPValue(parts.map((part) => [part[other], part[side]])));
-    const isSignificant = holm(pValues);
-    const found = tests.filter(({ row }, i) => isSignificant[i] || isBroken(row[side], row[other]));
+    // if the level depended on this side's failures, one more of them could hide the others
+    const level = SIGNIFICANCE_LEVEL / (1 + testable.filter((row) => row[other].failed > 0).length);
+    const found = tests.filter(({ row, parts }) => {
+      const p = fisherPValue(parts.map((part) => [part[other], part[side]]));
+      return p <= level || isBroken(row[side], row[other]);
+    });
     return new Set(found.map(({ row }) => row));
   };
   const [worse, better] = [failsMore('b', 'a'), failsMore('a', 'b')];

@@ -1,4 +1,4 @@
-// The short report on two studies from different machines.
+// The short report on two studies.
 
 import jstat from 'jstat';
 import { counted } from '../../common/counted.js';
@@ -6,20 +6,11 @@ import { groupBy } from '../../common/group.js';
 import { round } from '../../format/phrases.js';
 import { formatRatio } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
-import { compareEffects, contradicts, type Effect } from './effects.js';
-import type { FailureJudgement } from './failures.js';
+import { formatConclusion, type Replication } from './conclusion.js';
+import { compareEffects, contradicts, type Effect, mayBeNew } from './effects.js';
 import { failureSection, outageSection } from './format.js';
 import type { Judgement } from './judge.js';
 import type { Setup } from './setups.js';
-
-export interface Replication {
-  /** Their `condition` is the label of the row. */
-  judgements: readonly Judgement[];
-  /** The judgements on speed without a fault. */
-  baselines: readonly Judgement[];
-  failures: readonly FailureJudgement[];
-  margin: number;
-}
 
 const { table, remark: paragraph } = TABLE_FORMATS.table;
 const MAX_RECURRING_ROWS = 12;
@@ -28,12 +19,10 @@ const LARGEST_DIFFERENCES = 3;
 export function formatReplication(replication: Replication): string {
   const { judgements, failures, margin } = replication;
   const effects = compareEffects(judgements, margin).sort((a, b) => distanceOf(b) - distanceOf(a));
-  const large = effects.filter(({ isLarge }) => isLarge);
-  const others = effects.filter(({ isLarge }) => !isLarge);
   const sections = [
-    paragraph(formatConclusion(large, replication)),
+    formatConclusion(effects, replication).map(paragraph).join(''),
     ...failureSection(failures),
-    formatLargeEffects(large, margin) + formatOtherEffects(others, margin),
+    formatEffects(effects, margin),
     formatDifferences(effects),
     outageSection(judgements),
     formatSpeed(replication),
@@ -52,33 +41,16 @@ export function formatSetups(setups: readonly Setup[]): string {
 const distanceOf = ({ difference }: Effect): number => Math.abs(difference.value);
 const inPoints = (fraction: number): number => Math.round(100 * fraction);
 
-function formatConclusion(large: readonly Effect[], { failures, judgements }: Replication): string {
-  const recurring = large.filter(({ outcome }) => outcome === 'recurs').length;
-  const contradicting = large.filter(contradicts).length;
-  const effects = `${counted(large.length, 'large effect')} on throughput`;
-  const isDecided = ({ verdict }: Pick<Judgement, 'verdict'>) => verdict === 'worse' || verdict === 'better';
-  const losses = judgements
-    .flatMap(({ ratios }) => ratios)
-    .filter(({ measure }) => measure === 'lost_writes');
-  if (contradicting > 0)
-    return `The findings do not replicate: A and B disagree on ${contradicting} of ${effects} (${recurring} recur).`;
-  if (failures.some(isDecided))
-    return 'The findings do not replicate: the system fails more often on one side.';
-  if (losses.some(isDecided)) return 'The findings do not replicate: one side loses more writes.';
-  if (large.length === 0)
-    return 'Inconclusive: neither side shows a large effect on throughput with 95% confidence.';
-  const count = `both sides show ${recurring} of ${effects}`;
-  if (recurring < large.length) return `Inconclusive: ${count}. The rest need more trials.`;
-  return `The findings replicate: ${count}.`;
-}
-
-function formatLargeEffects(large: readonly Effect[], margin: number): string {
+function formatEffects(effects: readonly Effect[], margin: number): string {
+  const large = effects.filter((effect) => effect.isLarge || mayBeNew(effect));
   if (large.length === 0) return '';
   const recurring = large.filter(({ outcome }) => outcome === 'recurs');
-  const noisy = large.filter(({ outcome }) => outcome === 'too noisy');
+  const noisy = large.filter((effect) => effect.outcome !== 'recurs' && !contradicts(effect));
   const shown = [...large.filter(contradicts), ...noisy, ...recurring.slice(0, MAX_RECURRING_ROWS)];
   const hidden = large.length - shown.length;
-  const notes = ['An effect recurs if both sides show it, even if its size differs up to twofold.'];
+  const notes = [
+    'An effect recurs if, with 95% confidence, the sides are within twofold both in the throughput that remains and in that which is lost. "Similar" also means within twofold.',
+  ];
   if (hidden > 0) notes.push(`Not listed: ${counted(hidden, 'recurring effect')} with smaller differences.`);
   return table({
     name: 'effects',
@@ -92,14 +64,6 @@ function formatLargeEffects(large: readonly Effect[], margin: number): string {
     })),
     notes,
   });
-}
-
-function formatOtherEffects(others: readonly Effect[], margin: number): string {
-  if (others.length === 0) return '';
-  const count = (wanted: Effect['outcome']) => others.filter(({ outcome }) => outcome === wanted).length;
-  return paragraph(
-    `Other ratios: ${count('agrees')} equal within ${round(100 * margin)}%, ${count('differs')} different, ${count('too noisy')} too noisy to compare.`,
-  );
 }
 
 function formatDifferences(largestFirst: readonly Effect[]): string {

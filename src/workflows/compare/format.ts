@@ -1,18 +1,11 @@
 import { spreadsheetCsv } from '../../common/csv.js';
 import { NOT_MEASURED } from '../../format/measures.js';
-import { isUnclear, round } from '../../format/phrases.js';
+import { isUnclear, number, round } from '../../format/phrases.js';
 import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
-import {
-  type ComparedMetric,
-  type JudgedRatio,
-  type Judgement,
-  MEASURES,
-  type Question,
-  SPEED_MEASURES,
-  type Verdict,
-} from './judge.js';
+import type { JudgedRatio, Judgement, Verdict } from './judge.js';
+import { type ComparedMetric, MEASURES, type Question, SPEED_MEASURES } from './measures.js';
 
 /** `condition` is the label of the row. */
 type Rows = readonly Judgement[];
@@ -48,7 +41,8 @@ export function comparisonText(
     !judgements.some(({ ratios }) => ratios.some(({ paired }) => paired)) &&
       'A and B were not measured side by side, so a difference may also be due to the machine.',
     judgements.some(({ ratios }) => ratios.some(isDecidedDespiteInterval)) &&
-      'A stalled trial widens an interval. Verdicts limit its weight, so they can be clearer than the interval.',
+      'An extreme trial widens an interval, and a failed one is not in it. Verdicts count both as bad trials, so they can be clearer than the interval.',
+    unmeasuredNote(judgements),
     sensitivityNote(judgements),
   ];
   return [
@@ -65,7 +59,14 @@ export function comparisonText(
 const verdictText = (verdict: Verdict): string => (verdict === 'undecided' ? 'inconclusive' : verdict);
 
 const isDecidedDespiteInterval = (ratio: JudgedRatio): boolean =>
-  ['worse', 'better'].includes(ratio.verdict) && isUnclear(ratio);
+  ['worse', 'better'].includes(ratio.verdict) && ratio.measure !== 'lost_writes' && isUnclear(ratio);
+
+function unmeasuredNote(judgements: Rows): string | false {
+  const names = new Set(judgements.flatMap(({ unmeasured }) => unmeasured.map(headingOf)));
+  return (
+    names.size > 0 && `In some rows, only A has these, so they are not compared: ${[...names].join(', ')}.`
+  );
+}
 
 export function outageSection(judgements: Rows): string {
   const rows = outageTable(judgements.filter(({ question }) => question === 'outage'));
@@ -91,7 +92,8 @@ export function failureSection(failures: readonly FailureJudgement[]): string[] 
 const ratioIn = ({ ratios }: Judgement, name: ComparedMetric) =>
   ratios.find(({ measure }) => measure === name);
 const measuredIn = (rows: Rows) => SPEED_MEASURES.filter((name) => rows.some((row) => ratioIn(row, name)));
-const headingOf = (name: ComparedMetric) => `${MEASURES[name].column}${name === 'served' ? '' : ' latency'}`;
+const headingOf = (name: ComparedMetric) =>
+  `${MEASURES[name].column}${name.endsWith('_ms') ? ' latency' : ''}`;
 
 function speedTable(rows: Rows): Record<string, string>[] {
   const shown = measuredIn(rows).slice(0, 2);
@@ -137,12 +139,16 @@ function outageTable(rows: Rows): Record<string, string>[] {
 /** A time that did not end only reflects the length of the run, so no ratio of it is shown. */
 function ratioCell(ratio: JudgedRatio | undefined): string {
   if (!ratio) return '–';
-  const reason = SPEED_MEASURES.includes(ratio.measure) ? 'failed' : 'did not recover';
-  if (ratio.censored.length > 0) return `${ratio.censored.join(', ')} ${reason}`;
+  if (ratio.measure === 'lost_writes') return `A ${lossCell(ratio.a)}, B ${lossCell(ratio.b)} per trial`;
+  const sides = ratio.censored.join(', ');
+  if (sides && ratio.lacksRows) return `rows missing in ${sides}`;
+  if (sides) return `${sides} ${SPEED_MEASURES.includes(ratio.measure) ? 'failed' : 'did not recover'}`;
   const isVague = ratio.low !== null && ratio.high !== null && ratio.high > 1000 * ratio.low;
   const unit = ratioUnitOf(ratio.measure);
   return isVague ? `${formatRatioValue(ratio, unit)} (too noisy)` : formatRatio(ratio, unit);
 }
+
+const lossCell = (mean: number): string => (Number.isNaN(mean) ? 'unknown' : number(mean));
 
 /** Returns the verdict with the measures that decided it, unless all did: `worse: p50, p99`. */
 function describeVerdict({ verdict, ratios }: Judgement): string {
@@ -150,8 +156,8 @@ function describeVerdict({ verdict, ratios }: Judgement): string {
     const names = ratios
       .filter((ratio) => ratio.verdict === direction)
       .map(({ measure }) => MEASURES[measure].column);
-    if (names.length === ratios.length) return direction;
-    return names.length > 0 ? `${direction}: ${names.join(', ')}` : [];
+    if (names.length === 0) return direction === verdict ? direction : [];
+    return names.length === ratios.length ? direction : `${direction}: ${names.join(', ')}`;
   });
   return differences.join('; ') || verdictText(verdict);
 }
@@ -179,7 +185,8 @@ export function comparisonCsv(judgements: Rows, failures: readonly FailureJudgem
       fault: condition,
       kind,
       measure: question === 'cost' ? `relative_${ratio.measure}` : ratio.measure,
-      ratio: ratio.value,
+      ratio: Number.isFinite(ratio.value) ? ratio.value : null,
+      a: Number.isNaN(ratio.a) ? null : ratio.a,
       cut_short: ratio.censored.join(' ') || null,
       method: ratio.paired ? 'within blocks' : 'unpaired means',
     })),

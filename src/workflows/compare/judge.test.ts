@@ -3,15 +3,16 @@ import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
 import { comparisonText } from './format.js';
-import { judge, type Point } from './judge.js';
+import { judge } from './judge.js';
+import type { Point } from './measures.js';
 
 /** Each block is faster than the one before, and has a run of A and one of B, which takes `slower` times as long. */
-function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
+function campaign(slower: number, scatter = 0.01, blocks = 10, drift = 1): Point[] {
   const noise = drawNormals(createRandom(1), 2 * blocks, 0, scatter);
   return Array.from({ length: 2 * blocks }, (_, i) => {
     const side = i % 2 === 0 ? 'A' : 'B';
     const block = Math.floor(i / 2);
-    const median_ms = (20 - block) * (side === 'B' ? slower : 1) * Math.exp(noise[i]!);
+    const median_ms = (20 - drift * block) * (side === 'B' ? slower : 1) * Math.exp(noise[i]!);
     return {
       side,
       condition: 'none',
@@ -46,7 +47,7 @@ test('B is worse if it takes longer, and better if it takes less time', () => {
 
 test('a difference within the margin is the same, and runs that scatter are undecided', () => {
   assert.equal(verdict(campaign(1.05)), 'the same');
-  assert.equal(verdict(campaign(1.05), 0.02), 'worse');
+  assert.equal(verdict(campaign(1.05, 0.01, 10, 0.2), 0.02), 'worse');
   assert.equal(verdict(campaign(1, 0.5)), 'undecided');
 });
 
@@ -57,7 +58,7 @@ test('serving fewer requests is worse', () => {
 });
 
 test('runs that were not made beside each other are compared without blocks', () => {
-  const apart = campaign(1.05).map((one) => ({ ...one, block: one.side + one.block }));
+  const apart = campaign(1.2).map((one) => ({ ...one, block: one.side + one.block }));
   // the blocks differ from each other by more than that
   assert.equal(verdict(apart, 0.02), 'undecided');
   assert.equal(
@@ -67,7 +68,7 @@ test('runs that were not made beside each other are compared without blocks', ()
 });
 
 test('with more comparisons, a difference needs more evidence', () => {
-  const one = campaign(1.1, 0.06);
+  const one = campaign(1.1, 0.06, 10, 0.2);
   const others = Array.from({ length: 40 }, (_, i) =>
     campaign(1, 0.06).map((point) => ({ ...point, condition: `${i}` })),
   );

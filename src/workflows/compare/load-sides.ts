@@ -2,6 +2,7 @@ import { basename, relative, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { faultsOf } from '../../figures/parts/faults/choice.js';
+import { leftOutLines } from '../../format/tables/performance-text.js';
 import { withDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
 import { attemptedOutages } from '../../results/performance/excluded-trials.js';
@@ -13,7 +14,7 @@ import { type Setup, setupOf } from './setups.js';
 import { ofDataset, ofRelease, type Side } from './sides.js';
 
 export type Pair<T> = readonly [a: T, b: T];
-export type LoadedSide = Side & FigureData & { setup: Setup };
+export type LoadedSide = Side & FigureData & { setup: Setup; leftOut: readonly string[] };
 
 export interface Sources {
   data?: string;
@@ -68,6 +69,7 @@ function withResults(
 function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
     runs: await runMetrics(data),
+    leftOut: await leftOutLines(data, await runMetrics(data)),
     runRows: await allRuns(data),
     faults: await faultsOf(data),
     curves: await loadCurves(data),

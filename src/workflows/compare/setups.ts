@@ -1,6 +1,7 @@
 import { hostOf, recordedMachines } from '../../format/setup/machines.js';
 import { describeSystems } from '../../format/setup/systems.js';
 import { listNumbers, listValues, type Run } from '../../format/setup/values.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Side } from './sides.js';
 
 export interface Setup {
@@ -11,6 +12,8 @@ export interface Setup {
   trials: string;
   /** Empty if no run recorded its machine. */
   machines: ReadonlySet<string>;
+  /** Whether `reproduce` measured it. */
+  isStudy: boolean;
 }
 
 /** @param allRuns the table `runs` of the side's dataset */
@@ -29,6 +32,7 @@ export function setupOf({ name, runs: measured }: Side, allRuns: readonly Run[])
     hardware: listValues(runs, hostOf),
     trials: `${counts} ${counts === '1' ? 'trial' : 'trials'}`,
     machines: new Set(withMachine.map(machineKey)),
+    isStudy: configurations.some(({ workload }) => workload === SLICED_WORKLOAD),
   };
 }
 

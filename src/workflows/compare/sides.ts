@@ -6,7 +6,7 @@ import { hasOutage } from '../../results/performance/notes.js';
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
-import type { Point } from './judge.js';
+import type { Point } from './measures.js';
 
 /** One side of a comparison: A or B. */
 export interface Side {
@@ -39,6 +39,17 @@ export interface CommonCondition {
   sources: string;
   /** The runs of both sides and of their baselines. */
   points: readonly (Point & MeasuredValues)[];
+}
+
+export const pointsUnder = (conditions: readonly CommonCondition[]) =>
+  conditions.flatMap(({ points }) => points);
+
+export function rowsUnder<Row extends { condition: string }>(
+  conditions: readonly CommonCondition[],
+  rows: readonly Row[],
+): Row[] {
+  const ids = new Set(pointsUnder(conditions).map(({ condition }) => condition));
+  return rows.filter(({ condition }) => ids.has(condition));
 }
 
 type Runs = readonly MeasuredValues[];

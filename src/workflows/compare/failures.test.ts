@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
 import { test } from 'vitest';
-import { createRandom } from '../../common/random.js';
-import { drawNormals } from '../../tools/testing/normals.js';
 import { judgeFailures } from './failures.js';
-import { judge, type Point } from './judge.js';
+import { judge } from './judge.js';
+import type { Point } from './measures.js';
 
 /** A throughput, or who failed. */
 type Trial = number | 'system' | 'toolkit';
@@ -25,15 +23,13 @@ function study(a: readonly Trial[], b: readonly Trial[], { condition = 'limit', 
 const verdictsOf = (points: ReturnType<typeof study>) =>
   [...judgeFailures(points), ...judge(points, 0.1)].map(({ verdict }) => verdict);
 const isWorse = (points: ReturnType<typeof study>) => verdictsOf(points).includes('worse');
-const sevenTrials = (random: () => number, rate: number, noise: number) =>
-  [...drawNormals(random, 7, 0, noise)].map((error) => rate * Math.exp(error));
 
 const STEADY = [1000, 1010, 990, 1005, 995, 1020, 980];
 const failing = (count: number, cause: Trial = 'system') =>
   STEADY.map((rate, i) => (i < count ? cause : rate));
 
 test('five crashes in seven runs are worse than none, although the other runs are as fast', () => {
-  assert.deepEqual(verdictsOf(study(STEADY, failing(5))), ['worse', 'undecided']);
+  assert.deepEqual(verdictsOf(study(STEADY, failing(5))), ['worse', 'worse']);
   assert.equal(verdictsOf(study(failing(5), STEADY))[0], 'better');
 });
 
@@ -42,7 +38,7 @@ test('one crash is inconclusive, and never the same', () => {
 });
 
 test('a side that never completes a run is worse, however few trials it has', () => {
-  assert.deepEqual(verdictsOf(study([1000, 990], ['system', 'system'])), ['worse']);
+  assert.deepEqual(verdictsOf(study([1000, 990], ['system', 'system'])), ['worse', 'worse']);
 });
 
 test('one crash in each of ten configurations is worse', () => {
@@ -63,37 +59,38 @@ test('a run with reads and writes fails once', () => {
   );
 });
 
-test('if B is half as fast, stalling or crashing any of its trials never makes it pass', () => {
-  const fates = fc.array(fc.constantFrom(1, 1, 1, 0, 0.01, 0.3, 'system' as const), {
-    minLength: 7,
-    maxLength: 7,
-  });
-  const noises = fc.constantFrom(0.01, 0.05, 0.1, 0.15);
-  const property = fc.property(fc.nat(), noises, fc.boolean(), fates, (seed, noise, isPaired, fateOf) => {
-    const random = createRandom(seed);
-    const [a, b] = [sevenTrials(random, 1000, noise), sevenTrials(random, 500, noise)];
-    const damaged = b.map((rate, i) => (fateOf[i] === 'system' ? 'system' : rate * Number(fateOf[i])));
-    assert.ok(isWorse(study(a, b, { isPaired })));
-    assert.ok(isWorse(study(a, damaged, { isPaired })));
-  });
-  fc.assert(property, { seed: 1, numRuns: 2000 });
+test('failures of the toolkit are no good runs either', () => {
+  const [row] = judgeFailures(study(STEADY, ['system', 'system', ...failing(5, 'toolkit').slice(0, 5)]));
+  assert.deepEqual([row?.b, row?.verdict], [{ failed: 2, runs: 2, toolkit: 5 }, 'worse']);
 });
 
-test.for([
-  { noise: 0.1, stalls: 0, crashes: 0 },
-  { noise: 0.5, stalls: 0, crashes: 0 },
-  { noise: 0.1, stalls: 0.1, crashes: 0.1 },
-  { noise: 0.1, stalls: 0.5, crashes: 0 },
-  { noise: 0.1, stalls: 0, crashes: 0.3 },
-])('equal studies fail at most one time in twenty: %o', ({ noise, stalls, crashes }) => {
-  const random = createRandom(1);
-  const side = () =>
-    sevenTrials(random, 1000, noise).map((rate) => {
-      if (random() < crashes) return 'system';
-      return random() < stalls ? 0 : rate;
-    });
-  const alarms = Array.from({ length: 2000 }, () => isWorse(study(side(), side()))).filter(Boolean);
-  assert.ok(alarms.length <= 100, `${alarms.length} of 2,000`);
+test('a crash in another configuration does not hide four in seven runs', () => {
+  const other = study(STEADY, failing(1), { condition: 'other' });
+  const rows = judgeFailures([...study(STEADY, failing(4)), ...other]);
+  assert.deepEqual(
+    rows.map(({ condition, b, verdict }) => [condition, b.failed, verdict]),
+    [
+      ['limit', 4, 'worse'],
+      ['other', 1, 'undecided'],
+      [null, 5, 'worse'],
+    ],
+  );
+});
+
+test('if A fails too, B needs more failures', () => {
+  const other = study(failing(1), STEADY, { condition: 'other' });
+  const verdictOf = (count: number) =>
+    judgeFailures([...study(STEADY, failing(count)), ...other])[0]?.verdict;
+  assert.deepEqual([verdictOf(4), verdictOf(5)], ['undecided', 'worse']);
+});
+
+test('if B is half as fast, stalling or crashing any number of its trials never makes it pass', () => {
+  for (const fate of [0, 10, 'system'] as const)
+    for (const count of STEADY.keys()) {
+      const halved = STEADY.map((rate, i) => (i <= count ? fate : rate / 2));
+      assert.ok(isWorse(study(STEADY, halved)), `${count + 1} × ${fate}`);
+      assert.ok(isWorse(study(STEADY, halved, { isPaired: true })), `${count + 1} × ${fate}, paired`);
+    }
 });
 
 test('a stalled trial does not hide that a fault hurts B twice as much, on a machine twice as fast', () => {

@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import type { MeasuredValues } from '../../results/performance/run-measures.js';
+import { countUnmeasured, formatCoverage, formatUnmatched } from './coverage.js';
+import { judgeFailures } from './failures.js';
+import { judge } from './judge.js';
+import { commonConditions, ofDataset, pointsUnder } from './sides.js';
+
+type Trials = readonly Partial<MeasuredValues>[];
+
+/** Each key is a fault, and `none` is the baseline of the others. */
+function side(name: string, faults: Record<string, Trials>, leftOut: readonly string[] = []) {
+  const summaryOf = (fault: string) => ({
+    fault,
+    setting: fault,
+    kind: 'write',
+    rows: [],
+    excluded: [],
+    baselineRows: [],
+  });
+  const baseline = summaryOf('none');
+  const runs = Object.entries(faults).flatMap(([fault, trials]) => {
+    const configuration = fault === 'none' ? baseline : { ...summaryOf(fault), baseline };
+    return trials.map((trial, i) => ({
+      configuration,
+      kind: 'write',
+      run_id: fault + i,
+      block: `${i}`,
+      onTime: null,
+      ...trial,
+    }));
+  });
+  return { ...ofDataset(name, runs as unknown as MeasuredValues[]), leftOut };
+}
+
+const around = (served: number, more: Partial<MeasuredValues> = {}): Trials =>
+  [0.99, 1, 1.01].map((factor) => ({ served: factor * served, ...more }));
+const FAULTS = {
+  none: around(100),
+  backup: around(50),
+  vacuum: around(99),
+  reboot: around(80, { disruption_s: 4, lost_writes: 0 }),
+};
+const A = side('ours', FAULTS);
+
+function judged(b: ReturnType<typeof side>) {
+  const conditions = commonConditions(A, b);
+  const points = pointsUnder(conditions);
+  return { conditions, judgements: judge(points, 0.1), failures: judgeFailures(points) };
+}
+
+const failed = (failure: 'system' | 'toolkit'): Trials => [{ failure }, { failure }, { failure }];
+
+test.for<[string, Record<string, Trials>, number, number]>([
+  ['everything', FAULTS, 0, 0],
+  ['only the baseline', { none: FAULTS.none }, 3, 0],
+  ['a single trial', { ...FAULTS, backup: [{ served: 1 }] }, 0, 1],
+  ['a single trial that did not crash', { ...FAULTS, backup: [{ served: 50 }, { failure: 'system' }] }, 0, 1],
+  ['only crashes, which are worse', { ...FAULTS, backup: failed('system') }, 0, 0],
+  ['only failures of the toolkit', { ...FAULTS, backup: failed('toolkit') }, 0, 1],
+  ['writes that it did not verify', { ...FAULTS, reboot: around(80, { disruption_s: 4 }) }, 0, 1],
+  [
+    'only a lower bound',
+    { ...FAULTS, reboot: around(80, { disruption_s: 3, lost_writes: 0, censored: ['disruption_s'] }) },
+    0,
+    1,
+  ],
+])('the last line counts what is missing or untestable if B has %s', ([, faults, missing, untestable]) => {
+  assert.equal(
+    formatCoverage(A, judged(side('theirs', faults))),
+    `Of A's 4 configurations (by operation type): ${missing} missing in B, ${untestable} not fully testable.\n`,
+  );
+});
+
+test('only large effects and outages count as findings that B did not measure', () => {
+  const unmeasured = (faults: Record<string, Trials>) =>
+    countUnmeasured(A, judged(side('theirs', faults)), 0.1);
+  assert.deepEqual(unmeasured(FAULTS), { effects: 0, outages: 0 });
+  assert.deepEqual(unmeasured({ none: FAULTS.none }), { effects: 2, outages: 1 });
+  assert.deepEqual(unmeasured({ ...FAULTS, backup: failed('system') }), { effects: 1, outages: 0 });
+});
+
+test('configurations without a partner, and runs that do not count, are listed', () => {
+  const { vacuum, ...common } = FAULTS;
+  const b = side('theirs', { ...common, upgrade: vacuum }, ['Left out, 1 run (a copy of another run): t2']);
+  assert.equal(
+    formatUnmatched([A, b], judged(b)),
+    `
+Only in ours, so not compared:
+  vacuum (writes)
+
+Only in theirs, so not compared:
+  upgrade (writes)
+
+Runs of theirs that do not count:
+  Left out, 1 run (a copy of another run): t2
+`,
+  );
+});

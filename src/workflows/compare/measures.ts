@@ -1,0 +1,53 @@
+import type { MeasuredValues } from '../../results/performance/run-measures.js';
+
+/** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
+export const MEASURES = {
+  disruption_s: { column: 'outage', worseIf: 'more', floor: 1 },
+  downtime_s: { column: 'downtime', worseIf: 'more', floor: 1 },
+  longest_gap_s: { column: 'longest gap', worseIf: 'more', floor: 0.25 },
+  // the floor is below 1, so that one lost write differs from none
+  lost_writes: { column: 'lost writes', worseIf: 'more', floor: 0.1 },
+  served: { column: 'throughput', worseIf: 'less', floor: 0.01 },
+  mean_ms: { column: 'mean', worseIf: 'more', floor: 0.001 },
+  median_ms: { column: 'p50', worseIf: 'more', floor: 0.001 },
+  p99_ms: { column: 'p99', worseIf: 'more', floor: 0.001 },
+  first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
+  back_s: { column: 'recovery', worseIf: 'more', floor: 1 },
+} as const;
+
+export type ComparedMetric = keyof typeof MEASURES;
+export const SPEED_MEASURES: readonly ComparedMetric[] = ['served', 'mean_ms', 'median_ms', 'p99_ms'];
+export const OUTAGE_MEASURES = (Object.keys(MEASURES) as ComparedMetric[]).filter(
+  (name) => !SPEED_MEASURES.includes(name),
+);
+
+/** `speed`: is B slower? `cost`: does a fault slow B down more, relative to its own baseline? `outage`: is it down for longer? */
+export const QUESTIONS = { speed: SPEED_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_MEASURES };
+export type Question = keyof typeof QUESTIONS;
+
+/** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
+export interface Point
+  extends Pick<MeasuredValues, ComparedMetric | 'kind' | 'block' | 'failure' | 'step_s' | 'possible_gap_s'> {
+  side: 'A' | 'B';
+  censored?: MeasuredValues['censored'];
+  /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
+  condition: string;
+  /** Set for the runs without the fault, with which the others of this side are compared. */
+  isBaseline?: boolean;
+}
+
+/** The runs of a side with the fault, or without it. A failure of the toolkit says nothing about the system. */
+export function runsOf(points: readonly Point[], side: Point['side'], isBaseline = false): Point[] {
+  return points.filter(
+    (point) => point.side === side && Boolean(point.isBaseline) === isBaseline && point.failure !== 'toolkit',
+  );
+}
+
+export const isCensored = ({ censored = [] }: Point, measure: ComparedMetric): boolean =>
+  censored.some((name) => name === measure);
+
+/** A time series does not resolve a gap that is shorter than its step. */
+export function floorOf(points: readonly Point[], measure: ComparedMetric): number {
+  const steps = measure === 'longest_gap_s' ? points.map(({ step_s }) => step_s ?? 0) : [];
+  return Math.max(MEASURES[measure].floor, ...steps);
+}
