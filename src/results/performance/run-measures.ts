@@ -38,6 +38,8 @@ export interface MeasuredValues extends Record<TimeMetric, number | null> {
   possible_gap_s?: number | undefined;
   /** Set if the run failed. It then has no values. */
   failure?: 'system' | 'toolkit';
+  /** The completed runs of its baseline, measured in its own window. */
+  baselines?: readonly MeasuredValues[];
 }
 
 /** A latency, or the length of an outage. If it is censored, `time` is a lower bound. */
@@ -48,7 +50,7 @@ interface Duration {
 
 /** The results that `performance` does not have. The keys of the maps are run IDs. */
 interface RunResults {
-  serviceLevelOf: (trial: Trial, kind: Kind) => ServiceLevel | undefined;
+  serviceLevelOf: (trial: Trial, kind: Kind, window?: Trial) => ServiceLevel | undefined;
   recoveries: ReadonlyMap<string, TrialRecovery>;
   impacts: ReadonlyMap<string, RunImpact>;
   series: ReadonlyMap<string, SeriesSummary>;
@@ -59,7 +61,11 @@ interface RunResults {
 export const runMetrics = cached(async (data): Promise<MeasuredValues[]> => {
   const results = await readRunResults(data);
   const summaries = await configurationSummaries(data);
-  return summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);
+  return summaries.flatMap((summary) => {
+    const { baseline, trials } = summary;
+    const baselines = baseline ? completedRuns({ ...baseline, rows: baseline.rows }, results, trials[0]) : [];
+    return [...completedRuns(summary, results), ...failedRuns(summary)].map((run) => ({ ...run, baselines }));
+  });
 });
 
 async function readRunResults(data: Queryable): Promise<RunResults> {
@@ -78,12 +84,14 @@ async function readRunResults(data: Queryable): Promise<RunResults> {
   };
 }
 
-function completedRuns(summary: ConfigurationSummary, results: RunResults): MeasuredValues[] {
+function completedRuns(summary: ConfigurationSummary, results: RunResults, window?: Trial): MeasuredValues[] {
   const runs: MeasuredValues[] = [];
   for (const [index, row] of summary.rows.entries()) {
     const trial = summary.trials[index];
     if (!trial) throw new Error(`the run ${row.run_id} has a row in performance, but no trial`);
-    if (!wasNeverRequested(trial, row.kind, results)) runs.push(measureRun(summary, trial, row, results));
+    if (wasNeverRequested(trial, row.kind, results)) continue;
+    const onTime = onTimeFraction(trial, row.kind, results, window);
+    runs.push({ ...measureRun(summary, trial, row, results), onTime });
   }
   return runs;
 }
@@ -103,7 +111,7 @@ function measureRun(
   trial: Trial,
   row: PerformanceRow,
   results: RunResults,
-): MeasuredValues {
+): Omit<MeasuredValues, 'onTime'> {
   const { run_id, kind } = row;
   const durations: Record<TimeMetric, Duration | null> = {
     mean_ms: latency(summary, row, 'mean_ms'),
@@ -120,7 +128,6 @@ function measureRun(
     step_s: results.series.get(run_id)?.worst.step_s,
     possible_gap_s: results.possibleGaps.get(run_id),
     served: row.throughput_per_s,
-    onTime: onTimeFraction(trial, kind, results),
     lost_writes: lostWrites(impactOf(trial, kind, results)),
     censored: TIME_METRICS.filter((metric) => durations[metric]?.censored),
   };
@@ -186,8 +193,13 @@ function gapInSeries(series: SeriesSummary | undefined, kind: Kind): Duration | 
   return { time: series.worst.longest_gap_s, censored: series.kinds.some((row) => row.is_lower_bound) };
 }
 
-function onTimeFraction(trial: Trial, kind: Kind, { serviceLevelOf }: RunResults): number | null {
-  const level = serviceLevelOf(trial, kind);
+function onTimeFraction(
+  trial: Trial,
+  kind: Kind,
+  { serviceLevelOf }: RunResults,
+  window = trial,
+): number | null {
+  const level = serviceLevelOf(trial, kind, window) ?? serviceLevelOf(trial, kind);
   if (!level || trial.arrivals !== 'open') return null;
   return (level.within_1s ?? 0) / (level.offered || 1);
 }

@@ -135,9 +135,11 @@ function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
     runs.map(({ configuration }) => !hasOutage(configuration) && configuration.baseline),
   );
   const baselineRuns = whole.runs.filter(({ configuration }) => baselines.has(configuration));
+  const inWindow = ({ run_id, kind }: MeasuredValues) =>
+    runs.find((run) => run.kind === kind)?.baselines?.find((run) => run.run_id === run_id);
   return [
     ...runs.map((run) => ({ ...run, side })),
-    ...baselineRuns.map((run) => ({ ...run, side, isBaseline: true })),
+    ...baselineRuns.map((run) => ({ ...run, ...inWindow(run), block: run.block, side, isBaseline: true })),
   ];
 }
 
