@@ -4,7 +4,7 @@ import { simulateStudies } from './compare-studies.js';
 
 // docs/reference/statistics.md states these rates
 test.for([
-  { trials: 5, maxMisses: 16 },
+  { trials: 5, maxMisses: 10 },
   { trials: 7, maxMisses: 5 },
 ])(
   'with the shipped noise and $trials trials, equal studies pass, and one halved configuration fails',

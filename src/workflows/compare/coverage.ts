@@ -71,8 +71,8 @@ export function formatUnmatched(
     return section(`Only in ${name}, so not compared:`, lines);
   });
   // two releases of one dataset have the same list
-  const leftOut = [...groupBy(sides, (side) => side.leftOut)].map(([lines, ofDataset]) =>
-    section(`Runs of ${ofDataset.map(({ name }) => name).join(' and ')} that do not count:`, lines),
+  const leftOut = [...groupBy(sides, ({ leftOut: lines }) => lines)].map(([lines, [side, other]]) =>
+    section(`Runs of ${other ? 'the dataset' : side?.name} that do not count:`, lines),
   );
   return [...unmatched, ...leftOut].join('');
 }
