@@ -1,29 +1,22 @@
 import type { Ratio } from '../results/core/interval.js';
-import {
-  type Configuration,
-  configurationKey,
-  type TrialMeasure,
-} from '../results/derived/configurations.js';
-import { usesCpu } from '../vocabulary/faults.js';
-import { fitBlocks } from './estimates/block-model.js';
+import type { Configuration, TrialMeasure } from '../results/derived/configurations.js';
+import { type BlockValue, ratioOfMeans } from '../results/performance/ratio.js';
 
 /**
- * Compares a measure with the baseline, over whole runs. The runs of `all` serve to correct for blocks in which the machine was slower.
- * @deprecated use the table `estimates`, as the figures do. That table compares only the seconds in which the fault was active
+ * Compares a measure with the baseline, over whole runs. The last argument is ignored.
+ * @deprecated use the table `performance_summary`, as the figures do. It compares only the seconds in which the fault was active
  */
 export function ratioToBaseline(
   one: Configuration,
   base: Configuration,
   measure: TrialMeasure,
-  all: readonly Configuration[] = [one, base],
+  _all?: readonly Configuration[],
 ): Ratio {
-  const runs = all.flatMap((other) =>
-    other.trials.flatMap((trial) => {
-      const value = trial[measure];
-      const otherCpu = usesCpu(other.fault) ? null : trial.other_cpu_fraction;
-      if (value === null) return [];
-      return { configuration: configurationKey(other), block: trial.in_block, value, otherCpu };
-    }),
-  );
-  return fitBlocks(runs).ratio(configurationKey(one), configurationKey(base));
+  const ratio = ratioOfMeans(blockValues(one, measure), blockValues(base, measure));
+  const { value, low, high, trials } = ratio;
+  return { value, low, high, trials, method: 'mean' };
+}
+
+function blockValues({ trials }: Configuration, measure: TrialMeasure): BlockValue[] {
+  return trials.flatMap(({ in_block: block, [measure]: value }) => (value === null ? [] : { block, value }));
 }

@@ -22,7 +22,7 @@ export function formatNoTrials(runs: Runs): string {
 }
 
 /** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `new leader in 3 of 5` or `limit not reached`. */
-export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'excluded'>): string {
+export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'excluded' | 'notes'>): string {
   const trials = runs.rows.length;
   const countWith = (text: string) => runs.rows.filter(({ note }) => note?.includes(text)).length;
   const replaced = countWith(NOTES.leaderReplaced);
@@ -30,6 +30,7 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
   return joinWithCommas(
     formatSystemFailures(runs),
     replaced > 0 && `new leader in ${replaced} of ${trials}`,
+    runs.notes.includes(NOTES.injector) && 'includes injector',
     belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,
   );
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { groupBy } from '../common/group.js';
-import { absoluteEstimates, ratioEstimates } from '../compat/estimates/read.js';
 import { outages } from '../compat/outages.js';
 import type { Row } from '../dataset/schema.js';
 import { afterFile } from '../tools/testing/after-file.js';
+import { absoluteEstimates, ratioEstimates } from '../tools/testing/read-estimates.js';
 import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetup } from './core/run-filters.js';
@@ -256,10 +256,10 @@ const runsOf = (scenario: string, severity: number | null) =>
       run.debian_release === 'trixie',
   );
 
-test('an effect is the ratio of geometric means in the same seconds, once all workers read', async () => {
+test('an effect is the ratio of means in the same seconds, once all workers read', async () => {
   const found = await readEffects(data);
   // each trial of the made-up campaign is a block
-  const mean = (values: number[]) => Math.exp(sum(values.map(Math.log)) / values.length);
+  const mean = (values: number[]) => sum(values) / values.length;
   for (const [scenario, severity, from_s] of [
     ['crash-follower', null, 10],
     ['slow-cpu-leader', 3, 0],

@@ -22,7 +22,7 @@ const HAS_SAME_SETTING = [...SETUP_COLUMNS.filter((name) => !MAY_DIFFER.includes
   .join(' AND ');
 
 /** A run that covers less than this share of a window is not measured there. */
-const MIN_COVERAGE = 0.9;
+export const MIN_COVERAGE = 0.9;
 
 /** SQL with a row for each run and each window of a fault in which the run is measured. */
 const PLANNED_WINDOWS = `

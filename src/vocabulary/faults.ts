@@ -27,7 +27,7 @@ interface FaultDescription {
   readonly endsByItself?: true;
   /** Whether the tool that injects the fault uses CPU time itself, as strace does. This raises the run's `other_cpu_fraction`. */
   readonly usesCpu?: true;
-  /** A severity at which the injecting tool runs, but has no effect. Runs with it are the baseline for the other severities. */
+  /** A severity at which the injecting tool runs, but has no effect. Runs with it show the tool's overhead. */
   readonly zeroLevelSeverity?: number;
   /** The fault is confirmed if one of these measurements passes its threshold. */
   readonly evidence: readonly [EvidenceMetric, ...EvidenceMetric[]];
@@ -347,15 +347,6 @@ export function faultDescription(fault: string): FaultDescription | undefined {
 /** Whether any of these faults is injected by a tool that uses CPU time. `faults` is joined by +, as in `crash+network-delay`. */
 export function usesCpu(faults: string): boolean {
   return faults.split('+').some((kind) => faultDescription(kind)?.usesCpu ?? false);
-}
-
-/**
- * Whether a fault itself makes work that counts as that of other programs: that of its tool, of the engine that ends a container, or of the
- * kernel that schedules CPU hogs or swaps. To correct for that work would take away a part of the fault's effect.
- */
-export function raisesOtherCpu(fault: string): boolean {
-  const loadsKernel = fault.startsWith('cpu-contention') || fault === 'memory-limit';
-  return loadsKernel || usesCpu(fault) || faultDescription(fault)?.endsProcess === true;
 }
 
 /** Whether a fault is a limit, which a node that needs less does not notice. */

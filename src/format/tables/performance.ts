@@ -23,7 +23,7 @@ const LATENCY_NOTE =
 
 export const meansTable: FindingsTable = {
   title: 'Throughput and latency of each configuration',
-  about: `Each value is the mean over the rows of a configuration in the table \`performance\`: while the fault lasted, and without the phase that fills the store. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
+  about: `Each value is the mean over the rows of a configuration in the table \`performance\`: while the fault lasted, and without the phase that fills the store. A baseline covers the same seconds as most of its faults. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
   rows: async (data) =>
     (await configurationSummaries(data))
       .toSorted(byRoleAndFault)
@@ -32,7 +32,7 @@ export const meansTable: FindingsTable = {
 
 export const ratiosTable: FindingsTable = {
   title: 'Performance relative to the baseline',
-  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load, and no fault. If a fault was also measured with its injector set to do nothing (“injector only”), that is its baseline. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
+  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load and no fault, and is measured in the same seconds. “Injector only” is the overhead of a fault injector that is set to do nothing. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
   rows: async (data) => {
     const all = (await configurationSummaries(data)).filter(hasRatios).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);
@@ -84,7 +84,7 @@ export function byRoleAndFault(a: Configuration, b: Configuration): number {
 
 function shareCell(one: ConfigurationSummary, name: Statistic): string {
   const share = one.ratios[name];
-  const ofBaseline = one.baseline && formatFailed(one.baseline, name);
+  const ofBaseline = formatFailed({ rows: one.baselineRows }, name);
   if (ofBaseline) return `baseline ${ofBaseline}`;
   return formatFailed(one, name) ?? (share ? formatRatio(share, ratioUnitOf(name)) : NOT_MEASURED);
 }

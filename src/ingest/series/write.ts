@@ -8,7 +8,7 @@ import { type Duck, runSql, SAME_BYTES, withSettings } from '../../dataset/duck.
 import { double, integer, type Row, TABLES } from '../../dataset/schema.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
-import { MEAN_LATENCY_SQL, meanRateSql, PHASED_SERIES_SQL } from '../../results/series/phases.js';
+import { PHASED_SERIES_SQL, SERIES_MEANS_SQL } from '../../results/series/phases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RunToIngest } from '../run.js';
 import { stateFault } from '../stated-fault.js';
@@ -111,11 +111,9 @@ function toFloats(values: ArrayLike<number> | undefined, length: number): Float6
   return values instanceof Float64Array ? values : Float64Array.from(values);
 }
 
-/** Percentiles of intervals do not give those of a run, so the totals have none. */
 const TOTALS_SQL = `
   WITH runs AS (FROM staged_runs), events AS (FROM staged_events)
-  SELECT run_id, kind, round(fsum(width_s), 6) AS seconds, ${meanRateSql('throughput_per_s')} AS throughput_per_s,
-    ${meanRateSql('failed_per_s')} AS failed_per_s, ${MEAN_LATENCY_SQL} AS mean_ms
+  SELECT run_id, kind, ${SERIES_MEANS_SQL}
   FROM (${PHASED_SERIES_SQL}) WHERE phase = 'during' OR fault_s IS NULL GROUP BY run_id, kind`;
 
 const NO_INTERVAL_NOTE = 'no whole interval of the time series lies within the fault';

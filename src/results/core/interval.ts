@@ -8,7 +8,7 @@ export interface Estimate {
   trials: number;
 }
 
-/** How a number is computed from runs. The last three are for ratios (see `fitBlocks`). `middle of blocks` is a median over blocks. */
+/** How a number is computed from runs. The last three occur only in the ratios that earlier releases stored. */
 export const METHODS = [
   'mean',
   'geometric mean',

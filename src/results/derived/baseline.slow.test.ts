@@ -8,17 +8,15 @@ import { trials } from './trials.js';
 
 const groups = configurations(await trials(await openClientDataset(afterFile)));
 
-const slow = (severity: number, target_role: 'leader' | 'follower' = 'follower'): Configuration => ({
+const slow = (severity: number): Configuration => ({
   ...groups.find(({ scenario }) => scenario === 'disk-throttle-follower')!,
-  ...{ scenario: `disk-slow-${target_role}`, fault: 'disk-slow', severity, severity_unit: 'ms', target_role },
+  ...{ scenario: 'disk-slow-follower', fault: 'disk-slow', severity, severity_unit: 'ms' },
 });
 
-test('a slow disk is compared with its zero level, and the zero level with no fault', () => {
-  const [idle, slower, leader] = [slow(0.001), slow(5), slow(0.001, 'leader')];
-  const all = [...groups, leader, slower, idle];
-  assert.equal(baselineOf(slower, all), idle);
-  assert.equal(baselineOf(idle, all)?.fault, 'none');
-  assert.equal(baselineOf(slower, [...groups, slower])?.fault, 'none', 'where that was not run');
+test('a stall is compared with no fault, even if its injector was measured alone', () => {
+  const [idle, slower] = [slow(0.001), slow(5)];
+  const all = [slower, idle, ...groups];
+  assert.deepEqual([baselineOf(slower, all)?.fault, baselineOf(idle, all)?.fault], ['none', 'none']);
 });
 
 test('runs with different kinds of node addresses are not compared', () => {

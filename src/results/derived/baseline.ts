@@ -3,30 +3,18 @@ import { SETUP_COLUMNS } from '../core/run-filters.js';
 import type { Configuration } from './configurations.js';
 
 const SHARED_COLUMNS = SETUP_COLUMNS.filter((name) => name !== 'client_settings');
-const FAULT_COLUMNS = ['scenario', 'fault', 'target_role', 'inject_at_s', 'lift_at_s'] as const;
-
-/** Returns `one` and all configurations that can be compared with `one`. Faults and client settings may differ. */
-export function comparableWith<T extends Configuration>(one: Configuration, all: readonly T[]): T[] {
-  const columns = [...SHARED_COLUMNS, 'workers' as const];
-  return all.filter((other) => columns.every((name) => other[name] === one[name]));
-}
+const COMPARED_COLUMNS = [...SHARED_COLUMNS, 'workers'] as const;
 
 /**
- * Finds the configuration that a fault is compared with. It takes the first of these that exists:
- * 1. Its zero level: the same fault and client settings, at a severity that does nothing. A zero level itself skips this step.
- * 2. A configuration without a fault, with the same client settings.
- * 3. A configuration without a fault whose client makes the same load, even if its time-outs differ.
- * For 2 and 3, only configurations with the same `driver_role` count, unless there are none. Among imported runs, the nearest rate wins.
+ * Finds the configuration without a fault that a fault is compared with. It has the same client settings, or else a client that makes the
+ * same load, even if its time-outs differ. Only configurations with the same `driver_role` count, unless there are none. Among imported
+ * runs, the nearest rate wins.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
-  const candidates = comparableWith(one, all);
   const hasSameClient = (other: T) => other.client_settings === one.client_settings;
-  const hasSameFault = (other: T) => FAULT_COLUMNS.every((name) => other[name] === one[name]);
-  const zeroLevel = candidates.find(
-    (other) => isZeroLevel(other) && hasSameClient(other) && hasSameFault(other),
+  const healthy = all.filter(
+    (other) => other.fault === NO_FAULT && COMPARED_COLUMNS.every((name) => other[name] === one[name]),
   );
-  if (zeroLevel && !isZeroLevel(one)) return zeroLevel;
-  const healthy = candidates.filter(({ fault }) => fault === NO_FAULT);
   // the rate of an imported run is in none of its settings
   const distance = ({ offered_per_s: rate }: T) => Math.abs((rate ?? 0) - (one.offered_per_s ?? 0));
   if (one.source === 'imported') healthy.sort((a, b) => distance(a) - distance(b));

@@ -16,7 +16,22 @@ test('one line of SQL finds the number in a figure', async () => {
   );
   const [{ value, trials, baseline, method }] = rows as [EstimateRow];
   assert.equal(value!.toFixed(2), '0.29', 'as its page and its figures have it');
-  assert.deepEqual([trials, baseline, method], [10, 'load-reads-w09-t1', 'within blocks']);
+  assert.deepEqual([trials, baseline, method], [10, 'load-reads-w09-t1', 'mean']);
+});
+
+test('every ratio and its divisor are those of performance_summary', async () => {
+  const rows = await data.query<{ differs: boolean | null }>(
+    `SELECT greatest(abs(e.value / ratio - 1), abs(e.high / ratio_ci_high - 1), abs(e.without / baseline_mean - 1)) > 1e-9
+       OR e.value IS NULL AS differs
+     FROM performance_summary s LEFT JOIN (
+       SELECT estimates.*, setting, replace(measure, 'answered', 'throughput_per_s') AS metric
+       FROM estimates JOIN performance p ON configuration = run_id AND estimates.kind = p.kind
+       WHERE estimates.baseline IS NOT NULL AND claim IS NULL
+     ) e USING (setting, kind, metric)
+     WHERE ratio IS NOT NULL AND metric <> 'p50_ms' AND s.setting NOT LIKE 'Crash, leader%'`,
+  );
+  assert.ok(rows.length > 30);
+  assert.deepEqual(new Set(rows.map(({ differs }) => differs)), new Set([false]));
 });
 
 test('stored estimates equal those that are computed for an older dataset', async (context) => {

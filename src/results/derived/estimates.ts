@@ -11,11 +11,11 @@ import {
   varchar,
 } from '../../dataset/schema.js';
 import { METHODS, type Ratio } from '../core/interval.js';
-import { cached, type Queryable } from '../core/query.js';
+import { cached } from '../core/query.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, REQUEST_SHARES } from './find-service-levels.js';
 
-/** The measures of throughput and latency. They cover the time of the fault, or the whole run if there is no fault. */
+/** The measures of throughput and latency. They cover the same seconds as in `performance`. */
 export const SPEED_MEASURES = {
   served: 'successful requests per second; in an open loop, only those within 1 s of when they were due',
   answered: 'successful requests per second, however late',
@@ -71,7 +71,11 @@ export const ESTIMATES = {
       'without?',
       'For a ratio: the value without the fault, which is the mean of the baseline in the same window. Otherwise null',
     ),
-    varchar('method?', 'How the estimate was computed', { oneOf: METHODS }),
+    varchar(
+      'method?',
+      'How the estimate was computed: mean, also for a ratio of means. The other values are from definitions before 8',
+      { oneOf: METHODS },
+    ),
     varchar(
       'claim?',
       'If the ratio tests a claim of 2022: the text of the claim, followed by what the ratio compares',
@@ -90,44 +94,31 @@ export const ESTIMATES = {
 export type EstimateRow = RowOf<typeof ESTIMATES>;
 
 /** The version of the rules in `make-estimates.ts`. Raise it with every change that gives other numbers for the same runs. */
-export const ESTIMATES_VERSION = 7;
+export const ESTIMATES_VERSION = 8;
 
-/** The estimates for the reads, or the writes, of a configuration. */
+/** The outcomes of the reads, or the writes, of a configuration. */
 export interface Estimates extends Configuration {
   kind: Kind;
-  /** The estimates are ratios to this configuration. Null if they are absolute values, such as a latency in ms. */
-  baseline: Configuration | null;
-  /** The type `Ratio` is also used for absolute values. Only `p99_ms` can be null: if over 1 % of a trial's requests did not succeed. */
-  estimates: Partial<Record<EstimatedMetric, Ratio | null>>;
-  /** The absolute values of the baseline, during the same part of the run. */
-  baselineValues: Partial<Record<EstimatedMetric, number | null>>;
+  estimates: Partial<Record<keyof typeof REQUEST_SHARES, Ratio | null>>;
   rows: EstimateRow[];
 }
 
-/** Reads the rows of these measures. */
-export async function readEstimates(data: Queryable, measures: readonly string[]): Promise<Estimates[]> {
+/** The fraction of the requests with each outcome, with and without faults. */
+export const outcomeEstimates = cached(async (data): Promise<Estimates[]> => {
+  const measures = Object.keys(REQUEST_SHARES).map(literal).join(', ');
   const rows = await data.query<EstimateRow & { kind: Kind }>(
-    `FROM estimates WHERE claim IS NULL AND measure IN (${measures.map(literal).join(', ')}) ORDER BY kind, measure, baseline`,
+    `FROM estimates WHERE measure IN (${measures}) ORDER BY kind, measure`,
   );
   const rowsByName = groupBy(rows, ({ configuration }) => configuration);
-  // the table names each configuration by its first run
-  const all = await confirmedConfigurations(data);
-  const configurations = new Map(all.map((one) => [one.trials[0]!.run_id, one]));
-  return [...configurations].flatMap(([name, one]) => {
-    const groups = groupBy(rowsByName.get(name) ?? [], ({ kind, baseline }) => `${kind} ${baseline}`);
-    return [...groups.values()].map((same): Estimates => {
-      const { kind, baseline } = same[0]!;
-      return {
-        ...one,
-        kind,
-        baseline: baseline === null ? null : configurations.get(baseline)!,
-        rows: same,
-        estimates: Object.fromEntries(same.map((row) => [row.measure, estimateOfRow(row)])),
-        baselineValues: Object.fromEntries(same.map(({ measure, without }) => [measure, without])),
-      };
+  return (await confirmedConfigurations(data)).flatMap((configuration) => {
+    // the table names each configuration by its first run
+    const own = rowsByName.get(configuration.trials[0]?.run_id ?? '') ?? [];
+    return [...groupBy(own, ({ kind }) => kind)].map(([kind, ofKind]) => {
+      const estimates = Object.fromEntries(ofKind.map((row) => [row.measure, estimateOfRow(row)]));
+      return { ...configuration, kind, rows: ofKind, estimates };
     });
   });
-}
+});
 
 function estimateOfRow({ value, low, high, trials, method }: EstimateRow): Ratio | null {
   return value === null ? null : { value, low, high, trials, method };
@@ -148,6 +139,3 @@ export function estimatesCsv(
   const names = ESTIMATES.columns.map(({ name }) => name);
   return rows.length > 0 ? { csv: spreadsheetCsv(names, rows) } : {};
 }
-
-/** The fraction of the requests with each outcome, with and without faults. */
-export const outcomeEstimates = cached((data) => readEstimates(data, Object.keys(REQUEST_SHARES)));

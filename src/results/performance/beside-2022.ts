@@ -65,7 +65,7 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
   return published().map((value) => {
     const mean = meanFor(value);
     const statistic = STATISTIC_NAMES[value.measure];
-    const baseline = value.fault === NO_FAULT ? pointAt(1) : mean?.baseline;
+    const baseline = value.fault === NO_FAULT ? pointAt(1) : { rows: mean?.baselineRows ?? [] };
     const share = mean && baseline ? ratioOf(mean, baseline, statistic) : null;
     const ratio: Ratio | null =
       mean && isBaseline(value)

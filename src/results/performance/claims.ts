@@ -44,11 +44,14 @@ function isWithin({ direction, bound }: Pick<ClaimPart, 'direction' | 'bound'>, 
 }
 
 /** All ways to test the parts of the claims, each on one machine. Those within one session come first, and of these the larger. */
-async function measuredParts(data: Queryable): Promise<MeasuredPart<ConfigurationSummary>[]> {
+export async function measuredParts(
+  data: Queryable,
+  hasLoad: (mean: ConfigurationSummary) => boolean = repeats2022,
+): Promise<MeasuredPart<ConfigurationSummary>[]> {
   const reachedLimit = ({ trials }: ConfigurationSummary) =>
     2 * trials.filter(isBelowLimit).length < trials.length;
   const reads = (await measuredSummaries(data))
-    .filter((mean) => mean.kind === 'read' && repeats2022(mean) && reachedLimit(mean))
+    .filter((mean) => mean.kind === 'read' && hasLoad(mean) && reachedLimit(mean))
     .sort((a, b) => b.trials.length - a.trials.length);
   const comparable = groupBy(reads, (mean) => SETUP_COLUMNS.map((name) => mean[name]).join('\n'));
   const [main = []] = [...comparable.values()].sort((a, b) => b.length - a.length);
@@ -71,12 +74,13 @@ function substitutesIn({ part, configurations }: MeasuredPart<ConfigurationSumma
   return configurations.filter(({ severity }, i) => severity !== (part.selectors[i]?.severity ?? severity));
 }
 
-function testPart(measured: MeasuredPart<ConfigurationSummary> | undefined) {
+export function testPart(measured: MeasuredPart<ConfigurationSummary> | undefined) {
   const untested = { ours: null, pValue: null, substitutes: [], origin: null };
   const [first, last] = [measured?.configurations[0], measured?.configurations.at(-1)];
   if (!measured || !first || !last) return untested;
   const { measure, bound, selectors } = measured.part;
-  const ratio = ratioOf(last, (first.fault === NO_FAULT && last.baseline) || first, STATISTIC_NAMES[measure]);
+  const baseline = first.fault === NO_FAULT && last.baseline ? { rows: last.baselineRows } : first;
+  const ratio = ratioOf(last, baseline, STATISTIC_NAMES[measure]);
   if (!ratio) return untested;
   const steps = selectors.length - 1;
   const perStep = (total: number) => total ** (1 / steps);

@@ -104,17 +104,36 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
 
 export const hasCurve = ({ cdf }: Distribution): boolean => cdf.length > 0;
 
-/** The p99 with the fault and without. With fewer than 100 requests, it is the highest usual percentile that both have. */
-export function tailComparison({
-  tail,
-  baseline,
-}: Distribution): Record<'share' | 'ms' | 'baselineMs', number> | undefined {
-  const usual = tail.filter(({ share }) => share <= 0.99 && NAMED_SHARES.includes(share));
+/** Whether a fault's curve covers only a part of its run. The curve of its baseline always covers the whole run. */
+export function coversPartOfRun({ trials }: Pick<Distribution, 'trials'>): boolean {
+  return trials.some(({ from_s, to_s, duration_s }) => from_s > 0 || to_s < duration_s);
+}
+
+/** The p99 with the fault and without, in the same seconds. With fewer than 100 requests, it is the highest usual percentile that both have. */
+export function tailComparison(
+  fault: Distribution,
+): Record<'share' | 'ms' | 'baselineMs', number> | undefined {
+  const usual = fault.tail.filter(({ share }) => share <= 0.99 && NAMED_SHARES.includes(share));
+  const baselineTail = coversPartOfRun(fault) ? baselineTailInWindow(fault) : fault.baseline?.tail;
   const pairs = usual.flatMap(({ share, ms }) => {
-    const healthy = baseline?.tail.find((point) => point.share === share);
+    const healthy = baselineTail?.find((point) => point.share === share);
     return healthy ? { share, ms: ms.value, baselineMs: healthy.ms.value } : [];
   });
   return pairs.at(-1);
+}
+
+/** Of a window, only the median and the p99 are stored. */
+function baselineTailInWindow({ baselineRows }: Distribution): Latencies['points'] {
+  return (
+    [
+      [0.5, 'p50_ms'],
+      [0.99, 'p99_ms'],
+    ] as const
+  ).flatMap(([share, statistic]) => {
+    const values = baselineRows.flatMap((row) => row[statistic] || []);
+    const isComplete = values.length > 0 && values.length === baselineRows.length;
+    return isComplete ? { share, ms: geometricEstimate(values) } : [];
+  });
 }
 
 /** The ratio of `tailComparison`, to rank faults. 0 if it is not known. */

@@ -29,6 +29,12 @@ export function ratioOfMeans(own: readonly BlockValue[], baseline: readonly Bloc
   return { ...pairedRatio(blockMeans(own, blocks), blockMeans(baseline, blocks)), trials };
 }
 
+/** The mean by which `ratioOfMeans` divides. */
+export function divisorOf(own: readonly BlockValue[], baseline: readonly BlockValue[]): number {
+  const blocks = pairedBlocks(own, baseline);
+  return meanOf(blocks.length > 0 ? blockMeans(baseline, blocks) : valuesOf(baseline));
+}
+
 /** The common blocks. Empty if they give no confidence interval, or leave out most trials of `own`. */
 export function pairedBlocks(own: readonly BlockValue[], baseline: readonly BlockValue[]): string[] {
   const baselineBlocks = new Set(baseline.map(({ block }) => block));

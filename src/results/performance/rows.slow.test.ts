@@ -130,7 +130,7 @@ test('a note counts the trials that other processes disturbed', async (context) 
 });
 
 test('a note reports an outage', async (context) => {
-  assert.deepEqual((await writesOf(context, 'frozen')).notes, [NOTES.outage]);
+  assert.deepEqual((await writesOf(context, 'frozen')).notes, [NOTES.outage, NOTES.otherWindow]);
 });
 
 test('a percentile that falls on failed requests has no value', async (context) => {

@@ -8,12 +8,15 @@ import { baselineOf } from '../derived/baseline.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import {
-  baselineOnSameMachine,
-  type MeasuredConfiguration,
-  measuredConfigurations,
-} from './configurations.js';
+  configurationsWithRows,
+  type MatchedBaseline,
+  matchedBaselines,
+  rowMeasurements,
+  windowKey,
+} from './baseline-windows.js';
+import type { MeasuredConfiguration } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
-import { type Measured, measuredByRun } from './measured.js';
+import type { Measured } from './measured.js';
 import { configurationNames } from './names.js';
 import { hasOutage, noteAppliesTo, notesOfRun, trendNote } from './notes.js';
 import type { PerformanceRow } from './table.js';
@@ -24,6 +27,7 @@ interface TableInputs {
   configurations: readonly MeasuredConfiguration[];
   /** By run ID. A run has one measurement for each operation type. */
   measurements: ReadonlyMap<string, Measured[]>;
+  matches: readonly MatchedBaseline[];
   /** By run ID, for runs that were imported as a time series. */
   series: ReadonlyMap<string, SeriesSummary>;
   blockIds: ReadonlyMap<string, number>;
@@ -38,16 +42,14 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
 }
 
 async function readInputs(data: Queryable): Promise<TableInputs> {
-  const measurements = await measuredByRun(data);
+  const measurements = await rowMeasurements(data);
+  const matches = await matchedBaselines(data);
   const trendOf = await trendFinder(data);
   const series = await seriesByRun(data);
-  const candidates = await measuredConfigurations(data);
-  const configurations = candidates.filter(({ trials }) =>
-    trials.some((run) => measurements.has(run.run_id)),
-  );
+  const configurations = await configurationsWithRows(data);
   const namesOf = configurationNames(configurations);
   const blockIds = numberBlocks(configurations);
-  return { configurations, measurements, series, blockIds, namesOf, trendOf };
+  return { configurations, measurements, matches, series, blockIds, namesOf, trendOf };
 }
 
 /** Numbers the blocks of all sessions and machines, starting at 1. */
@@ -58,10 +60,12 @@ function numberBlocks(configurations: readonly MeasuredConfiguration[]): Map<str
 }
 
 function configurationRows(configuration: MeasuredConfiguration, inputs: TableInputs): PerformanceRow[] {
-  const baseline = baselineOnSameMachine(configuration, inputs.configurations);
+  const match = inputs.matches.find(({ fault }) => fault === configuration);
+  const baseline = match?.baseline;
   const names = inputs.namesOf(configuration);
   const baselineName = baseline ? inputs.namesOf(baseline).setting : null;
   const sharedNotes = comparabilityNotes(configuration, baseline, inputs.configurations);
+  if (match) sharedNotes.push(...windowNotes(match, inputs));
 
   const rows: PerformanceRow[] = [];
   for (const run of configuration.trials) {
@@ -93,6 +97,13 @@ function comparabilityNotes(
   if (lacksBaseline && baselineOf(configuration, configurations)) notes.push(NOTES.otherMachine);
   if (configuration.machine === SEVERAL_MACHINES) notes.push(NOTES.severalMachines);
   return notes;
+}
+
+/** Warns if the baseline's rows in this table cover other seconds than the fault's. */
+function windowNotes(match: MatchedBaseline, { measurements }: TableInputs): string[] {
+  if (match.lacksWindow) return [NOTES.noWindow];
+  const inTable = match.baseline.trials.flatMap(({ run_id }) => measurements.get(run_id) ?? []);
+  return windowKey(inTable) === windowKey(match.measurements) ? [] : [NOTES.otherWindow];
 }
 
 function measurementNotes(

@@ -8,6 +8,7 @@ import { leaderLosses, losesLeaderOrPeer, type TrialRecovery } from '../derived/
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { POSSIBLE_GAPS_SQL } from '../series/summary-table.js';
+import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from './measured.js';
 import { hasOutage } from './notes.js';
 import { type ConfigurationSummary, configurationSummaries, countUnbounded } from './summaries.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
@@ -38,8 +39,6 @@ export interface MeasuredValues extends Record<TimeMetric, number | null> {
   possible_gap_s?: number | undefined;
   /** Set if the run failed. It then has no values. */
   failure?: 'system' | 'toolkit';
-  /** The completed runs of its baseline, measured in its own window. */
-  baselines?: readonly MeasuredValues[];
 }
 
 /** A latency, or the length of an outage. If it is censored, `time` is a lower bound. */
@@ -50,7 +49,8 @@ interface Duration {
 
 /** The results that `performance` does not have. The keys of the maps are run IDs. */
 interface RunResults {
-  serviceLevelOf: (trial: Trial, kind: Kind, window?: Trial) => ServiceLevel | undefined;
+  measurements: ReadonlyMap<string, Measured[]>;
+  serviceLevelOf: (trial: Trial, kind: Kind) => ServiceLevel | undefined;
   recoveries: ReadonlyMap<string, TrialRecovery>;
   impacts: ReadonlyMap<string, RunImpact>;
   series: ReadonlyMap<string, SeriesSummary>;
@@ -61,11 +61,7 @@ interface RunResults {
 export const runMetrics = cached(async (data): Promise<MeasuredValues[]> => {
   const results = await readRunResults(data);
   const summaries = await configurationSummaries(data);
-  return summaries.flatMap((summary) => {
-    const { baseline, trials } = summary;
-    const baselines = baseline ? completedRuns({ ...baseline, rows: baseline.rows }, results, trials[0]) : [];
-    return [...completedRuns(summary, results), ...failedRuns(summary)].map((run) => ({ ...run, baselines }));
-  });
+  return summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);
 });
 
 async function readRunResults(data: Queryable): Promise<RunResults> {
@@ -76,6 +72,7 @@ async function readRunResults(data: Queryable): Promise<RunResults> {
   const possibleGaps =
     series.size > 0 ? await data.query<{ run_id: string; gap_s: number }>(POSSIBLE_GAPS_SQL) : [];
   return {
+    measurements: await measuredByRun(data),
     serviceLevelOf,
     recoveries: new Map(recoveries.map((recovery) => [recovery.run, recovery])),
     impacts: await impactByRun(data),
@@ -84,14 +81,14 @@ async function readRunResults(data: Queryable): Promise<RunResults> {
   };
 }
 
-function completedRuns(summary: ConfigurationSummary, results: RunResults, window?: Trial): MeasuredValues[] {
+function completedRuns(summary: ConfigurationSummary, results: RunResults): MeasuredValues[] {
   const runs: MeasuredValues[] = [];
-  for (const [index, row] of summary.rows.entries()) {
+  // A baseline counts as a whole, because the other side may have faults with other windows.
+  const rows = summary.rows.map((row) => withMeasurements(row, results.measurements.get(row.run_id)));
+  for (const [index, row] of rows.entries()) {
     const trial = summary.trials[index];
     if (!trial) throw new Error(`the run ${row.run_id} has a row in performance, but no trial`);
-    if (wasNeverRequested(trial, row.kind, results)) continue;
-    const onTime = onTimeFraction(trial, row.kind, results, window);
-    runs.push({ ...measureRun(summary, trial, row, results), onTime });
+    if (!wasNeverRequested(trial, row.kind, results)) runs.push(measureRun(summary, trial, row, results));
   }
   return runs;
 }
@@ -109,27 +106,48 @@ function wasNeverRequested(trial: Trial, kind: Kind, { serviceLevelOf }: RunResu
 function measureRun(
   summary: ConfigurationSummary,
   trial: Trial,
-  row: PerformanceRow,
+  row: MeasuredRow,
   results: RunResults,
-): Omit<MeasuredValues, 'onTime'> {
+): MeasuredValues {
   const { run_id, kind } = row;
-  const durations: Record<TimeMetric, Duration | null> = {
-    mean_ms: latency(summary, row, 'mean_ms'),
-    median_ms: latency(summary, row, 'p50_ms'),
-    p99_ms: latency(summary, row, 'p99_ms'),
-    ...outageDurations(summary, trial, kind, results),
-  };
+  const speed = speedValues(summary, row);
+  const outages = outageDurations(summary, trial, kind, results);
   return {
     configuration: summary,
     run_id,
     block: trial.in_block,
     kind,
-    ...eachTimeMetric((metric) => durations[metric]?.time ?? null),
+    ...speed,
+    ...eachOf(OUTAGE_METRICS, (metric) => outages[metric]?.time ?? null),
     step_s: results.series.get(run_id)?.worst.step_s,
     possible_gap_s: results.possibleGaps.get(run_id),
-    served: row.throughput_per_s,
     lost_writes: lostWrites(impactOf(trial, kind, results)),
-    censored: TIME_METRICS.filter((metric) => durations[metric]?.censored),
+    censored: [...speed.censored, ...OUTAGE_METRICS.filter((metric) => outages[metric]?.censored)],
+  };
+}
+
+/** Returns a run of a fault's baseline with its speed in the window of that fault. */
+export function inWindowOf(
+  { baselineRows: rows }: ConfigurationSummary,
+  run: MeasuredValues,
+): MeasuredValues {
+  const row = rows.find(({ run_id }) => run_id === run.run_id);
+  return row ? { ...run, ...speedValues({ ...run.configuration, rows }, row) } : run;
+}
+
+type SpeedValues = Pick<MeasuredValues, 'served' | 'onTime' | 'censored' | (typeof LATENCY_METRICS)[number]>;
+
+function speedValues(summary: ConfigurationSummary, row: MeasuredRow): SpeedValues {
+  const latencies = {
+    mean_ms: latency(summary, row, 'mean_ms'),
+    median_ms: latency(summary, row, 'p50_ms'),
+    p99_ms: latency(summary, row, 'p99_ms'),
+  };
+  return {
+    ...eachOf(LATENCY_METRICS, (metric) => latencies[metric]?.time ?? null),
+    served: row.throughput_per_s,
+    onTime: summary.arrivals === 'open' ? (row.timely_fraction ?? null) : null,
+    censored: LATENCY_METRICS.filter((metric) => latencies[metric]?.censored),
   };
 }
 
@@ -193,17 +211,6 @@ function gapInSeries(series: SeriesSummary | undefined, kind: Kind): Duration | 
   return { time: series.worst.longest_gap_s, censored: series.kinds.some((row) => row.is_lower_bound) };
 }
 
-function onTimeFraction(
-  trial: Trial,
-  kind: Kind,
-  { serviceLevelOf }: RunResults,
-  window = trial,
-): number | null {
-  const level = serviceLevelOf(trial, kind, window) ?? serviceLevelOf(trial, kind);
-  if (!level || trial.arrivals !== 'open') return null;
-  return (level.within_1s ?? 0) / (level.offered || 1);
-}
-
 function lostWrites(impact: RunImpact | undefined): number | null {
   // If some writes could not be read back, finding no loss does not show that there was none.
   if (impact?.lost_writes === 0 && impact.unreadable_writes) return null;
@@ -218,7 +225,7 @@ function failedRuns(summary: ConfigurationSummary): MeasuredValues[] {
       served: null,
       onTime: null,
       lost_writes: null,
-      ...eachTimeMetric(() => null),
+      ...eachOf(TIME_METRICS, () => null),
       censored: [],
       configuration: summary,
       run_id: run.run_id,
@@ -230,7 +237,7 @@ function failedRuns(summary: ConfigurationSummary): MeasuredValues[] {
   return runs;
 }
 
-function eachTimeMetric<T>(compute: (metric: TimeMetric) => T): Record<TimeMetric, T> {
-  const entries = TIME_METRICS.map((metric) => [metric, compute(metric)]);
+function eachOf<M extends TimeMetric, T>(metrics: readonly M[], compute: (metric: M) => T): Record<M, T> {
+  const entries = metrics.map((metric) => [metric, compute(metric)]);
   return Object.fromEntries(entries);
 }

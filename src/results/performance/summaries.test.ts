@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { type ConfigurationSummary, countUnbounded, ratioOf } from './summaries.js';
+import { type ConfigurationSummary, countUnbounded, ratioOf, relativeTo } from './summaries.js';
 import type { PerformanceRow } from './table.js';
 
 /** A trial with 1,000 requests a second, of which `failed` fail. It has no latency unless `known` gives one. */
@@ -48,4 +48,9 @@ test('there is no ratio if either mean is missing', () => {
 
 test('there is no ratio to a baseline of 0', () => {
   assert.equal(ratioOf(measured, summary(0, 0), 'mean_ms'), null);
+});
+
+test('the baseline’s mean is that of the blocks that a paired ratio uses', () => {
+  const { ratios, baselineMeans } = relativeTo(summary(6, 4, 8), summary(34, 1, 3, 98));
+  assert.deepEqual([ratios.mean_ms?.value, baselineMeans.mean_ms], [3, 2]);
 });

@@ -6,9 +6,11 @@ import { NOTES } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { type AttemptedConfiguration, attemptedConfigurations } from './attempted.js';
+import { type MatchedBaseline, matchedBaselines } from './baseline-windows.js';
 import { baselineOnSameMachine } from './configurations.js';
-import { type BlockValue, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
-import { notesOnMeans, notesOnPairing } from './summary-notes.js';
+import { type MeasuredRow, withMeasurements } from './measured.js';
+import { type BlockValue, divisorOf, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
+import { notesOnInjector, notesOnMeans, notesOnPairing } from './summary-notes.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
 /** One operation type of a configuration, over all trials. A figure draws it as a bar or a point. */
@@ -16,7 +18,10 @@ export interface ConfigurationSummary extends AttemptedConfiguration {
   /** Null if no row has the statistic, or if a percentile falls on failed requests. */
   means: Record<Statistic, Estimate | null>;
   baseline: ConfigurationSummary | null;
-  /** Each mean relative to that of the baseline. */
+  /** The baseline's trials in this configuration's window. Its own `rows` may have another. */
+  baselineRows: MeasuredRow[];
+  /** The divisor of each ratio: the mean of `baselineRows`, over the blocks that the ratio uses. */
+  baselineMeans: Record<Statistic, number | null>;
   ratios: Record<Statistic, RatioEstimate | null>;
   /** The notes of the rows, and what the means and ratios leave out. */
   notes: string[];
@@ -32,10 +37,12 @@ const TAIL_FRACTIONS: Partial<Record<Statistic, number>> = { p50_ms: 0.5, p99_ms
 export const configurationSummaries = cached(async (data): Promise<ConfigurationSummary[]> => {
   const configurations = await attemptedConfigurations(data);
   const summaries = configurations.map(averageTrials);
+  const matches = await matchedBaselines(data);
   for (const summary of summaries) {
     const baseline = findBaseline(summary, summaries);
-    if (baseline) addRatios(summary, baseline);
+    if (baseline) addRatios(summary, baseline, rowsInWindow(summary, baseline, matches));
   }
+  for (const summary of summaries) summary.notes.push(...notesOnInjector(summary, summaries));
   return summaries;
 });
 
@@ -56,11 +63,13 @@ function averageTrials(configuration: AttemptedConfiguration): ConfigurationSumm
     means,
     notes: notesOnMeans(configuration, means),
     baseline: null,
+    baselineRows: [],
+    baselineMeans: eachStatistic(() => null),
     ratios: eachStatistic(() => null),
   };
 }
 
-function meanOverTrials(rows: readonly PerformanceRow[], statistic: Statistic): Estimate | null {
+export function meanOverTrials(rows: readonly PerformanceRow[], statistic: Statistic): Estimate | null {
   if (countUnbounded({ rows }, statistic) > 0) return null;
   const values = rows.map((row) => row[statistic]).filter((value) => value !== null);
   return values.length > 0 ? meanEstimate(values) : null;
@@ -83,36 +92,62 @@ function findBaseline(
   return baselineOnSameMachine(summary, failed);
 }
 
-/** Changes the summary in place, because it may itself be the baseline of another. */
-function addRatios(summary: ConfigurationSummary, baseline: ConfigurationSummary): void {
+function rowsInWindow(
+  summary: ConfigurationSummary,
+  baseline: ConfigurationSummary,
+  matches: readonly MatchedBaseline[],
+): MeasuredRow[] {
+  const runId = summary.rows[0]?.run_id;
+  const match = matches.find(({ fault }) => fault.trials.some(({ run_id }) => run_id === runId));
+  return baseline.rows.map((row) => withMeasurements(row, match?.measurements));
+}
+
+/** Changes the summary in place, because figures recognize a summary by its identity. */
+function addRatios(
+  summary: ConfigurationSummary,
+  baseline: ConfigurationSummary,
+  rows: PerformanceRow[],
+): void {
   if (!isMeasured(baseline)) {
     summary.notes.push(NOTES.baselineFailed);
     return;
   }
-  summary.baseline = baseline;
-  summary.ratios = eachStatistic((statistic) => ratioOf(summary, baseline, statistic));
+  Object.assign(summary, relativeTo(summary, baseline, rows));
 
   const pairedMetric = METRICS.find((metric) => summary.ratios[metric]?.paired);
   if (pairedMetric) {
-    const notes = notesOnPairing(blockValues(summary, pairedMetric), blockValues(baseline, pairedMetric));
+    const notes = notesOnPairing(blockValues(summary, pairedMetric), blockValues({ rows }, pairedMetric));
     summary.notes.push(...notes);
   }
   if (summary.fault === CONTROL_FAULT && differsFromBaseline(summary))
     summary.notes.push(NOTES.controlDiffers);
 }
 
-/** Divides one mean by another. Null if either is missing, or if the divisor is 0. */
-export function ratioOf(
+type Trials = Pick<ConfigurationSummary, 'rows'>;
+
+/** Returns a copy of the summary with its ratios to `baseline`, whose trials are `rows`. */
+export function relativeTo(
   summary: ConfigurationSummary,
   baseline: ConfigurationSummary,
-  statistic: Statistic,
-): RatioEstimate | null {
-  if (!summary.means[statistic] || !baseline.means[statistic]) return null;
-  const ratio = ratioOfMeans(blockValues(summary, statistic), blockValues(baseline, statistic));
+  rows = baseline.rows,
+): ConfigurationSummary {
+  const baselineMeans = eachStatistic((statistic) => {
+    if (!meanOverTrials(rows, statistic)) return null;
+    const own = summary.means[statistic] ? blockValues(summary, statistic) : [];
+    return divisorOf(own, blockValues({ rows }, statistic));
+  });
+  const ratios = eachStatistic((statistic) => ratioOf(summary, { rows }, statistic));
+  return { ...summary, baseline, baselineRows: rows, baselineMeans, ratios };
+}
+
+/** Divides one mean by another. Null if either is missing, or if the divisor is 0. */
+export function ratioOf(own: Trials, baseline: Trials, statistic: Statistic): RatioEstimate | null {
+  if (!meanOverTrials(own.rows, statistic) || !meanOverTrials(baseline.rows, statistic)) return null;
+  const ratio = ratioOfMeans(blockValues(own, statistic), blockValues(baseline, statistic));
   return Number.isFinite(ratio.value) ? ratio : null;
 }
 
-function blockValues({ rows }: ConfigurationSummary, statistic: Statistic): BlockValue[] {
+function blockValues({ rows }: Trials, statistic: Statistic): BlockValue[] {
   const values: BlockValue[] = [];
   for (const row of rows) {
     const value = row[statistic];

@@ -2,8 +2,10 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { faultDescription } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Estimate } from '../core/interval.js';
+import { isZeroLevel } from '../derived/baseline.js';
 import type { AttemptedConfiguration } from './attempted.js';
 import { countExcluded } from './excluded-runs.js';
 import { type BlockValue, pairedBlocks } from './ratio.js';
@@ -55,4 +57,24 @@ export function notesOnPairing(own: readonly BlockValue[], baseline: readonly Bl
   const blocks = pairedBlocks(own, baseline);
   const usesEveryTrial = own.concat(baseline).every(({ block }) => blocks.includes(block));
   return usesEveryTrial ? [] : [`the ratio uses the ${blocks.length} blocks in common with the baseline`];
+}
+
+/** An injector that changes no metric by more than this factor distorts nothing. */
+const MAX_INJECTOR_FACTOR = 1.1;
+
+type WithRatios = AttemptedConfiguration & { ratios: Means };
+
+/** Notes the overhead of an injector that has one, unless its runs without an effect show it to be negligible. */
+export function notesOnInjector(summary: WithRatios, all: readonly WithRatios[]): string[] {
+  const hasInjector = faultDescription(summary.fault)?.zeroLevelSeverity !== undefined;
+  if (!hasInjector || isZeroLevel(summary) || summary.rows.length === 0) return [];
+
+  const keyOf = ({ fault, target_role, kind, rows }: WithRatios) =>
+    [fault, target_role, kind, rows[0]?.baseline].join('\n');
+  const injectorOnly = all.filter((other) => isZeroLevel(other) && keyOf(other) === keyOf(summary));
+  const ratios = injectorOnly.flatMap((other) => METRICS.flatMap((metric) => other.ratios[metric] ?? []));
+  // An imported fault was injected with the user's own tool.
+  if (ratios.length === 0) return summary.source === 'imported' ? [] : [NOTES.injector];
+  const distorts = ratios.some(({ value }) => Math.max(value, 1 / value) > MAX_INJECTOR_FACTOR);
+  return distorts ? [NOTES.injector] : [];
 }

@@ -43,12 +43,16 @@ export const PERFORMANCE_SUMMARY = {
     double('ci_high?', 'Upper end of that interval'),
     double(
       'ratio?',
-      'The mean relative to that of the baseline, where 1 is no change; null without a baseline',
+      'The mean divided by baseline_mean, where 1 is no change; null without a baseline. A paired ratio leaves out trials whose block has no baseline, and the note says so',
     ),
     double('ratio_ci_low?', 'Lower end of the ratio’s 95% confidence interval; null if a side has one trial'),
     double('ratio_ci_high?', 'Upper end of that interval'),
     boolean('paired?', 'Whether the ratio was taken over the blocks that both sides have'),
     varchar('note?', 'The notes of the trials, and what the mean or the ratio leaves out'),
+    double(
+      'baseline_mean?',
+      'The divisor of the ratio: the mean without a fault, in the same window. For a paired ratio, over the common blocks',
+    ),
   ],
 } as const satisfies TableDef;
 
@@ -89,6 +93,7 @@ function summaryRow(summary: ConfigurationSummary, metric: Metric): PerformanceS
     ratio_ci_low: ratio?.low ?? null,
     ratio_ci_high: ratio?.high ?? null,
     paired: ratio?.paired ?? null,
+    baseline_mean: summary.baselineMeans[metric],
     note: notes.join(NOTE_SEPARATOR) || null,
   };
 }

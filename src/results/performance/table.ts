@@ -25,7 +25,7 @@ export const PERFORMANCE = {
     ),
     varchar(
       'baseline?',
-      'The configuration that a fault is compared with. It comes from the same campaign and machine',
+      'The configuration without a fault that a fault is compared with. It comes from the same campaign and machine',
     ),
     varchar('database', 'As in runs'),
     varchar('release?', 'As debian_release in runs'),
@@ -48,7 +48,7 @@ export const PERFORMANCE = {
     amount(
       'seconds?',
       's',
-      'The measurement window: while the fault lasted, and without the phase that fills the store',
+      'The measurement window: while the fault lasted, and without the phase that fills the store. A baseline has the window of most of its faults',
     ),
     amount('throughput_per_s?', '1/s', 'Requests that succeeded, however late'),
     amount('failed_per_s?', '1/s', 'Requests that failed, were never sent, or got no response'),

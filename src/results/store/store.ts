@@ -11,6 +11,8 @@ import { writeTable } from '../../dataset/write-table.js';
 import { rowsSql } from '../core/result.js';
 import { ESTIMATES } from '../derived/estimates.js';
 import { latencies } from '../latencies.js';
+import { PERFORMANCE } from '../performance/table.js';
+import { createPerformance } from './derived-tables.js';
 import { declareDigests } from './digests.js';
 import { RESULT_TABLES } from './tables.js';
 
@@ -65,6 +67,7 @@ export async function storeResults(
   }
   if (quantiles.length > 0) await appendRows(duck, latencies, latencies.name, quantiles);
   await mkdir(join(folder, 'results'), { recursive: true });
+  catalog.declare(PERFORMANCE.name, createPerformance);
   await createEstimates(catalog);
   const estimates = { ...ESTIMATES, sortedBy: [...ESTIMATES.sortedBy, 'baseline'] };
   await withSettings(duck, SAME_BYTES, async () => {

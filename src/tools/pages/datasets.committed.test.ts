@@ -247,9 +247,19 @@ for (const name of COMMITTED_DATASETS) {
 
 test('what a slow follower costs writes', async () => {
   const all = await measuredSummaries(await openCommitted('slow-follower'));
-  const writes = all.filter((one) => one.kind === 'write' && one.baseline && !isZeroLevel(one));
-  assert.ok(writes.length > 0);
-  for (const { ratios } of writes) assert.ok(ratios.p50_ms!.value < 1.11 && ratios.p99_ms!.value <= 1.5);
+  const writes = all.filter(({ kind, baseline }) => kind === 'write' && baseline);
+  const delays = writes.filter(({ fault }) => fault === 'network-delay');
+  const [injector, ...stalls] = writes.filter(({ fault }) => fault === 'disk-slow');
+  assert.deepEqual([delays.length, stalls.length, isZeroLevel(injector!)], [4, 3, true]);
+  for (const { ratios } of writes) assert.ok(Math.abs(ratios.throughput_per_s!.value - 1) < 0.03);
+  for (const { ratios } of delays) {
+    assert.ok(Math.abs(ratios.p50_ms!.value - 1) < 0.03);
+    assert.ok(ratios.p99_ms!.low! < 1 && ratios.p99_ms!.high! > 1 && ratios.p99_ms!.high! < 1.5);
+  }
+  for (const { ratios } of stalls) {
+    assert.ok(Math.abs(ratios.p50_ms!.value - 1.5) < 0.06);
+    assert.ok(ratios.p50_ms!.value < injector!.ratios.p50_ms!.value);
+  }
   assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
 });
 

@@ -34,4 +34,5 @@ for row in summary.itertuples():
     expected += [np.nan] * 3 if pd.isna(row.baseline) else ratio(x, values(row.baseline, row))
     actual = [row.mean, row.ci_low, row.ci_high, row.ratio, row.ratio_ci_low, row.ratio_ci_high]
     np.testing.assert_allclose(actual, expected, rtol=1e-5, err_msg=str(row))
+    np.testing.assert_allclose(row.mean / row.baseline_mean, row.ratio, rtol=1e-5, err_msg=str(row))
 print(len(summary))

@@ -16,6 +16,7 @@ function side(name: string, faults: Record<string, Trials>, leftOut: readonly st
     kind: 'write',
     rows: [],
     excluded: [],
+    baselineRows: [],
   });
   const baseline = summaryOf('none');
   const runs = Object.entries(faults).flatMap(([fault, trials]) => {
@@ -95,11 +96,4 @@ Runs of theirs that do not count:
   Left out, 1 run (a copy of another run): t2
 `,
   );
-});
-
-test('a fault is divided by its baseline in its own window', () => {
-  const baselines = around(50).map((trial, i) => ({ ...trial, run_id: `none${i}` })) as MeasuredValues[];
-  const { judgements } = judged(side('theirs', { ...FAULTS, backup: around(50, { baselines }) }));
-  const [cost] = judgements.find(({ question }) => question === 'cost')?.ratios ?? [];
-  assert.deepEqual([cost?.a.toFixed(2), cost?.b.toFixed(2)], ['0.50', '1.00']);
 });

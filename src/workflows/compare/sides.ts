@@ -3,7 +3,7 @@ import { groupBy } from '../../common/group.js';
 import { joinWithCommas } from '../../format/phrases.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
 import { hasOutage } from '../../results/performance/notes.js';
-import type { MeasuredValues } from '../../results/performance/run-measures.js';
+import { inWindowOf, type MeasuredValues } from '../../results/performance/run-measures.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import type { Point } from './measures.js';
@@ -131,15 +131,14 @@ function pairSources(allA: Runs, allB: Runs) {
 }
 
 function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
-  const baselines = new Set(
-    runs.map(({ configuration }) => !hasOutage(configuration) && configuration.baseline),
-  );
-  const baselineRuns = whole.runs.filter(({ configuration }) => baselines.has(configuration));
-  const inWindow = ({ run_id, kind }: MeasuredValues) =>
-    runs.find((run) => run.kind === kind)?.baselines?.find((run) => run.run_id === run_id);
+  const faults = runs.map(({ configuration }) => configuration).filter((fault) => !hasOutage(fault));
+  const baselineRuns = whole.runs.flatMap((run) => {
+    const fault = faults.find(({ baseline }) => baseline === run.configuration);
+    return fault ? inWindowOf(fault, run) : [];
+  });
   return [
     ...runs.map((run) => ({ ...run, side })),
-    ...baselineRuns.map((run) => ({ ...run, ...inWindow(run), block: run.block, side, isBaseline: true })),
+    ...baselineRuns.map((run) => ({ ...run, side, isBaseline: true })),
   ];
 }
 

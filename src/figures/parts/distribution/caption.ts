@@ -9,6 +9,7 @@ import {
 } from '../../../format/phrases.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import {
+  coversPartOfRun,
   type Distribution,
   hasCurve,
   tailComparison,
@@ -26,6 +27,9 @@ import { onlySystem, trialCount } from '../text/system-note.js';
 import { CLEAR_TAIL_RATIO, type DistributionPlot } from './choice.js';
 
 const ABOUT_RATIOS = /^The ratio uses/;
+
+const OTHER_SECONDS =
+  'The curve without a fault covers whole runs, the others only the fault’s window. Quoted latencies are both of that window.';
 
 type Namer = (fault: ConfigurationSummary) => string;
 
@@ -54,7 +58,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
       brief: joinSentences([onlySystem(means, choices), trials]),
     },
     findings: ROLES.map((role) => findingOn(role, plot, nameOf)),
-    notes: [],
+    notes: drawn.some(coversPartOfRun) ? [OTHER_SECONDS] : [],
     details: [
       ...caveats(drawn, nameOf, true, ['p50_ms', 'p99_ms']).filter((caveat) => !ABOUT_RATIOS.test(caveat)),
       'A tail ends where a trial has too few requests.',

@@ -125,7 +125,7 @@ function effectSentence(
   statistic: DrawnStatistic,
   nameOf: (mean: ConfigurationSummary) => string,
 ): string {
-  const failed = means.find((mean) => isUnbounded(mean, statistic) && mean.baseline?.means[statistic]);
+  const failed = means.find((mean) => isUnbounded(mean, statistic) && mean.baselineMeans[statistic] !== null);
   if (failed) return `${nameOf(failed)}: ${formatFailedFraction(statistic)} of the ${failed.kind}s failed.`;
   const tested = means.flatMap((mean) => {
     const ratio = mean.ratios[statistic];

@@ -75,7 +75,7 @@ function faultCell(
     return { text: `${amountText(statistic, mean.value)}, no baseline`, bar: isRelative ? undefined : mean };
 
   const text = formatRatioValue(ratio, ratioUnitOf(statistic));
-  if (!isRelative) return { text, bar: mean, reference: summary.baseline?.means[statistic]?.value };
+  if (!isRelative) return { text, bar: mean, reference: summary.baselineMeans[statistic] ?? undefined };
 
   const reference = relativeBaseline(statistic);
   return { text, bar: scaleEstimate(ratio, reference), reference };

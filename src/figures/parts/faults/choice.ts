@@ -7,7 +7,6 @@ import { formatMeanOutage } from '../../../format/outage.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import { cached, MissingData, orEmpty, type Queryable } from '../../../results/core/query.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
-import { isZeroLevel } from '../../../results/derived/baseline.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { type AttemptedOutage, attemptedOutages } from '../../../results/performance/excluded-trials.js';
@@ -56,7 +55,7 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   const outageRunIds = new Set(outages.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const isOutage = ({ trials }: Configuration) => trials.some(({ run_id }) => outageRunIds.has(run_id));
   return {
-    means: summaries.filter((summary) => hasFault(summary) && !isOutage(summary)),
+    means: summaries.filter((summary) => summary.fault !== NO_FAULT && !isOutage(summary)),
     outages: outages.flatMap((outage) => outageRemarks(outage, summaries)),
   };
 });
@@ -64,10 +63,6 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
 async function readOutages(data: Queryable): Promise<AttemptedOutage[]> {
   const outages = await orEmpty(attemptedOutages(data));
   return outages.filter(hasOutage);
-}
-
-function hasFault(configuration: Configuration): boolean {
-  return configuration.fault !== NO_FAULT && !isZeroLevel(configuration);
 }
 
 /** Describes an outage once for each origin of its runs. A merged dataset can have several. */
@@ -116,7 +111,7 @@ export function comparableStatistic(
 }
 
 function hasComparison(summaries: readonly ConfigurationSummary[], statistic: DrawnStatistic): boolean {
-  if (summaries.some((summary) => summary.baseline?.means[statistic] && hasResult(summary, statistic)))
+  if (summaries.some((summary) => summary.baselineMeans[statistic] !== null && hasResult(summary, statistic)))
     return true;
 
   // A campaign without a baseline is about outages, but a user's own data may compare faults with each other.

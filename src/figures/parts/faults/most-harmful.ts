@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../common/group.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
+import { isZeroLevel } from '../../../results/derived/baseline.js';
 import { levelKey } from '../../../results/derived/configurations.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
@@ -29,7 +30,8 @@ export function mostHarmful(
     byBaseline.get(baseline?.setting)?.length ?? 0;
 
   const kept = [...groupBy(faults.means, faultKey).values()].flatMap((summaries) => {
-    const levels = levelsByPreference(summaries.filter(isMeasured), countAtSameLoad);
+    const candidates = summaries.filter((summary) => isMeasured(summary) && !isZeroLevel(summary));
+    const levels = levelsByPreference(candidates, countAtSameLoad);
     const [worst] = mostHarmfulLevel(levels, statistics);
     const configurations = new Set(summaries.filter(hasFailedRuns).map(({ setting }) => setting));
     if (worst) configurations.add(worst.setting);

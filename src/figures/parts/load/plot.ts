@@ -14,9 +14,9 @@ import { loadCurves } from '../../../results/performance/load-curve.js';
 import {
   type ConfigurationSummary,
   configurationSummaries,
-  eachStatistic,
   isMeasured,
   ratioOf,
+  relativeTo,
 } from '../../../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
 import { allRuns } from '../../../results/runs/run.js';
@@ -160,7 +160,7 @@ export function loadCsv({ curves }: LoadPlot): Record<string, string> {
     points.map((point) => {
       const baseline = points.find(({ kind }) => kind === point.kind);
       if (!baseline || baseline === point) return point;
-      return { ...point, baseline, ratios: eachStatistic((name) => ratioOf(point, baseline, name)) };
+      return relativeTo(point, baseline);
     }),
   );
   return meansCsv(means, ['answered', ...LATENCY_STATISTICS]);

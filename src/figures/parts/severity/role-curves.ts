@@ -4,6 +4,7 @@ import { uncapitalize } from '../../../common/capitalize.js';
 import { faultLabel, formatFault, joinWithCommas } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
+import { isZeroLevel } from '../../../results/derived/baseline.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { CONTROL_FAULT } from '../../../vocabulary/faults.js';
@@ -59,7 +60,8 @@ export function roleCurves(plot: RolePlot): RoleCurves | undefined {
 function severityCurves(plot: RolePlot): RoleCurves | undefined {
   const own = withSeverityCurve(plot.means);
   const maxBars = plot.levelsOf ? 0 : MAX_SEVERITY_BARS;
-  if (bySystem(own).every(({ length }) => length <= maxBars)) return undefined;
+  const withEffect = own.filter((summary) => !isZeroLevel(summary));
+  if (bySystem(withEffect).every(({ length }) => length <= maxBars)) return undefined;
   const means = [...own, ...withSeverityCurve(plot.counterparts ?? [])];
   const drawn = { ...plot, means };
   const [title = '', ...otherTitles] = new Set(means.map((summary) => severityTitle(summary, plot.choices)));

@@ -156,11 +156,7 @@ function commonBaseline(
   means: readonly ConfigurationSummary[],
   statistic: DrawnStatistic,
 ): number | undefined {
-  const values = means
-    .filter(isMeasured)
-    .map(({ baseline, fault }) =>
-      baseline?.fault === fault ? undefined : baseline?.means[statistic]?.value,
-    );
+  const values = means.filter(isMeasured).map(({ baseline }) => baseline?.means[statistic]?.value);
   return new Set(values).size === 1 ? values[0] : undefined;
 }
 
