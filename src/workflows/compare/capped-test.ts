@@ -6,6 +6,10 @@ import { moments } from '../../results/core/interval.js';
 
 /** Trying every cap doubles the false alarms, and this test gets only half of the 5% that a comparison may have. */
 const CAP_PENALTY = 4;
+/** With two trials, the cap is nearly always the suspect's better one. */
+const TWO_TRIAL_PENALTY = 1.5;
+/** Two trials a side say little about the noise, but noise hardly ever puts both of one side this far beyond both of the other. */
+const WIDE_GAP = Math.log(1.75);
 /** No trial is more precise than 0.5%, even if all trials agree. */
 const MIN_VARIANCE = 0.005 ** 2;
 
@@ -48,9 +52,30 @@ export function cappedPValue(
   const t = Math.max(
     ...[...atValues, ...between].map(({ difference, variance }) => difference / Math.sqrt(variance)),
   );
+  const hasWideGap = Math.min(...suspect) - Math.max(...reference) > WIDE_GAP;
+  const { penalty, degreesOfFreedom } = allowanceFor(trials, isPaired, hasWideGap);
+  return Math.min(1, penalty * jstat.studentt.cdf(-t, degreesOfFreedom));
+}
+
+function allowanceFor(trials: number, isPaired: boolean, hasWideGap: boolean) {
+  if (trials === 2 && !isPaired) return { penalty: TWO_TRIAL_PENALTY, degreesOfFreedom: hasWideGap ? 2 : 1 };
   // choosing the cap costs two samples a degree of freedom
-  const degreesOfFreedom = isPaired ? trials - 1 : 2 * trials - 3;
-  return Math.min(1, CAP_PENALTY * jstat.studentt.cdf(-t, degreesOfFreedom));
+  return { penalty: CAP_PENALTY, degreesOfFreedom: isPaired ? trials - 1 : 2 * trials - 3 };
+}
+
+/** The difference that just reaches the significance level `level`. `halfWidth` is that of its 95% confidence interval. */
+export function detectableDifference(
+  halfWidth: number,
+  trials: number,
+  isPaired: boolean,
+  level: number,
+): number {
+  const standardError = halfWidth / jstat.studentt.inv(0.975, isPaired ? trials - 1 : 2 * trials - 2);
+  const needed = (hasWideGap: boolean): number => {
+    const { penalty, degreesOfFreedom } = allowanceFor(trials, isPaired && trials > 2, hasWideGap);
+    return standardError * jstat.studentt.inv(1 - level / penalty, degreesOfFreedom);
+  };
+  return Math.min(needed(false), Math.max(WIDE_GAP, needed(true)));
 }
 
 /** Between two neighbouring values, the difference is linear in the cap and its variance quadratic, so t has one extremum. */

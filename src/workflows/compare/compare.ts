@@ -8,7 +8,14 @@ import { filterFaults, roleOf } from '../../figures/parts/faults/choice.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { countUnmeasured, formatCoverage, formatUnmatched, type Judged } from './coverage.js';
+import {
+  countUnmatchedLosses,
+  countUnmeasured,
+  formatCoverage,
+  formatUnmatched,
+  formatUnmatchedLosses,
+  type Judged,
+} from './coverage.js';
 import { compareEffects, type Effect } from './effects.js';
 import { judgeFailures } from './failures.js';
 import { comparisonFigures } from './figures.js';
@@ -46,6 +53,8 @@ export interface Comparison {
 interface Findings extends Judged {
   sides: Pair<LoadedSide>;
   effects: readonly Effect[];
+  /** The writes that B lost in configurations that A lacks. */
+  unmatchedLosses: number;
 }
 
 /** Reports for each fault whether B is worse than A, and writes the ratios and their figures. */
@@ -65,7 +74,8 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   const csvText = comparisonCsv(judgements.map(withStoredName), failures.map(withStoredName));
   await new OutputFolder(folder).writePage(basename(csv), csvText);
 
-  const isWorse = [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
+  const losesAlone = findings.unmatchedLosses > 0 && !sides[0].runs.some(({ lost_writes }) => lost_writes);
+  const isWorse = losesAlone || [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   return {
     text: formatFindings(findings, options) + unmatched,
     coverage: formatCoverage(sides[0], findings),
@@ -87,12 +97,13 @@ function judgeSides(sides: Pair<LoadedSide>, margin: number): Findings {
     judgements,
     failures: judgeFailures(points),
     effects: compareEffects(judgements, margin),
+    unmatchedLosses: countUnmatchedLosses(sides[1], conditions),
   };
 }
 
 /** Two studies have many rows, and the absolute speeds of two machines say little, so these get a short report on their ratios. */
 function formatFindings(findings: Findings, { margin, allRows, data }: CompareOptions): string {
-  const { sides, conditions, effects } = findings;
+  const { sides, conditions, effects, unmatchedLosses } = findings;
   const [a, b] = sides;
   const withLabel = labeller(conditions, nameWithRole);
   const judgements = findings.judgements.map(withLabel);
@@ -100,8 +111,11 @@ function formatFindings(findings: Findings, { margin, allRows, data }: CompareOp
   const isOneMachine = !machinesDiffer(a.setup, b.setup);
   const isReplication = !isOneMachine || (!data && a.setup.isStudy && b.setup.isStudy);
   const heading = isReplication ? formatSetups([a.setup, b.setup]) : `A: ${a.name}\nB: ${b.name}\n`;
-  if (!isReplication || allRows || effects.length === 0)
-    return `${heading}\n${comparisonText([a.name, b.name], judgements, margin, failures)}${formatOpenLoopNote(conditions)}`;
+  if (!isReplication || allRows || effects.length === 0) {
+    const tables = comparisonText([a.name, b.name], judgements, margin, failures);
+    const losses = formatUnmatchedLosses(unmatchedLosses);
+    return `${heading}\n${tables}${formatOpenLoopNote(conditions)}${losses && `\n${losses}\n`}`;
+  }
   const healthy = conditions.filter(({ configuration }) => configuration.fault === NO_FAULT);
   const baselines = rowsUnder(healthy, findings.judgements).filter(({ question }) => question === 'speed');
   const withEffect = conditions.filter((condition) => rowsUnder([condition], effects).length > 0);
@@ -115,6 +129,7 @@ function formatFindings(findings: Findings, { margin, allRows, data }: CompareOp
     unmeasured,
     isOneMachine,
     hasCheckedWrites,
+    unmatchedLosses,
   });
   return `${heading}\n${report}${formatOpenLoopNote(withEffect)}`;
 }

@@ -2,6 +2,7 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { formatUnmatchedLosses } from './coverage.js';
 import { contradicts, type Effect, MAX_SIZE_FACTOR, mayBeNew } from './effects.js';
 import type { FailureJudgement } from './failures.js';
 import type { JudgedRatio, Judgement } from './judge.js';
@@ -19,13 +20,15 @@ export interface Replication {
   /** If so, absolute speed counts too. */
   isOneMachine: boolean;
   hasCheckedWrites: boolean;
+  /** The writes that B lost in configurations that A lacks. */
+  unmatchedLosses?: number;
 }
 
 const NOT_WORSE = 'similar or better';
 type Outcome = 'worse' | 'inconclusive' | 'not measured' | typeof NOT_WORSE;
 
 export function formatConclusion(effects: readonly Effect[], replication: Replication): string[] {
-  const { unmeasured, hasCheckedWrites } = replication;
+  const { unmeasured, hasCheckedWrites, unmatchedLosses = 0 } = replication;
   const large = effects.filter(({ isLarge }) => isLarge);
   const total = large.length + unmeasured.effects;
   const recurring = large.filter(({ outcome }) => outcome === 'recurs').length;
@@ -35,15 +38,18 @@ export function formatConclusion(effects: readonly Effect[], replication: Replic
   const replicates =
     total > 0 &&
     recurring === total &&
+    unmatchedLosses === 0 &&
     !others.some(mayBeNew) &&
     Object.values(outcomes)
       .flat()
       .every((outcome) => outcome === NOT_WORSE);
+  const isLossless = hasCheckedWrites && unmatchedLosses === 0;
   const { outages, losses, latency, failures, stalls, speed } = outcomes;
   return [
     `Of A's ${counted(total, 'large effect')} on throughput: ${counted(recurring, 'recurs', 'recur')}, ${counted(differing, 'differs', 'differ')}, ${large.length - recurring - differing} too noisy, ${unmeasured.effects} not measured.`,
     `Outages: ${tally(outages) || 'not compared'}.`,
-    `Lost writes: ${tally(losses) || (hasCheckedWrites ? 'none found' : 'not compared')}.`,
+    `Lost writes: ${tally(losses) || (isLossless ? 'none found' : 'not compared')}.`,
+    unmatchedLosses > 0 && formatUnmatchedLosses(unmatchedLosses),
     others.length > 0 && `Where A has no large effect: ${tally(others.map(({ outcome }) => outcome))}.`,
     latency.length > 0 && `Latency, relative to the baseline: ${tally(latency)}.`,
     failures.length > 0 && `Failed runs: ${tally(failures)}.`,
@@ -69,10 +75,7 @@ function otherOutcomes({ judgements, failures, unmeasured, isOneMachine }: Repli
 
 function outcomeOf(row: Judgement, isCounted: (measure: ComparedMetric) => boolean): Outcome[] {
   const ratios = row.ratios.filter(({ measure }) => isCounted(measure));
-  // like an effect on throughput, one on latency has another size only beyond twofold
-  const isWorse = ({ verdict, value }: JudgedRatio) =>
-    verdict === 'worse' && (row.question !== 'cost' || value > MAX_SIZE_FACTOR);
-  if (ratios.some(isWorse)) return ['worse'];
+  if (ratios.some(({ verdict }) => verdict === 'worse')) return ['worse'];
   if (row.unmeasured.some(isCounted)) return ['not measured'];
   if (ratios.length === 0) return [];
   return [ratios.every(isAtMostTwofold) ? NOT_WORSE : 'inconclusive'];

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
-import { countUnmeasured, formatCoverage, formatUnmatched } from './coverage.js';
+import { formatConclusion } from './conclusion.js';
+import { countUnmatchedLosses, countUnmeasured, formatCoverage, formatUnmatched } from './coverage.js';
+import { compareEffects } from './effects.js';
 import { judgeFailures } from './failures.js';
 import { judge } from './judge.js';
 import { commonConditions, ofDataset, pointsUnder } from './sides.js';
@@ -96,4 +98,31 @@ Runs of theirs that do not count:
   Left out, 1 run (a copy of another run): t2
 `,
   );
+});
+
+test('writes that B loses where A has no runs are reported, and are no replication', () => {
+  const b = side('theirs', { ...FAULTS, crash: around(80, { lost_writes: 90 }) });
+  const { conditions, judgements, failures } = judged(b);
+  const unmatchedLosses = countUnmatchedLosses(b, conditions);
+  const conclusion = formatConclusion(compareEffects(judgements, 0.1), {
+    ...{ judgements, failures, baselines: [], margin: 0.1, unmeasured: { effects: 0, outages: 0 } },
+    ...{ isOneMachine: false, hasCheckedWrites: true, unmatchedLosses },
+  });
+  assert.deepEqual(conclusion.slice(2), [
+    'Lost writes: not compared.',
+    'B lost 270 acknowledged writes in configurations that A lacks.',
+    'Where A has no large effect: 1 agrees.',
+  ]);
+});
+
+test('a configuration in which half of A’s runs failed is not fully testable', () => {
+  const a = side('ours', { ...FAULTS, backup: [...around(50), ...failed('system')] });
+  const conditions = commonConditions(a, side('theirs', FAULTS));
+  const points = pointsUnder(conditions);
+  const text = formatCoverage(a, {
+    conditions,
+    judgements: judge(points, 0.1),
+    failures: judgeFailures(points),
+  });
+  assert.match(text, /1 not fully testable/);
 });

@@ -5,6 +5,7 @@ import { groupBy } from '../../common/group.js';
 import { formatSystemFailures } from '../../format/failed-runs.js';
 import { configurationLabel } from '../../format/labels.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
+import { sumOf } from '../../results/core/interval.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { compareEffects } from './effects.js';
 import type { FailureJudgement } from './failures.js';
@@ -33,8 +34,8 @@ export function formatCoverage(a: Side, judged: Judged): string {
   return `Of A's ${counted(all.length, 'configuration')} (by operation type): ${all.length - inBoth.length} missing in B, ${untestable.length} not fully testable.\n`;
 }
 
-const isIncomplete = ({ verdict, ratios, unmeasured }: Judgement): boolean =>
-  verdict !== 'worse' && (unmeasured.length > 0 || !ratios.every(isTested));
+const isIncomplete = ({ verdict, ratios, unmeasured, lacksRuns }: Judgement): boolean =>
+  verdict !== 'worse' && (lacksRuns || unmeasured.length > 0 || !ratios.every(isTested));
 
 /** Counts the large effects and the outages that A has, and for which B has no value. */
 export function countUnmeasured(a: Side, judged: Omit<Judged, 'failures'>, margin: number) {
@@ -49,6 +50,19 @@ export function countUnmeasured(a: Side, judged: Omit<Judged, 'failures'>, margi
     effects: countMissing((rows) => compareEffects(rows, margin).filter(({ isLarge }) => isLarge)),
     outages: countMissing((rows) => rows.filter(({ question }) => question === 'outage')),
   };
+}
+
+/** Adds up the writes that B lost in configurations that A does not have. */
+export function countUnmatchedLosses(b: Side, conditions: readonly CommonCondition[]): number {
+  const matched = new Set(pointsUnder(conditions).map(({ configuration }) => configuration));
+  const unmatched = b.runs.filter(({ configuration }) => !matched.has(configuration));
+  return sumOf(unmatched.map(({ lost_writes }) => lost_writes ?? 0));
+}
+
+export function formatUnmatchedLosses(lostWrites: number): string {
+  return lostWrites > 0
+    ? `B lost ${counted(lostWrites, 'acknowledged write')} in configurations that A lacks.`
+    : '';
 }
 
 /** Lists the configurations that are in no row of the comparison, and the runs that are in no configuration. */

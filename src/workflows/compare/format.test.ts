@@ -49,7 +49,7 @@ The verdicts allow for the number of tests, and use the mean, p50 and p99 of lat
 sides have them.
 A and B were not measured side by side, so a difference may also be due to the machine.
 In some rows, only A has these, so they are not compared: p99 latency.
-Differences below these are usually missed: throughput 1.02×, mean 1.02×.
+Differences below these are usually missed: throughput 1.10×, mean 1.10×.
 `,
   );
 });

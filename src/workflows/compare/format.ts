@@ -3,6 +3,7 @@ import { NOT_MEASURED } from '../../format/measures.js';
 import { isUnclear, number, round } from '../../format/phrases.js';
 import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
+import { detectableDifference } from './capped-test.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import type { JudgedRatio, Judgement, Verdict } from './judge.js';
 import { type ComparedMetric, MEASURES, type Question, SPEED_MEASURES } from './measures.js';
@@ -43,7 +44,7 @@ export function comparisonText(
     judgements.some(({ ratios }) => ratios.some(isDecidedDespiteInterval)) &&
       'An extreme trial widens an interval, and a failed one is not in it. Verdicts count both as bad trials, so they can be clearer than the interval.',
     unmeasuredNote(judgements),
-    sensitivityNote(judgements),
+    sensitivityNote(judgements, margin),
   ];
   return [
     failureSection(failures),
@@ -162,15 +163,22 @@ function describeVerdict({ verdict, ratios }: Judgement): string {
   return differences.join('; ') || verdictText(verdict);
 }
 
-/** If an interval reaches from ratio / 1.2 to ratio × 1.2, a smaller difference is missed at least half of the time. This is the median row. */
-function sensitivityNote(judgements: Rows): string | false {
+/** A difference that only just reaches significance is missed half of the time. This is that of the median row. */
+function sensitivityNote(judgements: Rows, margin: number): string | false {
   const ratios = judgements.flatMap((row) => (row.question === 'cost' ? [] : row.ratios));
+  const level = 0.05 / judgements.flatMap((row) => row.ratios).length;
   const limits = (['served', 'mean_ms', 'p99_ms', 'disruption_s'] as const).flatMap((name) => {
-    const factors = ratios.flatMap(({ measure, value, high, censored }) =>
-      measure === name && high && censored.length === 0 ? high / value : [],
-    );
+    const factors = ratios.flatMap(({ measure, value, high, censored, trials, paired }) => {
+      if (measure !== name || !high || censored.length > 0) return [];
+      return Math.max(
+        1 + margin,
+        Math.exp(detectableDifference(Math.log(high / value), trials, paired, level)),
+      );
+    });
     const median = factors.sort((a, b) => a - b)[Math.floor(factors.length / 2)];
-    return median === undefined ? [] : `${MEASURES[name].column} ${formatRatio({ value: median }, '×')}`;
+    return median === undefined
+      ? []
+      : `${MEASURES[name].column} ${median > 100 ? 'over 100×' : formatRatio({ value: median }, '×')}`;
   });
   return limits.length > 0 && `Differences below these are usually missed: ${limits.join(', ')}.`;
 }

@@ -47,6 +47,8 @@ export interface Judgement extends Pick<Point, 'condition' | 'kind'> {
   unmeasured: readonly ComparedMetric[];
   /** Whether B's slowest trial is over twice as far behind its fastest as A's. */
   stalls: boolean;
+  /** Whether A failed in half of its runs or more, which leaves the test little power. */
+  lacksRuns: boolean;
 }
 
 /** One measure of one row. `points` have the same condition and operation type. */
@@ -104,7 +106,8 @@ function plannedRows(all: readonly Point[]) {
         .filter((test) => hasValues(test, 'A') || losesAlone(test));
       const failsMore = failureRate(points, 'B') > failureRate(points, 'A');
       const stalls = question === 'speed' && steadiness(points, 'B') < steadiness(points, 'A') / 2;
-      return { condition: ofB.condition, kind: ofB.kind, question, tests, failsMore, stalls };
+      const lacksRuns = failureRate(points, 'A') >= 0.5;
+      return { condition: ofB.condition, kind: ofB.kind, question, tests, failsMore, stalls, lacksRuns };
     }),
   );
 }
@@ -114,7 +117,8 @@ function findWorse(suspect: Point['side'], tests: readonly Test[], margin: numbe
     losesNone(test, 'A') ? null : pValueOfWorse(test.points, { ...test, suspect, margin }),
   );
   const isSignificant = holm(pValues);
-  return new Set(tests.filter((test, i) => isSignificant[i] || (suspect === 'B' && losesAlone(test))));
+  const isPlainlyWorse = (test: Test) => suspect === 'B' && (losesAlone(test) || staysDownAlone(test));
+  return new Set(tests.filter((test, i) => isSignificant[i] || isPlainlyWorse(test)));
 }
 
 const losesNone = ({ points, measure }: Test, side: Point['side']): boolean =>
@@ -122,6 +126,18 @@ const losesNone = ({ points, measure }: Test, side: Point['side']): boolean =>
 
 /** A lost write is a fact, which needs no test. */
 const losesAlone = (test: Test): boolean => losesNone(test, 'A') && !losesNone(test, 'B');
+
+/** Whether A recovered in every trial, and B in two thirds of its trials failed, or was still down after twice A's longest time. */
+function staysDownAlone(test: Test): boolean {
+  const { points, measure, question } = test;
+  const [ofA, ofB] = [runsOf(points, 'A'), runsOf(points, 'B')];
+  if (question !== 'outage' || measure === 'lost_writes' || Math.min(ofA.length, ofB.length) < 2)
+    return false;
+  if (ofA.some((run) => run.failure || isCensored(run, measure))) return false;
+  const limit = 2 * Math.max(...valuesOf(test, 'A').map(({ value }) => value));
+  const down = ofB.filter((run) => run.failure || (isCensored(run, measure) && (run[measure] ?? 0) > limit));
+  return 3 * down.length >= 2 * ofB.length;
+}
 
 const failureRate = (points: readonly Point[], side: Point['side']): number =>
   meanOf(runsOf(points, side).map(({ failure }) => (failure ? 1 : 0)));

@@ -10,6 +10,9 @@ test.for(FORMS)('damaging a trial never improves the verdict on %s', (form) => {
 
 test.for([
   { form: 'log', trials: 2, noise: 0.3 },
+  { form: 'totals', trials: 2, noise: 0.1, isPaired: true },
+  { form: 'log', trials: 5, noise: 0.1, mishap: 'never recovers', chance: 0.3 },
+  { form: 'totals', trials: 5, noise: 0.1, mishap: 'crashes', chance: 0.3 },
   { form: 'log', trials: 3, noise: 0.3, isPaired: true },
   { form: 'log', trials: 7, noise: 0.5, isPaired: true },
   { form: 'log', trials: 7, noise: 0.1, mishap: 'never recovers', chance: 0.3 },

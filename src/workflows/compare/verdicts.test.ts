@@ -101,10 +101,42 @@ test('a stalled trial of B is no replication, unless A has one too', () => {
   assert.ok(ofLogs(stalled(A), stalled(B)).replicates);
 });
 
-test('a much higher latency under a fault is no replication, but a somewhat higher one is', () => {
-  const higher = (factor: number) => ofLogs(A, scaled('limit', 'higher latency', factor));
-  assert.equal(higher(2.5).conclusion.at(-1), 'Latency, relative to the baseline: 1 worse.');
-  assert.ok(higher(1.5).replicates);
+test('a higher latency under a fault is no replication', () => {
+  const { conclusion } = ofLogs(A, scaled('limit', 'higher latency', 1.5));
+  assert.equal(conclusion.at(-1), 'Latency, relative to the baseline: 1 worse.');
+});
+
+const firstTrials = ({ healthy, limit, crash }: MadeUpStudy, count: number): MadeUpStudy => ({
+  healthy: healthy.slice(0, count),
+  limit: limit.slice(0, count),
+  crash: crash.slice(0, count),
+});
+
+test.for([3, 5, 7])('one bad trial of A among %i does not hide a tenfold regression', (trials) => {
+  const worseWith = (condition: keyof MadeUpStudy, change: Partial<MadeUpTrial>, b: MadeUpStudy) =>
+    ofLogs(changed(firstTrials(A, trials), condition, 1, change), firstTrials(b, trials)).worse;
+  assert.ok(worseWith('limit', { crashes: true }, scaled('limit', 'slower', 10)).includes('speed'));
+  assert.deepEqual(worseWith('crash', { recovers: false }, scaled('crash', 'longer outage', 10)), ['outage']);
+});
+
+test('two trials show that the throughput has halved', () => {
+  const { worse } = ofLogs(firstTrials(A, 2), firstTrials(scaled('limit', 'slower', 2), 2));
+  assert.ok(worse.includes('speed'));
+});
+
+test.for([
+  [0, 2, ['outage']],
+  [0, 1, []],
+  [1, 2, []],
+] as const)('of three trials, %i never recover in A and %i in B', ([inA, inB, worse]) => {
+  const stuck = (study: MadeUpStudy, count: number) =>
+    changed(firstTrials(study, 3), 'crash', count, { recovers: false });
+  assert.deepEqual(ofSeries(stuck(A, inA), stuck(B, inB)).worse, worse);
+});
+
+test('an outage that is only a lower bound in B is never similar', () => {
+  const { conclusion } = ofSeries(A, changed(B, 'crash', 1, { lacksRow: true }));
+  assert.equal(conclusion[1], 'Outages: 1 inconclusive.');
 });
 
 test('absolute speed counts only on one machine', () => {

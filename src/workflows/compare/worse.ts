@@ -3,7 +3,7 @@
 import { groupBy } from '../../common/group.js';
 import { meanOf, moments } from '../../results/core/interval.js';
 import { type BlockValue, pairedBlocks } from '../../results/performance/ratio.js';
-import { cappedPValue } from './capped-test.js';
+import { cappedPValue, type TestOptions } from './capped-test.js';
 import {
   type ComparedMetric,
   floorOf,
@@ -19,6 +19,8 @@ import {
 const WORST = 100;
 /** A trial without the fault has stalled if it is less than half as fast as their median. */
 const STALL_SCORE = Math.log(2);
+/** By chance, the suspect often has more failed trials than are left out, so a repeated test needs stronger evidence. */
+const REPEAT_PENALTY = 10;
 
 export interface Hypothesis {
   question: Question;
@@ -40,13 +42,26 @@ export function pValueOfWorse(points: readonly Point[], hypothesis: Hypothesis):
     const otherCost = relativeTo(scoresOf(points, reference, hypothesis, true), other);
     const addedVariance = ownCost.addedVariance + otherCost.addedVariance;
     if (Number.isNaN(addedVariance)) return 1;
-    return cappedPValue(ownCost.scores, otherCost.scores, { margin, addedVariance });
+    return unpairedPValue(ownCost.scores, otherCost.scores, { margin, addedVariance });
   }
 
-  const unpaired = cappedPValue(valuesOf(own), valuesOf(other), { margin });
+  const unpaired = unpairedPValue(valuesOf(own), valuesOf(other), { margin });
   const blocks = pairedBlocks(own, other);
   if (blocks.length === 0 || valuesOf(other).includes(WORST)) return unpaired;
   return Math.min(unpaired, pairedPValue(blockMeans(own, blocks), blockMeans(other, blocks), margin));
+}
+
+/**
+ * A failed or unrecovered trial of the reference limits t, however bad the suspect is. So if these are a minority, the test is repeated
+ * without them, and without the same fraction of the suspect's worst trials.
+ */
+function unpairedPValue(own: readonly number[], other: readonly number[], options: TestOptions): number {
+  const withAll = cappedPValue(own, other, options);
+  const bounded = other.filter((score) => score < WORST);
+  if (bounded.length === other.length || 2 * bounded.length <= other.length) return withAll;
+  const kept = Math.ceil((own.length * bounded.length) / other.length);
+  const best = own.toSorted((a, b) => a - b).slice(0, kept);
+  return Math.min(withAll, REPEAT_PENALTY * cappedPValue(best, bounded, options));
 }
 
 /** Capped differences may not scatter at all, so half of the reference's scatter is added to theirs. */
