@@ -31,6 +31,8 @@ export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   values: Values;
   /** The name of the fault whose level is in a column. */
   fault?: string;
+  /** The stated time of the fault, as the user gave it. */
+  injectAt?: unknown;
   /** As in `Layout`. */
   isCaptured?: boolean;
   /** Whether the final reads are made elsewhere, so that the keys of a table count without a column `final`. */
@@ -46,7 +48,8 @@ export function parseLogOptions({
   split,
   timeZone,
   fault,
-}: LogOptions & Pick<Told, 'fault'>): Told {
+  injectAt,
+}: LogOptions & Pick<Told, 'fault' | 'injectAt'>): Told {
   if (oneRun && split) throw new UserError('--one-run and --split contradict each other: give one of them');
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw new UserError(`--time-zone: expected a name such as Europe/Berlin or UTC, received "${timeZone}"`);
@@ -83,6 +86,7 @@ export function parseLogOptions({
     split,
     timeZone,
     ...(fault && { fault }),
+    ...(injectAt !== undefined && { injectAt }),
   };
 }
 

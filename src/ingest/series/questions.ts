@@ -49,11 +49,17 @@ export function requireClearReading(table: SeriesTable, used: readonly MeasureCo
     );
 }
 
+export interface FaultQuestion {
+  error: AmbiguousColumns;
+  /** How many faults the column shows. Each needs a stated time. */
+  faultCount: number;
+}
+
 /** A run has one fault. Returns a question if a column says that it changes within these rows. */
 export function askAboutFault(
   { path, clock, lines, others, measures }: SeriesTable,
   rows: Rows,
-): AmbiguousColumns | undefined {
+): FaultQuestion | undefined {
   const withRole = (...roles: string[]) =>
     others.filter(({ heading }) => roles.includes(descriptionIn(heading)?.role ?? ''));
   const faults = withRole('fault', 'fault_label').filter(
@@ -64,8 +70,10 @@ export function askAboutFault(
   if (!column) return undefined;
   const [name, time] = [optionName(column.heading), optionName(clock.heading)];
   const rate = measures.find(({ form }) => form === 'throughput');
-  return new AmbiguousColumns(
-    `${path} looks like a time series, but its column ${column.heading} changes in line ${lines[changeIn(column) ?? 0]}. If that is a fault within one run, state it with --fault NAME --inject-at TIME`,
+  const values = rows.map((row) => column.cells[row] ?? '');
+  const faultCount = values.filter((value, i) => value !== values[i - 1] && !meansNoFault(value)).length;
+  const error = new AmbiguousColumns(
+    `${path} looks like a time series, but its column ${column.heading} changes in line ${lines[changeIn(column) ?? 0]}. If that is a fault within one run, state it with --fault NAME --inject-at ${faultCount > 1 ? `TIME,TIME, one for each of its ${faultCount} faults` : 'TIME'}`,
     [
       {
         when: 'If each row is a whole run',
@@ -77,6 +85,7 @@ export function askAboutFault(
       },
     ],
   );
+  return { error, faultCount };
 }
 
 /** Offers each column of numbers as the throughput, and all of them as several series. Undefined if there is none. */

@@ -47,7 +47,10 @@ export async function seriesIn(head: Head, options: Told): Promise<FoundSeries |
   const sample = mayHaveSigns ? await clockedSample(syntax, head, told, isSeries) : undefined;
   if (!sample) return undefined;
   const mayBeRuns = !toldClock(told) && syntax.source.format !== 'parquet' && hasStampedRuns(sample);
-  if (mayBeRuns && totalsTableIn(head, told)) return undefined;
+  // a run that fits between two rows cannot have its fault at a later time
+  const isFaultLater =
+    told.injectAt !== undefined && !(Number(String(told.injectAt).replace(/s$/, '')) <= sample.step);
+  if (mayBeRuns && !isFaultLater && totalsTableIn(head, told)) return undefined;
   const hasSigns = sample.measures.some((column) => isThroughput(column) || isStatistic(column.heading));
   return isToldSeries(told) || (hasSigns && !hasRequests(sample, told))
     ? { syntax, sample, told }

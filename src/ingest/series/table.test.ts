@@ -247,6 +247,13 @@ test.for(
   assert.equal((await read(context, text)).rates.flat().length, 36);
 });
 
+test('timestamped rows are a series if the fault is stated beyond the length of a row', async (context) => {
+  const text = stamped('timestamp,threads', (i) => `${UNIX + 15 * i},8`);
+  const countRuns = async (injectAt: number) =>
+    (await read(context, text, { fault: 'crash', injectAt })).runs.length;
+  assert.deepEqual([await countRuns(300), await countRuns(5)], [1, 36]);
+});
+
 const FAULT_HALFWAY = stamped('timestamp,fault', (i) => `${UNIX + 10 * i},${i < 18 ? 'none' : 'slow'}`);
 
 test('a fault column that changes gets a question, and each answer keeps the fault', async (context) => {
@@ -263,6 +270,12 @@ test('a fault column that changes gets a question, and each answer keeps the fau
 
 test.for([
   ['a declared series', FAULT_HALFWAY, { columns: 'time=timestamp' }, 'fault changes in line 20'],
+  [
+    'two faults with one time',
+    stamped('t,fault', (i) => `${i},${['none', 'crash', 'none', 'cut'][Math.floor(i / 9)]}`),
+    { fault: 'crash', injectAt: 9, liftAt: 18 },
+    'one for each of its 2 faults',
+  ],
   ['a fault without its time', FAULT_HALFWAY, { fault: 'slow' }, 'fault changes in line 20'],
   [
     'a flag',

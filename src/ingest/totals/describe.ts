@@ -134,7 +134,8 @@ function describeRun(
   const rate = Number(told.facts['rate']);
   if (lacksRate && rate > 0) Object.assign(told, { arrivals: 'open', offered_per_s: rate });
   const { stated, facts, faultDetails, knownSettings, extraColumns, ...columns } = told;
-  if (faultQuestion && !stated?.inject) throw faultQuestion;
+  if (faultQuestion && (stated?.inject?.length ?? 0) < Math.max(1, faultQuestion.faultCount))
+    throw faultQuestion.error;
   const isPartOfRun = stated?.lift || stated?.inject?.some(({ text }) => !/^[0.]+\D*$/.test(text));
   const note = isPartOfRun ? 'of the whole run, although the fault lasted only for a part of it' : null;
   return {

@@ -18,8 +18,8 @@ export interface TotalsRun {
   series?: Series;
   /** What its file tells. `fault` is missing if the file does not tell that. */
   settings: StatedRun;
-  /** Set if a column says that the fault changes within its series. Only a stated time of the fault settles that. */
-  faultQuestion?: Error;
+  /** Set if a column says that the fault changes within its series. Only a stated time for each fault settles that. */
+  faultQuestion?: { error: Error; faultCount: number };
   /** Why it has no totals, or none for one operation type. */
   failure?: string;
   /** Whether it had a target rate, which its file does not state. */
