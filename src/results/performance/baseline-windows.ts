@@ -54,7 +54,8 @@ async function matchBaseline(
   const faultRuns = fault.trials.filter(({ run_id }) => own.has(run_id));
   const pairs = pairTrials(baseline.trials, faultRuns).filter(
     (pair) =>
-      !spansWholeRun(pair) && hasWindow(own.get(pair.faulty.run_id) ?? [], series.get(pair.faulty.run_id)),
+      !spansWholeRun(pair) &&
+      hasWindow(pair.faulty, own.get(pair.faulty.run_id) ?? [], series.get(pair.faulty.run_id)),
   );
   const inWindow = await measuredInWindow(data, pairs);
   return {
@@ -75,18 +76,25 @@ function pairTrials(healthyRuns: readonly Trial[], faultRuns: readonly Trial[]):
   });
 }
 
+const isSteady = ({ from_s, to_s, duration_s }: Trial): boolean => from_s <= 0 && to_s >= duration_s;
+
 /** Whether the fault lasts throughout, in a run about as long as the healthy one. */
 function spansWholeRun({ healthy, faulty }: WindowPair): boolean {
-  const isSteady = faulty.from_s <= 0 && faulty.to_s >= faulty.duration_s;
   const lengths = [healthy.duration_s, faulty.duration_s];
-  return isSteady && Math.min(...lengths) >= MIN_COVERAGE * Math.max(...lengths);
+  return isSteady(faulty) && Math.min(...lengths) >= MIN_COVERAGE * Math.max(...lengths);
 }
 
 /** Totals and slices have no window. Nor has a series whose totals are those that its load tool printed. */
-function hasWindow(measurements: readonly Measured[], series: SeriesSummary | undefined): boolean {
-  return measurements.some(({ kind, to_s, seconds, throughput_per_s }) => {
+function hasWindow(
+  run: Trial,
+  measurements: readonly Measured[],
+  series: SeriesSummary | undefined,
+): boolean {
+  return measurements.some(({ kind, to_s, seconds, throughput_per_s, p50_ms, p99_ms }) => {
     const phases = series?.kinds.find((row) => row.kind === kind);
     if (!phases) return to_s !== null;
+    // only a load tool's totals have percentiles
+    if (isSteady(run)) return p50_ms === null && p99_ms === null;
     return throughput_per_s === phases.during_per_s && seconds !== null && seconds < phases.seconds;
   });
 }

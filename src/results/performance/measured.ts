@@ -101,8 +101,8 @@ async function seriesInWindow(data: Queryable, pairs: readonly WindowPair[]): Pr
   const means = await data.query<Pick<Measured, 'run_id' | 'kind'>>(
     `SELECT run_id, kind, pairs.from_s, pairs.to_s, ${SERIES_MEANS_SQL}, NULL AS p50_ms, NULL AS p99_ms
      FROM (VALUES ${values.join(', ')}) pairs(run_id, window_run, from_s, to_s, end_s) JOIN builtin.series USING (run_id)
-       JOIN (${FAULT_WINDOWS_SQL}) faults USING (window_run)
-     WHERE time_s < end_s AND ${liesWithinSql('faults.from_s', 'faults.to_s')} GROUP BY ALL ORDER BY run_id, kind`,
+       LEFT JOIN (${FAULT_WINDOWS_SQL}) faults USING (window_run)
+     WHERE time_s < end_s AND ${liesWithinSql('coalesce(faults.from_s, 0)', 'coalesce(faults.to_s, end_s)')} GROUP BY ALL ORDER BY run_id, kind`,
   );
   const own = await measuredByRun(data);
   return means.flatMap((mean) => {

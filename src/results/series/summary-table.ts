@@ -82,13 +82,13 @@ const ZEROS_SQL =
 
 /** The times that may be part of a gap. A running total that rises across missing rows has one long interval there. */
 const POSSIBLE_ZEROS_SQL = `${ZEROS_SQL} UNION ALL FROM missing
-  UNION ALL SELECT run_id, kind, time_s, time_s + width_s FROM series JOIN means USING (run_id, kind) WHERE width_s > 2.5 * step_s AND throughput_per_s > 0`;
+  UNION ALL SELECT run_id, kind, time_s, time_s + width_s FROM builtin.series JOIN means USING (run_id, kind) WHERE width_s > 2.5 * step_s AND throughput_per_s > 0`;
 
 /** SQL for how long the longest gap could be, in the runs where it is a lower bound although they recovered. */
 export const POSSIBLE_GAPS_SQL = `
   WITH means AS MATERIALIZED (${MEANS_SQL}), missing AS (${MISSING_SQL})
   SELECT run_id, max(length_s) AS gap_s FROM (${joinedSpansSql(POSSIBLE_ZEROS_SQL)})
-  WHERE run_id IN (SELECT run_id FROM series_summary GROUP BY run_id HAVING bool_or(is_lower_bound) AND NOT bool_or(ends_at_zero))
+  WHERE run_id IN (SELECT run_id FROM builtin.series_summary GROUP BY run_id HAVING bool_or(is_lower_bound) AND NOT bool_or(ends_at_zero))
   GROUP BY run_id`;
 
 /** The longest time in which the gaps of all operation types overlap. */

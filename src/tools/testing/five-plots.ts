@@ -5,7 +5,9 @@ import { captionsOf, type FigureOptions, type Queryable } from '../../figures/pa
 import { joinWithCommas } from '../../format/phrases.js';
 import { openDataset } from '../../open/dataset.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
+import type { PerformanceSummaryRow } from '../../results/performance/summary-table.js';
 import { severityWords } from '../../vocabulary/faults.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { barsIn, curvesIn } from './drawn-marks.js';
 import { levelPanelsIn } from './level-marks.js';
 import { ingestLogs } from './logs.js';
@@ -27,12 +29,17 @@ export async function captionOf(
 
 const MEANS_SQL = `
   SELECT fault, fault_label, target_role, severity, severity_unit, workers, kind,
-    avg(throughput_per_s) AS per_s, avg(mean_ms) AS mean_ms, avg(p99_ms) AS p99_ms
+    avg(throughput_per_s) AS per_s, avg(mean_ms) AS mean_ms, avg(p99_ms) AS p99_ms, any_value(setting) AS setting
   FROM performance GROUP BY ALL`;
 
+/** Where a note says that the baseline's rows have another window, only the summary has the divisor. */
+export const OTHER_DIVISORS = `
+  SELECT setting, kind, metric, baseline_mean FROM performance_summary WHERE contains(note, '${NOTES.otherWindow}')`;
+
 type Means = Parameters<typeof severityWords>[0] &
-  Record<'fault_label' | 'target_role' | 'kind', string> &
-  Record<'workers' | 'per_s' | 'mean_ms' | 'p99_ms', number>;
+  Record<'fault_label' | 'target_role' | 'kind' | 'setting', string> & {
+    divisors?: Record<string, number>;
+  } & Record<'workers' | 'per_s' | 'mean_ms' | 'p99_ms', number>;
 
 const assertNear = (drawn: number, expected: number, what: string) =>
   assert.ok(Math.abs(drawn / expected - 1) < 1e-5, `${what}: drawn at ${drawn}, measured ${expected}`);
@@ -47,6 +54,13 @@ export async function assertMarksAreMeans(
   workers = 9,
 ): Promise<number> {
   const all = await data.query<Means>(MEANS_SQL);
+  for (const { setting, kind, metric, baseline_mean } of await data.query<PerformanceSummaryRow>(
+    OTHER_DIVISORS,
+  )) {
+    const mean = all.find((candidate) => candidate.setting === setting && candidate.kind === kind);
+    if (mean)
+      mean.divisors = { ...mean.divisors, [metric.replace('throughput_', '')]: baseline_mean ?? Number.NaN };
+  }
   let marks = 0;
   for (const name of names) {
     const spec = await specOf(data, name);
@@ -72,16 +86,21 @@ export async function assertMarksAreMeans(
       const candidates = all.filter(
         (mean) => mean.kind === kind && mean.workers === workers && roles.includes(mean.target_role),
       );
-      const truthOf = (label: string) =>
+      const meanOf = (label: string) =>
         candidates.find((mean) =>
           joinWithCommas(mean.fault_label, severityWords(mean)).endsWith(label.replace(' (whole host)', '')),
-        )?.[column] ?? Number.NaN;
-      const unit = title.startsWith('Relative') ? truthOf('No fault') / 100 : 1;
+        );
       for (const { label, value, text } of rows) {
         if (value === undefined) continue;
-        assertNear(value * unit, truthOf(label), `${name}, ${label}`);
+        const truth = meanOf(label)?.[column] ?? Number.NaN;
+        const divisor = meanOf(label)?.divisors?.[column] ?? meanOf('No fault')?.[column] ?? Number.NaN;
+        assertNear(
+          title.startsWith('Relative') ? (value * divisor) / 100 : value,
+          truth,
+          `${name}, ${label}`,
+        );
         assert.ok(
-          isRounded(text, truthOf(label) / (label === 'No fault' ? 1 : truthOf('No fault'))),
+          isRounded(text, label === 'No fault' ? truth : truth / divisor),
           `${name}, ${label}: ${text}`,
         );
         marks++;
@@ -102,7 +121,8 @@ function assertLevelsAreRatios(spec: object, name: string, all: readonly Means[]
   let marks = 0;
   for (const [i, { points, text }] of levelPanelsIn(spec).entries()) {
     const ofKind = all.filter(({ kind, target_role }) => kind === KINDS[i] && target_role !== 'follower');
-    const baseline = ofKind.find((mean) => mean.fault === 'none')?.per_s ?? Number.NaN;
+    const inWindow = ofKind.find((mean) => mean.fault === fault)?.divisors?.['per_s'];
+    const baseline = inWindow ?? ofKind.find((mean) => mean.fault === 'none')?.per_s ?? Number.NaN;
     assert.ok(isRounded(text.replace(/.*No fault: /, ''), baseline), text);
     for (const { level, y } of points) {
       const truth = ofKind.find((mean) => mean.fault === fault && mean.severity === level);

@@ -168,6 +168,27 @@ test.for([
   assert.ok(fault?.note?.includes(NOTES.noWindow));
 });
 
+test.for([
+  ['log', asLog],
+  ['time series', asSeries],
+] as const)('a steady fault is compared with as many seconds of a longer %s', async ([, write], context) => {
+  const [long, short] = [write(withCheckpoint(60)), write(withCheckpoint(20))];
+  const unstated = { content: short, scenario: 'unstated', fault: 'network-delay', severity: 2 };
+  const { data, summary } = await open(context, [
+    { ...healthy, content: long },
+    { ...delay(1, [0, '']), content: short },
+    unstated,
+  ]);
+  // a user's own tables must not stand in for the built-in ones
+  for (const name of ['series', 'series_summary']) await data.query(`CREATE TABLE ${name} AS SELECT 1 AS x`);
+  const rows = await summary(`metric = 'mean_ms' AND fault <> 'none'`);
+  assert.deepEqual(
+    rows.map(({ ratio }) => ratio),
+    [1, 1],
+  );
+  assert.equal((await runMetrics(data)).length, 3);
+});
+
 test('compare takes baselines as a whole, and divides a fault by its own window of them', async (context) => {
   const sideOf = async (name: string, ...faults: Run[]) =>
     ofDataset(name, await runMetrics((await open(context, [healthy, ...faults])).data));

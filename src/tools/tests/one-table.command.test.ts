@@ -9,11 +9,19 @@ import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import type { Dataset } from '../../dataset/open.js';
 import { openDataset } from '../../open/dataset.js';
+import type { PerformanceSummaryRow } from '../../results/performance/summary-table.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { severityWords } from '../../vocabulary/faults.js';
 import { openCampaign } from '../testing/campaign-shapes.js';
 import { cellTextsIn } from '../testing/drawn-marks.js';
-import { assertMarksAreMeans, FAULT_PLOTS, isRounded, specOf, WHOLE_SET } from '../testing/five-plots.js';
+import {
+  assertMarksAreMeans,
+  FAULT_PLOTS,
+  isRounded,
+  OTHER_DIVISORS,
+  specOf,
+  WHOLE_SET,
+} from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
 
@@ -36,16 +44,15 @@ type Group = Record<Column | 'severity' | 'workers', number> &
   Record<
     'setting' | 'baseline' | 'kind' | 'fault' | 'fault_label' | 'target_role' | 'severity_unit',
     string
-  > & { runs: string[] };
+  > & { runs: string[]; divisors?: Partial<Record<Column, number>> };
 
 const columnNamed = (name = '') => (Object.keys(COLUMNS) as Column[]).find((one) => COLUMNS[one].test(name));
 const plain = (text: string) => text.replace(/[\u00a0~]/g, ' ').replaceAll('\\%', '%');
 const labelOf = (one: Group) => [one.fault_label, severityWords(one)].filter(Boolean).join(', ');
 
 function shareOf(one: Group, column: Column, all: Group[]): number {
-  return (
-    one[column] / all.find(({ setting, kind }) => setting === one.baseline && kind === one.kind)![column]
-  );
+  const baseline = all.find(({ setting, kind }) => setting === one.baseline && kind === one.kind)!;
+  return one[column] / (one.divisors?.[column] ?? baseline[column]);
 }
 
 /** Asserts that a text begins with the value, as far as its digits go: `14,500`, `0.578`, `28%` or `12×`. */
@@ -110,13 +117,10 @@ function checkCsv(text: string, all: Group[]): number {
     (row) => columnNamed(row['measure']) && row['value'],
   );
   for (const { configuration, baseline, kind, measure, value } of rows) {
-    const meanOf = (run = '') =>
-      all.find((one) => one.kind === kind && one.runs.includes(run))![columnNamed(measure)!];
-    assertSays(
-      value!,
-      meanOf(configuration) / (baseline ? meanOf(baseline) : 1),
-      `${configuration}, ${measure}`,
-    );
+    const groupOf = (run = '') => all.find((one) => one.kind === kind && one.runs.includes(run))!;
+    const [group, column] = [groupOf(configuration), columnNamed(measure)!];
+    const divisor = baseline ? (group.divisors?.[column] ?? groupOf(baseline)[column]) : 1;
+    assertSays(value!, group[column] / divisor, `${configuration}, ${measure}`);
   }
   return rows.length;
 }
@@ -158,6 +162,12 @@ async function assertOneTable(
   const data = await openDataset(folder);
   context.onTestFinished(() => data.close());
   const all = await data.query<Group>(GROUP_BY);
+  for (const { setting, kind, metric, baseline_mean } of await data.query<PerformanceSummaryRow>(
+    OTHER_DIVISORS,
+  )) {
+    const group = all.find((candidate) => candidate.setting === setting && candidate.kind === kind)!;
+    group.divisors = { ...group.divisors, [metric]: baseline_mean };
+  }
   const withCsv = [...WHOLE_SET, 'load-curve', 'leader-or-follower'];
   await run('figures', '--data', folder, '--out', 'plots', '--only', ['overview', ...withCsv].join());
   await run('dataset', 'pack', folder, 'sent.tar');
@@ -231,7 +241,12 @@ test('the data of the five plots', async (context) => {
   ] as const) {
     const column = of === 'throughput' ? 'throughput_per_s' : 'mean_ms';
     const claim = readme.find((row) => row['ratio'] === share && row['metric'] === of);
-    assertSays(claim?.['here'] ?? '', meanOf(setting, column) / meanOf(baseline, column), share);
+    const inWindow = all.find((one) => one.setting.startsWith(setting))?.divisors?.[column];
+    assertSays(
+      claim?.['here'] ?? '',
+      meanOf(setting, column) / (inWindow ?? meanOf(baseline, column)),
+      share,
+    );
   }
 
   await runCli(['figures', '--data', folder, '--out', out, '--only', 'published']);

@@ -9,7 +9,11 @@ import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { faultDurationS } from '../../../results/derived/trials.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { faultName } from '../../../results/performance/names.js';
-import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
+import {
+  type ConfigurationSummary,
+  isMeasured,
+  meanOverTrials,
+} from '../../../results/performance/summaries.js';
 import { type Choices, labelFor } from '../choices.js';
 import { ROLES, roleOf } from '../faults/choice.js';
 import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
@@ -151,12 +155,14 @@ function detailLabels(means: readonly ConfigurationSummary[]): (mean: Configurat
   return (mean) => labels.get(mean) ?? '';
 }
 
-/** Undefined unless all have the same run without a fault as their baseline. */
+/** Undefined unless all have the same baseline, in the same window. */
 function commonBaseline(
   means: readonly ConfigurationSummary[],
   statistic: DrawnStatistic,
 ): number | undefined {
-  const values = means.filter(isMeasured).map(({ baseline }) => baseline?.means[statistic]?.value);
+  const values = means
+    .filter(isMeasured)
+    .map(({ baselineRows }) => meanOverTrials(baselineRows, statistic)?.value);
   return new Set(values).size === 1 ? values[0] : undefined;
 }
 
