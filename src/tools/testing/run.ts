@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { Exit, print } from '../../cli/terminal.js';
 import { Interrupted, interruptible } from '../../common/interrupt.js';
-import { packageRoot } from '../../common/paths.js';
+import { packagePath, packageRoot } from '../../common/paths.js';
 import { asDockerUser, type Runner } from './docker-user.js';
 import { installFor } from './install.js';
 import { chooseKinds, describeKind, type Kind, notRunText, type TestOptions } from './kinds.js';
@@ -20,11 +20,13 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   const stages = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
   const needNoSetUp = kinds.filter((kind) => !describeKind(kind).needs && !describeKind(kind).alone);
   const others = kinds.filter((kind) => !needNoSetUp.includes(kind));
+  const isSlowLater = kinds.includes('database');
+  const firstKinds = needNoSetUp.filter((kind) => kind !== 'slow' || !isSlowLater);
   // dry runs of commands read Compose files with Docker's Compose
   if (others.length > 0) await installFor('cluster');
   // installing and building often wait for the network or the disk, so tests use the cores meanwhile
   const [firstTests, preparations] = await Promise.all([
-    stage(needNoSetUp.join(', '), () => vitest(needNoSetUp, [])),
+    stage(firstKinds.join(', '), () => vitest(firstKinds, [])),
     others.length > 0 ? prepare(others) : [],
   ]);
   stages.push(firstTests, ...preparations);
@@ -32,7 +34,8 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   if (installation?.passed) stages.push(...(await runPrepared(others)));
   if (others.length > 0) print(`\nTime by stage:\n${stages.map(({ line }) => `  ${line}`).join('')}`);
   if (!options.rest) print(notRunText(kinds));
-  if (installation?.passed === false) print(`Not run, for lack of programs: ${others.join(', ')}\n`);
+  if (installation?.passed === false)
+    print(`Not run, for lack of programs: ${[...others, 'slow'].join(', ')}\n`);
   const allPassed = stages.every(({ passed }) => passed);
   if (!allPassed) print('A stage has FAILED: see above.\n');
   requireAll(allPassed);
@@ -77,12 +80,17 @@ async function allSucceed(steps: readonly (() => Promise<void>)[]): Promise<bool
 async function runPrepared(kinds: readonly Kind[]): Promise<Stage[]> {
   const untimed = kinds.filter((kind) => !describeKind(kind).alone);
   const stages = [await stage(untimed.join(', '), () => vitest(untimed, []))];
-  // busy cores would stall the nodes and their load, so nothing runs beside these
+  // unlike those in src, these use real timers
+  stages.push(await stage('slow, in collect', () => vitest(['slow'], [packagePath('collect')])));
+  // busy cores would stall the nodes and their load, so nothing of normal priority runs beside these
   const timed = kinds.filter((kind) => describeKind(kind).alone);
   // they share one copy of the checkout
   await asDockerUser(async (runner) => {
-    for (const kind of timed.filter(runsAsDockerUser))
-      stages.push(await stage(kind, () => vitest([kind], [], runner)));
+    for (const kind of timed.filter(runsAsDockerUser)) {
+      // the tests of databases mostly wait for elections
+      const beside = kind === 'database' ? [stage('slow, in src (in parallel)', slowTestsWhenIdle)] : [];
+      stages.push(...(await Promise.all([stage(kind, () => vitest([kind], [], runner)), ...beside])));
+    }
   });
   for (const kind of timed)
     if (!runsAsDockerUser(kind)) stages.push(await stage(kind, () => vitest([kind], [])));
@@ -137,6 +145,20 @@ async function staticChecks(): Promise<boolean> {
 
 function vitest(kinds: readonly Kind[], args: readonly string[], runner?: Runner): Promise<boolean> {
   return passes('vitest', ['run', ...kinds.map((kind) => `--project=${kind}`), ...args], runner);
+}
+
+/** Linux shares the CPU among sessions first, so the tests get a session of their own, with the lowest priority too. */
+const WHEN_IDLE = 'echo 19 2>/dev/null >/proc/self/autogroup; exec chrt --idle 0 "$@"';
+
+/** Runs the slow tests in src, in the CPU time that nothing else wants. Prints their output at the end. */
+export function slowTestsWhenIdle(): Promise<boolean> {
+  const command = [packagePath('node_modules/.bin/vitest'), 'run', '--project=slow', packagePath('src')];
+  return interruptible(async (cancelSignal) => {
+    const options = { cwd: packageRoot, detached: true, all: true, cancelSignal, reject: false } as const;
+    const { failed, all } = await execa('sh', ['-c', WHEN_IDLE, 'sh', ...command], options);
+    print(`${all}\n`);
+    return !failed;
+  });
 }
 
 function passes(
