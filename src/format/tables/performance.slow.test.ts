@@ -24,7 +24,8 @@ test('the CSV download of the ratios keeps its released header', async () => {
 
 test('the summary has the means, and names a run that is in none', async () => {
   const text = await performanceText(data);
-  assert.match(text, /5 ms, leader +writes +2 +25.0 ± \S+ +50% \(/);
-  assert.match(text, /5 ms, leader +writes +2( +15.0 ± \S+){3}/);
+  assert.match(text, /5 ms, leader \[1\] +writes +2 +25.0 ± \S+ +50% \(/);
+  assert.match(text, /5 ms, leader \[1\] +writes +2( +15.0 ± \S+){3}/);
+  assert.match(text, /^\[1\] includes the overhead of the fault injector$/m);
   assert.match(text, /^Left out.*not confirmed.*: missed$/m);
 });

@@ -34,10 +34,12 @@ test.for(['mean', 'p50', 'p99'] as const)('a bar is the %s of the chosen level',
 });
 
 test('shares are percentages of the baseline', async () => {
-  const baseline = await meanOf(
-    'throughput_per_s',
-    `setting IN (SELECT baseline FROM performance WHERE ${TWO_HOGS})`,
+  // the hogs ran for 20 s, and the baseline for 45 s
+  const [row] = await data.query<{ mean: number }>(
+    `SELECT avg(served / s.seconds) AS mean FROM service_levels s JOIN performance USING (run_id, kind)
+     WHERE from_s = 0 AND to_s = 20 AND setting IN (SELECT baseline FROM performance WHERE ${TWO_HOGS})`,
   );
+  const baseline = row!.mean;
   const percent = (100 * (await meanOf('throughput_per_s', TWO_HOGS))) / baseline;
   const rows = await rowsOf('leader-throughput', { shares: true, faults: ['cpu-contention:2'] });
   assert.deepEqual(

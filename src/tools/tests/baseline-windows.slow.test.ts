@@ -10,6 +10,7 @@ import { runMetrics } from '../../results/performance/run-measures.js';
 import type { PerformanceSummaryRow } from '../../results/performance/summary-table.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { commonConditions, ofDataset } from '../../workflows/compare/sides.js';
+import { captionOf } from '../testing/five-plots.js';
 import { ingestLogs, writeFiles } from '../testing/logs.js';
 
 interface Run {
@@ -136,6 +137,7 @@ test('a baseline’s row has the window of most of its faults, and the others sa
       [2, 2, true],
     ],
   );
+  assert.match(await captionOf(data, 'follower-latency'), /only this fault’s window.*Network delay, 3 ms/);
 });
 
 test('a baseline on a load curve keeps its whole run, like the other points', async (context) => {

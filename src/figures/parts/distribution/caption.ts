@@ -46,6 +46,9 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
     );
   const hasTrials = drawn.some((distribution) => distribution.trials.length > 1);
   const trials = hasTrials ? `Geometric means of ${trialCount(drawn)}.` : 'One trial each.';
+  const hasWindows = drawn.some(coversPartOfRun);
+  const wholeRuns = hasWindows ? 'No fault: whole runs.' : '';
+  const system = onlySystem(means, choices);
   const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
   return {
     subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', for the fault levels that raise p99 most' : ''}.`,
@@ -55,11 +58,13 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
         trials,
         fillsStore && 'The phase that fills the store counts too.',
       ),
-      brief: joinSentences([onlySystem(means, choices), trials]),
+      brief: sentences(joinSentences([system, trials]), wholeRuns),
+      shorter: hasWindows ? [joinSentences([system, wholeRuns])] : [],
     },
     findings: ROLES.map((role) => findingOn(role, plot, nameOf)),
-    notes: drawn.some(coversPartOfRun) ? [OTHER_SECONDS] : [],
+    notes: [],
     details: [
+      hasWindows ? OTHER_SECONDS : '',
       ...caveats(drawn, nameOf, true, ['p50_ms', 'p99_ms']).filter((caveat) => !ABOUT_RATIOS.test(caveat)),
       'A tail ends where a trial has too few requests.',
       ...omissions(plot, systemOf),

@@ -10,7 +10,7 @@ import { NOTES } from '../../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import type { Choices } from '../choices.js';
 import type { DrawnStatistic } from '../statistic.js';
-import { concernsAny, formatCaveat } from './caveats.js';
+import { concernsAny, formatCaveat, hasOtherDivisor } from './caveats.js';
 import { formatSharedSetup, setupSentence, systemLabel } from './names.js';
 
 const MAX_SHORT_WORDS = 60;
@@ -132,6 +132,7 @@ export function caveats(
     mean.notes.flatMap((note) => {
       const text = note.replace(SOME_TRIALS, '');
       if (!concernsAny(text, mean, statistics)) return [];
+      if (text === NOTES.otherWindow && !isComplete && !hasOtherDivisor(mean, statistics)) return [];
       // in a study, reads and writes are separate runs
       const kind = mean.workload === SLICED_WORKLOAD ? `, ${mean.kind}s` : '';
       return {

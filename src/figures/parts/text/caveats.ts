@@ -25,6 +25,17 @@ export function concernsAny(
   return (CONCERNED_STATISTICS.get(note) ?? METRICS).some((statistic) => statistics.includes(statistic));
 }
 
+/** Whether the divisor of a drawn ratio is more than a tenth from the mean that the figure shows for the baseline. */
+export function hasOtherDivisor(
+  { baseline, baselineMeans }: ConfigurationSummary,
+  statistics: readonly DrawnStatistic[],
+): boolean {
+  return statistics.some((statistic) => {
+    const [divisor, shown] = [baselineMeans[statistic], baseline?.means[statistic]?.value];
+    return divisor !== null && shown !== undefined && Math.abs(divisor - shown) > 0.1 * shown;
+  });
+}
+
 /** Datasets store their notes, which are written to stand in a row of a table. */
 const CAPTION_WORDS = new Map<string, string>([
   [NOTES.belowLimit, 'the node stayed below its resource limit'],
