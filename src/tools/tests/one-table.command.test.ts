@@ -108,7 +108,10 @@ function checkCaptions(text: string, all: Group[]): number {
       sentence,
     );
   }
-  return claims.length;
+  if (claims.length > 0 || !words.includes('No throughput differs significantly')) return claims.length;
+  for (const group of all.filter(({ baseline, setting }) => baseline && !setting.startsWith('Crash, leader')))
+    assertSays('100%', shareOf(group, 'throughput_per_s', all), group.setting);
+  return claims.length + 1;
 }
 
 /** A figure's CSV file names a setting by its first run. */
