@@ -34,7 +34,6 @@ waits.toCSV({ filePath: 'waits.csv' });`;
 /** The same in pandas with altair. Lines that draw or read Parquet are counted, but not run, because Debian has no packages for them. */
 const PANDAS = `
 import altair as alt
-import numpy as np
 import pandas as pd
 from scipy import stats
 runs = pd.read_csv(folder + '/runs.csv').query('status == "complete"')
@@ -50,9 +49,9 @@ reads = pd.read_csv(folder + '/results/errors.csv').query('kind == "read" and ou
 runs['reads_per_s'] = runs.run_id.map(reads.groupby('run_id').n.sum()) / runs.duration_s
 slowed = runs[(runs.scenario == 'slow-cpu-leader') & (runs.severity == 3)].set_index('block')
 alike = runs[(runs.scenario == 'load') & (runs.workers == 9)].set_index('block')
-fit = stats.linregress(slowed.other_cpu_fraction - alike.other_cpu_fraction, np.log(slowed.reads_per_s / alike.reads_per_s))
-ratio = np.exp(fit.intercept)
-low, high = np.exp(stats.t.interval(0.95, len(slowed) - 2, fit.intercept, fit.intercept_stderr))
+ratio = slowed.reads_per_s.mean() / alike.reads_per_s.mean()
+error = (slowed.reads_per_s - ratio * alike.reads_per_s).sem() / alike.reads_per_s.mean()
+low, high = stats.t.interval(0.95, len(slowed) - 1, ratio, error)
 waits[['run_id', 'fault', 'longest_wait_s']].to_csv('waits.csv', index=False)`;
 
 test('a first analysis in an empty folder takes no more lines than in pandas, and gives the same numbers', async (context) => {
@@ -82,9 +81,7 @@ test('a first analysis in an empty folder takes no more lines than in pandas, an
   assert.equal(isEqual, 'True');
   const [theirs, ours] = [numbers!, printedText(answers.at(-1)!)].map((text) => JSON.parse(text) as number[]);
   assert.ok(Math.abs(ours![0]! - theirs![0]!) < 1e-12, stdout);
-  // our interval may be wider, because it allows more scatter with a fault than without
-  const [low, high] = [theirs![1]! + 1e-6, theirs![2]! - 1e-6];
-  assert.ok(ours![1]! <= low && ours![2]! >= high && ours![2]! < 1, stdout);
+  for (const end of [1, 2]) assert.ok(Math.abs(ours![end]! - theirs![end]!) < 1e-6, stdout);
 });
 
 function linesOf(code: string): string[] {
