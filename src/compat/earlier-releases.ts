@@ -23,7 +23,7 @@ const oneOf =
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
   '0.5.0': {
     tables: ['series'],
-    columns: { runs: ['machines'], performance: ['block_id'] },
+    columns: { runs: ['machines'], performance: ['block_id', 'label'] },
     values: { 'service_levels.served': oneOf('') },
   },
   '0.4.0': {

@@ -5,6 +5,7 @@ import { UserError } from '../common/errors.js';
 import { temporaryBeside } from '../common/files.js';
 import { move } from '../common/move.js';
 import { relativeWithSlashes } from '../common/paths.js';
+import { say } from '../common/say.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
@@ -52,6 +53,11 @@ export async function copyUserFiles(
 ): Promise<void> {
   if (!existsSync(target)) return;
   const generated = await generatedFiles(target, usualTables);
+  for (const { file } of usualTables) {
+    const isNameTaken =
+      !generated.has(file) && [target, folder].every((place) => existsSync(join(place, file)));
+    if (isNameTaken) await keepUnderOtherName(file, target, folder);
+  }
   // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
     recursive: true,
@@ -60,6 +66,14 @@ export async function copyUserFiles(
     // on Windows, some versions of Node give the filter a path that begins with \\?\
     filter: (path) => !generated.has(relativeWithSlashes(toNamespacedPath(target), toNamespacedPath(path))),
   });
+}
+
+/** A dataset of an earlier release may have a file of the user's, such as performance.csv, whose name a table now has. */
+async function keepUnderOtherName(file: string, target: string, folder: string): Promise<void> {
+  let name = file;
+  while (existsSync(join(target, name))) name = name.replace(/\.\w+$/, '-yours$&');
+  await cp(join(target, file), join(folder, name));
+  say(`note: the dataset has a table ${file}, so your file of that name is now ${name}`);
 }
 
 export async function requireReplaceable(path: string): Promise<void> {

@@ -174,7 +174,7 @@ export async function resourceOf(folder: string, table: TableDef): Promise<objec
     name: table.name,
     type: 'table',
     path: table.file,
-    description: `Each row is ${table.row}. Rows are stored in the order of ${table.sortedBy.join(', ')}.`,
+    description: `Each row is ${table.row}. Rows are stored in the order of ${table.sortedBy.join(', ') || 'the figures'}.`,
     format: isCsv ? 'csv' : 'parquet',
     mediatype: isCsv ? 'text/csv' : 'application/vnd.apache.parquet',
     encoding: isCsv ? 'utf-8' : undefined,

@@ -6,6 +6,7 @@ export interface TableDef {
   /** Completes the sentence "Each row is …". */
   readonly row: string;
   readonly columns: readonly Column[];
+  /** Empty if the rows are computed in the order of the figures. */
   readonly sortedBy: readonly string[];
   readonly key?: readonly string[];
 }

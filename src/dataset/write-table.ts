@@ -10,7 +10,7 @@ export async function writeTable(
   folder: string,
   source: string,
 ): Promise<void> {
-  const order = sortedBy.map((column) => `"${column}"`).join(', ');
+  const order = sortedBy.map((column) => `"${column}"`).join(', ') || 'rowid';
   const path = literal(join(folder, file));
   const format = file.endsWith('.csv') ? 'FORMAT csv, HEADER' : PARQUET_OPTIONS;
   await connection.run(`COPY (FROM ${source} ORDER BY ${order}) TO ${path} (${format})`);

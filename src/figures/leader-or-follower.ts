@@ -3,6 +3,7 @@ import { MissingData, type Queryable } from '../results/core/query.js';
 import { levelKey } from '../results/derived/configurations.js';
 import { systemKey } from '../results/derived/systems.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
+import { type Role, roleOf } from '../results/performance/order.js';
 import type { ConfigurationSummary } from '../results/performance/summaries.js';
 import { formatFaultVariant } from '../vocabulary/fault-labels.js';
 import { textChoicesIn } from './parts/choices.js';
@@ -14,9 +15,7 @@ import {
   type FaultItem,
   faultsOf,
   filterFaults,
-  type Role,
   requireFewRows,
-  roleOf,
 } from './parts/faults/choice.js';
 import { mostHarmful } from './parts/faults/most-harmful.js';
 import { faultNumbers } from './parts/faults/numbers.js';

@@ -6,6 +6,7 @@ import { MissingData, type Queryable } from '../results/core/query.js';
 import { worstFirst } from '../results/derived/impacts.js';
 import { bySystem } from '../results/derived/systems.js';
 import { loadCurves } from '../results/performance/load-curve.js';
+import { ROLES, roleOf } from '../results/performance/order.js';
 import { rangeAroundOutage, type Timeline, timelineOf } from '../results/runs/timeline.js';
 import { baselineOffer } from './baseline.js';
 import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
@@ -16,9 +17,7 @@ import {
   comparableStatistic,
   everyFault,
   faultsOf,
-  ROLES,
   requireFewRows,
-  roleOf,
 } from './parts/faults/choice.js';
 import { faultOffer } from './parts/faults/labels.js';
 import { mostHarmful } from './parts/faults/most-harmful.js';

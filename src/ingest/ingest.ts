@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { removeAbandonedScratch } from '../common/files.js';
 import { addTo, groupBy } from '../common/group.js';
 import { refuseOverwrite, registerInputs } from '../common/inputs.js';
-import { createEstimates } from '../compat/estimates/create.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
 import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
@@ -21,7 +20,8 @@ import { type Row, TABLES, type TableName } from '../dataset/schema.js';
 import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
-import { ALL_TABLES } from '../open/tables.js';
+import { STORED_TABLES } from '../open/tables.js';
+import { summarizeTrials } from '../open/tidy-tables.js';
 import { storeResults } from '../results/store/store.js';
 import { type Discovery, type DiscoveryOptions, discoverRuns, type IngestNote } from './discover-runs.js';
 import { numberTrials } from './imported.js';
@@ -122,8 +122,8 @@ function parseMetadata({ contributors, title, license }: IngestOptions): Metadat
 }
 
 async function findReplaceableFiles(out: string): Promise<string[]> {
-  const generated = await generatedFiles(out, ALL_TABLES);
-  const tableFiles = ALL_TABLES.map(({ file }) => file);
+  const generated = await generatedFiles(out, STORED_TABLES);
+  const tableFiles = STORED_TABLES.map(({ file }) => file);
   return [...generated, ...tableFiles];
 }
 
@@ -166,7 +166,7 @@ async function writeResults(
   { quantiles }: Measurements,
 ): Promise<void> {
   options.signal?.throwIfAborted();
-  const writeCounts = await storeResults(duck, folder, createEstimates, { quantiles });
+  const writeCounts = await storeResults(duck, folder, summarizeTrials, { quantiles });
   options.signal?.throwIfAborted();
   await judgeRuns(duck, rowsOf(runs), writeCounts);
   // The runs now have their consistency verdicts, so their table is written again.
@@ -194,8 +194,8 @@ async function writeMetadata(
     ...previousLicence.kept,
     studies: await writeStudyFiles(folder, studyFiles, (study) => wouldReplaceUserFile(ingestion, study)),
   };
-  await writeDataPackage(folder, description, ALL_TABLES);
-  await copyUserFiles(out, folder, ALL_TABLES);
+  await writeDataPackage(folder, description, STORED_TABLES);
+  await copyUserFiles(out, folder, STORED_TABLES);
   if (!previousLicence.kept) await removeLicenceFromReadme(folder);
 }
 

@@ -12,11 +12,9 @@ import { copiedRuns } from '../results/core/copies.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
-import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
-import { PERFORMANCE } from '../results/performance/table.js';
 import { withSilentSeconds } from '../results/seconds.js';
-import { createPerformance, createPerformanceSummary } from '../results/store/derived-tables.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
+import { declareTidyTables } from './tidy-tables.js';
 
 /** The full name finds all runs, even if a temporary table hides those of other databases. */
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
@@ -75,8 +73,7 @@ export function declareStoredResults(
     });
   }
   declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
-  catalog.declare(PERFORMANCE.name, createPerformance);
-  catalog.declare(PERFORMANCE_SUMMARY.name, createPerformanceSummary);
+  declareTidyTables(catalog);
   if (hasOwnLateness) catalog.declare(ESTIMATES.name, createEstimates);
   else declareEstimates(catalog, folder);
 }

@@ -7,20 +7,21 @@ import { PERFORMANCE } from '../results/performance/table.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';
 import { CURRENT_TABLES } from '../results/store/tables.js';
 
-/** The tables that a dataset may have. `FORMER_RESULTS` are there for older programs to read. */
+/** The tables with which an analysis starts. They are computed from the others, and stored for other tools. */
+export const TIDY_TABLES: readonly TableDef[] = [PERFORMANCE, PERFORMANCE_SUMMARY];
+/** The tables that the toolkit reads from a dataset. `FORMER_RESULTS` are there for older programs to read. */
 export const ALL_TABLES: readonly TableDef[] = [...CURRENT_TABLES, ...Object.values(FORMER_RESULTS)];
-/** The tables that SQL can query. The first five have no file in a dataset. */
+/** The tables that may have a file in a dataset. */
+export const STORED_TABLES: readonly TableDef[] = [...TIDY_TABLES, ...ALL_TABLES];
 export const QUERY_TABLES: readonly TableDef[] = [
-  PERFORMANCE,
-  PERFORMANCE_SUMMARY,
+  ...TIDY_TABLES,
   SERIES_SUMMARY,
   REQUESTS,
   FAULT_LABELS,
   ...ALL_TABLES,
 ];
 export const PACKED_TABLES: readonly TableDef[] = [
-  PERFORMANCE,
-  PERFORMANCE_SUMMARY,
+  ...TIDY_TABLES,
   SERIES_SUMMARY,
   PACKED_REQUESTS,
   FAULT_LABELS,

@@ -23,15 +23,14 @@ import { PACKED_REQUESTS, PACKED_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES, type TableDef } from '../dataset/schema.js';
 import { writeTable } from '../dataset/write-table.js';
 import { defineDataset } from '../open/dataset.js';
-import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
-import { PERFORMANCE } from '../results/performance/table.js';
+import { TIDY_TABLES } from '../open/tables.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';
 
 /** The limit of Excel, without the header row. */
 const MAX_SPREADSHEET_ROWS = 1_048_575;
 
 /** Each package gets these anew, so that they agree with its page, also if the dataset came from an earlier package. */
-const COMPUTED_TABLES: readonly TableDef[] = [PERFORMANCE, PERFORMANCE_SUMMARY, SERIES_SUMMARY, FAULT_LABELS];
+const COMPUTED_TABLES: readonly TableDef[] = [...TIDY_TABLES, SERIES_SUMMARY, FAULT_LABELS];
 
 /** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, `COMPUTED_TABLES` and `FORMER_RESULTS`. */
 export async function copyForSharing(folder: string, out: string): Promise<DataPackage> {

@@ -2,15 +2,14 @@ import { readFileSync } from 'node:fs';
 import { packagePath } from '../common/paths.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
-import { PACKED_TABLES } from '../open/tables.js';
-import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
+import { PACKED_TABLES, TIDY_TABLES } from '../open/tables.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';
 import { CURRENT_TABLES } from '../results/store/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
 export function dictionary(
-  tables: readonly TableDef[] = [PERFORMANCE, PERFORMANCE_SUMMARY, SERIES_SUMMARY, ...CURRENT_TABLES],
+  tables: readonly TableDef[] = [...TIDY_TABLES, SERIES_SUMMARY, ...CURRENT_TABLES],
 ): string {
   const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');
@@ -86,15 +85,16 @@ A view of \`operations\` and \`attempts\`, with the same columns for all request
 ${columnTable(REQUESTS.columns)}
 `;
   const sections = tables.map(tableSection);
-  if (!tables.some(({ name }) => name === REQUESTS.name)) sections.splice(1, 0, view);
+  if (!tables.some(({ name }) => name === REQUESTS.name)) sections.push(view);
   return sections.join('\n').trim();
 }
 
 function tableSection(table: TableDef): string {
   const key = table.key ? ` The key is ${codeList(table.key)}.` : '';
+  const order = table.sortedBy.length > 0 ? `by ${codeList(table.sortedBy)}` : 'as in the figures';
   return `## ${table.name}
 
-\`${table.file}\`: a row is ${table.row}. Rows are sorted by ${codeList(table.sortedBy)}.${key}
+\`${table.file}\`: a row is ${table.row}. Rows are sorted ${order}.${key}
 
 ${columnTable(table.columns)}
 `;

@@ -174,8 +174,8 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('verify', 'verify data/reference')
     .description('check that a dataset is complete and unchanged')
     .action(async (dir: string) => {
-      const { requireValid } = await import('../../sharing/verify/verify.js');
-      await requireValid(datasetToRead(dir));
+      const { requireValidAndCurrent } = await import('../../sharing/verify/verify.js');
+      await requireValidAndCurrent(datasetToRead(dir));
       print(`${dir} is sound: complete and unchanged\n`);
     });
 

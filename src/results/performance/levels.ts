@@ -3,9 +3,18 @@
 import { faultDescription, severityRank } from '../../vocabulary/faults.js';
 import { meanOf } from '../core/interval.js';
 import type { ConfigurationSummary } from './summaries.js';
+import type { Statistic } from './table.js';
+
+type Values = Record<Statistic, { value: number } | null>;
+
+export interface MeasuredLevel extends Pick<ConfigurationSummary, 'fault' | 'severity' | 'arrivals'> {
+  baseline: object | null;
+  means: Values;
+  ratios: Values;
+}
 
 /** The lower, the more a setting suffers. It goes by throughput, and by latency where an open loop keeps its rate or none is known. */
-export function mildness(one: ConfigurationSummary): number {
+export function mildness(one: MeasuredLevel): number {
   const { throughput_per_s, mean_ms, p50_ms, p99_ms } = one.baseline ? one.ratios : one.means;
   const throughput = throughput_per_s?.value ?? 1;
   const latency = (mean_ms ?? p50_ms ?? p99_ms)?.value || 1;
@@ -14,7 +23,7 @@ export function mildness(one: ConfigurationSummary): number {
 
 /** Returns a function that ranks the levels of one fault. The hardest has the largest rank. */
 export function levelRanks(
-  all: readonly ConfigurationSummary[],
+  all: readonly MeasuredLevel[],
 ): (level: Pick<ConfigurationSummary, 'fault' | 'severity'>) => number {
   const compared = all.some(({ baseline }) => baseline) ? all.filter(({ baseline }) => baseline) : all;
   return ({ fault, severity }) => {
@@ -25,7 +34,7 @@ export function levelRanks(
 }
 
 /** 1 if the larger severities of a fault are the harder ones, and otherwise -1. */
-export function levelDirection(all: readonly ConfigurationSummary[]): number {
+export function levelDirection(all: readonly MeasuredLevel[]): number {
   const sorted = all.toSorted((a, b) => (a.severity ?? 0) - (b.severity ?? 0));
   const [least, most] = [sorted[0], sorted.at(-1)];
   const rankOf = levelRanks(all);

@@ -17,7 +17,7 @@ import {
 import type { MeasuredConfiguration } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import type { Measured } from './measured.js';
-import { configurationNames } from './names.js';
+import { configurationNames, sourceNames } from './names.js';
 import { hasOutage, noteAppliesTo, notesOfRun, trendNote } from './notes.js';
 import type { PerformanceRow } from './table.js';
 import { type TrendFinder, trendFinder } from './trend.js';
@@ -35,10 +35,36 @@ interface TableInputs {
   trendOf: TrendFinder;
 }
 
-/** The rows of a configuration are adjacent. Within a session, those without a fault come first. */
-export async function makePerformance(data: Queryable): Promise<PerformanceRow[]> {
+export interface ConfigurationRows extends MeasuredConfiguration {
+  setting: string;
+  origin: string | null;
+  baseline: ConfigurationRows | null;
+  rows: UnlabelledRow[];
+}
+
+type UnlabelledRow = Omit<PerformanceRow, 'label'>;
+
+/** `inFigureOrder` makes the table from these. */
+export async function makePerformance(data: Queryable): Promise<ConfigurationRows[]> {
   const inputs = await readInputs(data);
-  return inputs.configurations.flatMap((configuration) => configurationRows(configuration, inputs));
+  const originOf = sourceNames(inputs.configurations);
+  const withRows = new Map<MeasuredConfiguration, ConfigurationRows>();
+  for (const configuration of inputs.configurations) {
+    const { setting } = inputs.namesOf(configuration);
+    const rows = configurationRows(configuration, inputs);
+    withRows.set(configuration, {
+      ...configuration,
+      setting,
+      origin: originOf(configuration),
+      baseline: null,
+      rows,
+    });
+  }
+  for (const { fault, baseline } of inputs.matches) {
+    const faulty = withRows.get(fault);
+    if (faulty) faulty.baseline = withRows.get(baseline) ?? null;
+  }
+  return [...withRows.values()];
 }
 
 async function readInputs(data: Queryable): Promise<TableInputs> {
@@ -59,7 +85,7 @@ function numberBlocks(configurations: readonly MeasuredConfiguration[]): Map<str
   return new Map(blocks.map((block, index) => [block, index + 1]));
 }
 
-function configurationRows(configuration: MeasuredConfiguration, inputs: TableInputs): PerformanceRow[] {
+function configurationRows(configuration: MeasuredConfiguration, inputs: TableInputs): UnlabelledRow[] {
   const match = inputs.matches.find(({ fault }) => fault === configuration);
   const baseline = match?.baseline;
   const names = inputs.namesOf(configuration);
@@ -67,7 +93,7 @@ function configurationRows(configuration: MeasuredConfiguration, inputs: TableIn
   const sharedNotes = comparabilityNotes(configuration, baseline, inputs.configurations);
   if (match) sharedNotes.push(...windowNotes(match, inputs));
 
-  const rows: PerformanceRow[] = [];
+  const rows: UnlabelledRow[] = [];
   for (const run of configuration.trials) {
     for (const measurement of inputs.measurements.get(run.run_id) ?? []) {
       const ownNotes = measurementNotes(measurement, run, configuration, inputs);

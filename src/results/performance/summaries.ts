@@ -69,7 +69,10 @@ function averageTrials(configuration: AttemptedConfiguration): ConfigurationSumm
   };
 }
 
-export function meanOverTrials(rows: readonly PerformanceRow[], statistic: Statistic): Estimate | null {
+export function meanOverTrials(
+  rows: readonly Pick<PerformanceRow, Statistic>[],
+  statistic: Statistic,
+): Estimate | null {
   if (countUnbounded({ rows }, statistic) > 0) return null;
   const values = rows.map((row) => row[statistic]).filter((value) => value !== null);
   return values.length > 0 ? meanEstimate(values) : null;

@@ -4,37 +4,30 @@ import { boolean, double, integer, type RowOf, type TableDef, varchar } from '..
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { type ConfigurationSummary, countUnbounded, measuredSummaries } from './summaries.js';
-import { METRICS, type Metric } from './table.js';
+import { METRICS, type Metric, NAME_COLUMNS } from './table.js';
 
-const SAME = 'As in performance';
-
-/** Like `performance`, it is computed when a query names it, and is a file only in a packed dataset. */
 export const PERFORMANCE_SUMMARY = {
   name: 'performance_summary',
   file: 'performance_summary.csv',
   row: 'a metric of a configuration and operation type: its mean over trials and its ratio to the baseline, with 95% confidence intervals',
   key: ['setting', 'kind', 'metric'],
-  sortedBy: ['setting', 'kind', 'metric'],
+  sortedBy: [],
   columns: [
-    varchar('setting', SAME),
-    varchar('baseline?', SAME),
+    NAME_COLUMNS.setting,
+    NAME_COLUMNS.baseline,
     varchar('source', 'The campaign of the runs. “dataset merge --names” chooses it for each merged dataset'),
     varchar(
       'machine?',
       'The host of the runs, with its CPU if the name is ambiguous; null if it was not recorded',
     ),
-    varchar('database', SAME),
-    varchar('release?', SAME),
-    varchar('workload', SAME),
-    integer('workers?', SAME),
-    varchar('rate?', SAME),
-    varchar('variant?', SAME),
-    varchar('kind', SAME),
-    varchar('fault', SAME),
-    varchar('fault_label', SAME),
-    varchar('target_role', SAME),
-    double('severity?', `${SAME}; null if a relative limit had different absolute values`),
-    varchar('severity_unit?', SAME),
+    ...NAME_COLUMNS.system,
+    varchar('kind', 'The operation type: read or write; request if that is not known'),
+    ...NAME_COLUMNS.fault,
+    double(
+      'severity?',
+      'The level of the fault; null if it has none, or if a relative limit had different absolute values',
+    ),
+    NAME_COLUMNS.severityUnit,
     double('severity_share?', 'A limit as a fraction of the node’s fault-free usage, if it was set that way'),
     varchar('metric', 'The column of performance that the row summarizes', { oneOf: METRICS }),
     integer('trials', 'Number of trials in the mean'),
@@ -53,13 +46,17 @@ export const PERFORMANCE_SUMMARY = {
       'baseline_mean?',
       'The divisor of the ratio: the mean without a fault, in the same window. For a paired ratio, over the common blocks',
     ),
+    NAME_COLUMNS.label,
   ],
 } as const satisfies TableDef;
 
 export type PerformanceSummaryRow = RowOf<typeof PERFORMANCE_SUMMARY>;
 
 export async function makePerformanceSummary(data: Queryable): Promise<PerformanceSummaryRow[]> {
-  const summaries = await measuredSummaries(data);
+  const order = await data.query<{ setting: string; kind: string }>('SELECT setting, kind FROM performance');
+  const positions = new Map(order.map(({ setting, kind }, position) => [`${kind} ${setting}`, position]));
+  const positionOf = ({ setting, kind }: ConfigurationSummary) => positions.get(`${kind} ${setting}`) ?? 0;
+  const summaries = (await measuredSummaries(data)).toSorted((a, b) => positionOf(a) - positionOf(b));
   const rows = summaries.flatMap((summary) => METRICS.map((metric) => summaryRow(summary, metric)));
   return rows.filter((row) => row !== undefined);
 }

@@ -5,32 +5,27 @@ import { kind } from '../core/result.js';
 
 const FAILURES_LAST = 'Requests that did not succeed count as the slowest; null if it falls on one of them';
 
-/**
- * The table is computed when a query names it, so datasets of every release have it. It is stored as a file
- * only in a packed dataset.
- */
-export const PERFORMANCE = {
-  name: 'performance',
-  file: 'performance.csv',
-  row: 'one trial of a configuration, for one operation type. A bar in a figure is the mean over these trials',
-  key: ['run_id', 'kind'],
-  sortedBy: ['run_id', 'kind'],
-  columns: [
-    runId,
-    integer('trial', 'As in runs'),
-    integer('block?', 'As in runs'),
+/** The columns that name a configuration, here and in `performance_summary`. */
+export const NAME_COLUMNS = {
+  setting: varchar(
+    'setting',
+    'The unique name of the configuration: its fault, and every parameter that varies in the dataset, such as “CPU limit, leader, 0.1 CPU, 9 workers”',
+  ),
+  baseline: varchar(
+    'baseline?',
+    'The setting without a fault that a fault is compared with. It comes from the same campaign and machine',
+  ),
+  system: [
     varchar(
-      'setting',
-      'The name of the configuration: its fault, and every parameter that varies in the dataset',
+      'database',
+      'The system under test: dqlite, etcd, postgres-sync, the name of a driver or of imported data, or unknown',
     ),
+    varchar('release?', 'The Debian release whose build ran, such as trixie, or the name of your own build'),
     varchar(
-      'baseline?',
-      'The configuration without a fault that a fault is compared with. It comes from the same campaign and machine',
+      'workload',
+      'slices in a study, which interleaves its configurations; registers for the key-value load of a scenario; own for an external load generator. The table runs lists the others',
     ),
-    varchar('database', 'As in runs'),
-    varchar('release?', 'As debian_release in runs'),
-    varchar('workload', 'As in runs'),
-    integer('workers?', 'As in runs'),
+    integer('workers?', 'Concurrent clients, each with one request at a time; null if that was not recorded'),
     varchar(
       'rate?',
       'The planned rate of an open loop: requests per second, or a fraction of the capacity, such as 60%',
@@ -39,12 +34,48 @@ export const PERFORMANCE = {
       'variant?',
       'What else distinguishes configurations, such as keys=1000, or the seed of a session; null if nothing is needed',
     ),
+  ],
+  fault: [
+    varchar(
+      'fault',
+      'The fault type: none for a baseline, healthy-control for a control, cpu-contention, cpu-limit, memory-limit, network-delay, crash, and so on. Imported data may have any text',
+    ),
+    varchar(
+      'fault_label',
+      'The fault type in words, such as No fault or CPU limit. Unlike fault, it tells Crash, Crash and restart, and Host failure apart',
+    ),
+    varchar(
+      'target_role',
+      'The node with the fault: leader or follower; none without a fault; newcomer, node, several or unknown otherwise',
+    ),
+  ],
+  severityUnit: varchar(
+    'severity_unit?',
+    'The unit of severity, such as cpus, MB, ms, percent, or burners for a number of CPU hogs',
+  ),
+  label: varchar(
+    'label',
+    'The name of the row in the figures, such as “Memory limit, 1/2 (40 MB)”. Roles, systems and loads share a label, so also filter or group by target_role, database and workers',
+  ),
+} as const;
+
+export const PERFORMANCE = {
+  name: 'performance',
+  file: 'performance.csv',
+  row: 'one trial of a configuration, for one operation type. A bar in a figure is the mean over these trials',
+  key: ['run_id', 'kind'],
+  sortedBy: [],
+  columns: [
+    runId,
+    integer('trial', 'The repetition of the configuration, from 1'),
+    integer('block?', 'The round of the campaign, from 1. A block has a run of each configuration'),
+    NAME_COLUMNS.setting,
+    NAME_COLUMNS.baseline,
+    ...NAME_COLUMNS.system,
     kind,
-    varchar('fault', 'As in runs; none for a baseline'),
-    varchar('fault_label', 'As in fault_labels; No fault for a baseline'),
-    varchar('target_role', 'As in runs'),
-    double('severity?', 'As in runs'),
-    varchar('severity_unit?', 'As in runs'),
+    ...NAME_COLUMNS.fault,
+    double('severity?', 'The level of the fault, such as 10 for a delay of 10 ms; null if it has none'),
+    NAME_COLUMNS.severityUnit,
     amount(
       'seconds?',
       's',
@@ -63,6 +94,7 @@ export const PERFORMANCE = {
       'block_id?',
       'Equal for the runs of one block, by which ratios are paired. Unlike block, it differs between sessions and machines',
     ),
+    NAME_COLUMNS.label,
   ],
 } as const satisfies TableDef;
 

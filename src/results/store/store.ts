@@ -11,8 +11,6 @@ import { writeTable } from '../../dataset/write-table.js';
 import { rowsSql } from '../core/result.js';
 import { ESTIMATES } from '../derived/estimates.js';
 import { latencies } from '../latencies.js';
-import { PERFORMANCE } from '../performance/table.js';
-import { createPerformance } from './derived-tables.js';
 import { declareDigests } from './digests.js';
 import { RESULT_TABLES } from './tables.js';
 
@@ -42,11 +40,12 @@ const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal)
 /**
  * Writes the results of every run, and the estimates, into the folder of a dataset. The folder must already have the dataset's other tables.
  * All of them stay in `duck`. Returns what became of the writes of each run, because its verdict needs that too.
+ * @param summarizeTrials makes the tables that rest on all runs, among them `estimates`
  */
 export async function storeResults(
   duck: Duck,
   folder: string,
-  createEstimates: (catalog: Catalog) => Promise<void>,
+  summarizeTrials: (catalog: Catalog, folder: string) => Promise<void>,
   { keptRuns = [], quantiles = [] }: GivenResults,
 ): Promise<Map<string, WriteCounts>> {
   const catalog = await makeResults(duck, folder);
@@ -67,8 +66,7 @@ export async function storeResults(
   }
   if (quantiles.length > 0) await appendRows(duck, latencies, latencies.name, quantiles);
   await mkdir(join(folder, 'results'), { recursive: true });
-  catalog.declare(PERFORMANCE.name, createPerformance);
-  await createEstimates(catalog);
+  await summarizeTrials(catalog, folder);
   const estimates = { ...ESTIMATES, sortedBy: [...ESTIMATES.sortedBy, 'baseline'] };
   await withSettings(duck, SAME_BYTES, async () => {
     for (const table of [...RESULT_TABLES, estimates]) await writeTable(duck, table, folder, table.name);

@@ -8,7 +8,7 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { type Duck, openDuck } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes } from '../../dataset/views.js';
-import { PACKED_TABLES } from '../../open/tables.js';
+import { PACKED_TABLES, TIDY_TABLES } from '../../open/tables.js';
 
 /** @throws UserError if a dataset has a table or a column that this version does not know, and so would not copy */
 export async function requireKnownContent(folder: string): Promise<void> {
@@ -21,6 +21,7 @@ export async function requireKnownContent(folder: string): Promise<void> {
       unknown.push(`the table ${path}`);
       continue;
     }
+    if (TIDY_TABLES.includes(table)) continue; // computed again, whatever its file has
     const known = new Set(table.columns.map((column) => column.name));
     for (const column of await columnsInFile(duck, folder, { ...table, file: path }))
       if (!known.has(column)) unknown.push(`the column ${column} of ${path}`);

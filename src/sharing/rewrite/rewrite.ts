@@ -3,7 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { refuseOverwrite } from '../../common/inputs.js';
-import { createEstimates } from '../../compat/estimates/create.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { isShipped, writeFormerResults } from '../../compat/write-former-results.js';
 import { realFolder } from '../../dataset/backup.js';
@@ -27,7 +26,8 @@ import { isDefaultTitle } from '../../dataset/title.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { openDataset } from '../../open/dataset.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { STORED_TABLES } from '../../open/tables.js';
+import { summarizeTrials } from '../../open/tidy-tables.js';
 import { type KeptRuns, storeResults } from '../../results/store/store.js';
 import { requireUnchanged } from '../verify/checksums.js';
 import { requireKnownContent } from './known-content.js';
@@ -107,7 +107,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const slices = await copyRows('slices', chosen);
       if (slices.length > 0) await writeFile(join(folder, TABLES.slices.file), toCsv('slices', slices));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
-      await storeResults(duck, folder, createEstimates, { keptRuns: copiedResults });
+      await storeResults(duck, folder, summarizeTrials, { keptRuns: copiedResults });
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
       const description = {
@@ -119,7 +119,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
       const studyFiles = await Promise.all(datasets.map((dataset) => studyFilesOf(dataset, chosen)));
       const studies = await writeStudyFiles(folder, studyFiles.flat());
-      await writeDataPackage(folder, { ...description, studies }, ALL_TABLES);
+      await writeDataPackage(folder, { ...description, studies }, STORED_TABLES);
       await copyOtherFiles?.(folder);
     });
     return chosen.length;

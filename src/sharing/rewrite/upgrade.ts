@@ -4,7 +4,7 @@ import { copyUserFiles } from '../../dataset/create.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import { isGarbledTitle } from '../../dataset/title.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { STORED_TABLES } from '../../open/tables.js';
 import { rewrite } from './rewrite.js';
 
 /** Computes results and verdicts again. Keeps the title, authors, licence, version, README.md and the user's files. Returns the number of runs. */
@@ -24,6 +24,6 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
         id,
       };
     },
-    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder, ALL_TABLES),
+    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder, STORED_TABLES),
   });
 }

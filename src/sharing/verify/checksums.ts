@@ -7,7 +7,7 @@ import { output } from '../../common/output.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { checksummedFiles, type DataPackage, readDataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { ALL_TABLES, TIDY_TABLES } from '../../open/tables.js';
 import type { Problem } from './problem.js';
 
 /** `changesWarning` checks a file above this limit by its size alone, because hashing it would take longer than drawing all figures. */
@@ -41,7 +41,13 @@ export async function requireUnchanged(folder: string): Promise<void> {
 async function describeChanges(folder: string, maxHashedBytes?: number): Promise<string> {
   const path = resolve(folder);
   const problems = await checkChecksums(path, await readDataPackage(path), maxHashedBytes);
-  return problems.map(({ file, problem }) => `  ${file} ${problem}`).join('\n');
+  const lines = problems.filter(affectsResults).map(({ file, problem }) => `  ${file} ${problem}`);
+  return lines.join('\n');
+}
+
+/** The toolkit only writes the tidy tables, so `pack` and `upgrade` can replace one that was changed. */
+export function affectsResults({ file }: Problem): boolean {
+  return !TIDY_TABLES.some((table) => table.file === file);
 }
 
 /** Compares the size and SHA-256 of a dataset's files with datapackage.json. Files above `maxHashedBytes` are compared by size alone. */

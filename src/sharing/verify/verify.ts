@@ -12,11 +12,12 @@ import { readColumnTypes, readCsvSql, selectList } from '../../dataset/views.js'
 import { defineDataset } from '../../open/dataset.js';
 import { ALL_TABLES } from '../../open/tables.js';
 import { CROSS_CHECKS, tableChecks } from './checks.js';
-import { checkChecksums } from './checksums.js';
+import { affectsResults, checkChecksums } from './checksums.js';
 import { type Check, describeProblems, type Problem, runCheck } from './problem.js';
 import { checkResults } from './results.js';
+import { staleTidyFiles, upgradeAdvice } from './tidy-files.js';
 
-/** Finds the errors in a dataset. For the old format 1, checks only that the files are unchanged and can be opened. */
+/** Finds the errors in a dataset, other than stale tidy tables. For the old format 1, checks only that the files are unchanged and can be opened. */
 export async function verify(folder: string): Promise<Problem[]> {
   const path = resolve(folder);
   const description = await readDataPackage(path);
@@ -28,15 +29,24 @@ export async function verify(folder: string): Promise<Problem[]> {
     await catalog.defineAll();
     return problems;
   }
-  if (problems.some(({ file }) => whyAbsent(join(path, file)))) return problems;
+  if (problems.filter(affectsResults).some(({ file }) => whyAbsent(join(path, file)))) return problems;
   const changed = new Set(problems.map(({ file }) => file));
   problems.push(...(await checkTables(path, changed)));
-  return problems.length > 0 ? problems : checkResults(path);
+  return problems.some(affectsResults) ? problems : [...problems, ...(await checkResults(path))];
 }
 
+/** Accepts a dataset whose tidy tables are stale or changed, for a caller that computes them again. */
 export async function requireValid(folder: string): Promise<void> {
-  const problems = await verify(folder);
+  const problems = (await verify(folder)).filter(affectsResults);
   if (problems.length > 0) throw new UserError(`${folder} has errors:\n${describeProblems(problems)}`);
+}
+
+export async function requireValidAndCurrent(folder: string): Promise<void> {
+  const damage = await verify(folder);
+  const problems = damage.length > 0 ? damage : await staleTidyFiles(folder);
+  if (problems.length === 0) return;
+  const advice = problems.some(affectsResults) ? '' : `\n${upgradeAdvice(folder)}`;
+  throw new UserError(`${folder} has errors:\n${describeProblems(problems)}${advice}`);
 }
 
 async function checkTables(folder: string, changed: ReadonlySet<string>): Promise<Problem[]> {

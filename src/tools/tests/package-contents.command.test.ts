@@ -76,10 +76,10 @@ test('a file that the README names is under the checksums', async () => {
   await assertUserError(unpack(at('changed.tar'), at('refused')), /plan\.yml was changed/);
 });
 
-test('what is made from a package has no stale performance.csv, and its own package has a new one', async () => {
+test('what is made from a package has its own performance.csv, and so has its package', async () => {
   await runCli(['dataset', 'upgrade', at('theirs'), '--out', at('upgraded')]);
   await runCli(['dataset', 'subset', at('theirs'), '--run', 'calm-1', '--out', at('calm')]);
-  for (const name of ['upgraded', 'calm']) assert.ok(!filesIn(name).includes('performance.csv'), name);
+  assert.deepEqual(read('calm/performance.csv').match(/^\w+-\d/gm), ['calm-1', 'calm-1']);
   assert.ok(existsSync(at('upgraded/scenarios/slow.yml')));
   await pack(at('calm'), at('calm.tar'), async () => '');
   await unpack(at('calm.tar'), at('calm-sent'));

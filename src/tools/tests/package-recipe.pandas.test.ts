@@ -44,3 +44,11 @@ test.for(['the shipped study', 'unpaired totals'])(
     assert.ok(Number(stdout) >= 2, stdout);
   },
 );
+
+test('three lines of pandas in the sharing guide give the README’s ratio from a clone', async () => {
+  const [, recipe = ''] =
+    /```python\n(.*?)\n```/s.exec(readFileSync(packagePath('docs/datasets.md'), 'utf8')) ?? [];
+  assert.equal(recipe.split('\n').length, 3);
+  const { stdout } = await execa(await pythonWithPandas(), ['-c', recipe], { cwd: packagePath() });
+  assert.match(stdout, /CPU limit, 0\.1 CPU +0\.104/);
+});

@@ -15,9 +15,10 @@ import {
   tailComparison,
   tailRatio,
 } from '../../../results/performance/latency-distributions.js';
+import { ROLES, type Role, roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
-import { ROLES, type Role, roleOf, withBaselines } from '../faults/choice.js';
+import { withBaselines } from '../faults/choice.js';
 import { rowLabels } from '../faults/labels.js';
 import { type CaptionParts, caveats, sentences } from '../text/captions.js';
 import { setupSentence, systemLabel } from '../text/names.js';

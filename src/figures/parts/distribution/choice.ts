@@ -11,8 +11,9 @@ import {
   hasCurve,
   tailRatio,
 } from '../../../results/performance/latency-distributions.js';
+import { roleOf } from '../../../results/performance/order.js';
 import { type Choices, textChoicesIn, UnmetChoice } from '../choices.js';
-import { type ChosenFaults, chooseFaults, requireFewRows, roleOf } from '../faults/choice.js';
+import { type ChosenFaults, chooseFaults, requireFewRows } from '../faults/choice.js';
 import { requireMeasured } from '../statistic.js';
 import { allNames, faultsNamed } from '../text/names.js';
 

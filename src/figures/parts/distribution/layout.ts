@@ -5,8 +5,8 @@ import { faultLabels } from '../../../format/labels.js';
 import { capitalize, joinWithCommas, onRole, uncapitalize } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import type { Distribution } from '../../../results/performance/latency-distributions.js';
+import { ROLES, roleOf } from '../../../results/performance/order.js';
 import { type Choices, type Names, relabel } from '../choices.js';
-import { ROLES, roleOf } from '../faults/choice.js';
 import {
   beside,
   boldLinesOf,

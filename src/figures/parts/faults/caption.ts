@@ -13,6 +13,7 @@ import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { isUnrecovered, worstFirst } from '../../../results/derived/impacts.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { exceedsControl } from '../../../results/performance/harm.js';
+import { ROLES, roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../../vocabulary/faults.js';
 import { NOTES } from '../../../vocabulary/notes.js';
@@ -31,7 +32,7 @@ import { type CaptionParts, caveats, type Method, methodSentences, sentences } f
 import { formatCaveat } from '../text/caveats.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
-import { type ChosenFaults, everyFault, type FaultItem, ROLES, roleOf, withBaselines } from './choice.js';
+import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
 
 /** The picture shows this at its mark, so the short caption does not repeat it. */

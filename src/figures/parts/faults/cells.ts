@@ -7,13 +7,14 @@ import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import type { Estimate } from '../../../results/core/interval.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
 import { systemKey } from '../../../results/derived/systems.js';
+import { roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import type { BarCell, BarRow } from '../bars/types.js';
 import { type Choices, relabel } from '../choices.js';
 import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
 import { type Axis, scaleFor } from '../layout/ticks.js';
 import { absenceText, amountText, axisNames, type DrawnStatistic, THROUGHPUT } from '../statistic.js';
-import { type FaultItem, isRemark, roleOf } from './choice.js';
+import { type FaultItem, isRemark } from './choice.js';
 import type { FaultRow } from './rows.js';
 
 /** What an axis measures. */

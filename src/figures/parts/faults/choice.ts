@@ -16,7 +16,7 @@ import {
   configurationSummaries,
   isMeasured,
 } from '../../../results/performance/summaries.js';
-import { CONTROL_FAULT, NO_FAULT } from '../../../vocabulary/faults.js';
+import { NO_FAULT } from '../../../vocabulary/faults.js';
 import type { Choices } from '../choices.js';
 import { type DrawnStatistic, isUnbounded, type Quantity, statisticsFor } from '../statistic.js';
 import { faultsNamed } from '../text/names.js';
@@ -44,10 +44,6 @@ export type Remark = Configuration & Pick<ConfigurationSummary, 'origin'> & { te
 
 /** What a cell of a figure shows. */
 export type FaultItem = ConfigurationSummary | Remark;
-
-/** `node` stands for any other target, and for an unknown one. */
-export const ROLES = ['leader', 'follower', 'node'] as const;
-export type Role = (typeof ROLES)[number];
 
 export const faultsOf = cached(async (data): Promise<Faults> => {
   const summaries = await configurationSummaries(data);
@@ -135,12 +131,6 @@ export function requireFewRows(faults: Faults): void {
     throw new MissingData(
       `${rowCount} faults and levels, but a figure has room for ${MAX_ROWS}: choose some with --faults`,
     );
-}
-
-export function roleOf(configuration: Pick<Configuration, 'fault' | 'target_role'>): Role | 'control' {
-  if (configuration.fault === CONTROL_FAULT) return 'control';
-  const role = configuration.target_role;
-  return role === 'leader' || role === 'follower' ? role : 'node';
 }
 
 export function isRemark(item: FaultItem): item is Remark {

@@ -1,39 +1,28 @@
 // The labels of faults and their baselines in the main figures.
 
-import { groupBy } from '../../../common/group.js';
 import { formerLabels } from '../../../compat/figure-labels.js';
-import { faultLabels } from '../../../format/labels.js';
 import { faultLabel, joinWithCommas, levelLabel } from '../../../format/phrases.js';
+import {
+  detailsOf,
+  distinctLabelsOf,
+  labelsWithinGroups,
+  siblingsOf,
+  withCommonAmount,
+} from '../../../format/row-labels.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
-import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { bySystem } from '../../../results/derived/systems.js';
 import { isAmong, labelFor, type Names, type Offer } from '../choices.js';
 import { axisNames, type DrawnStatistic } from '../statistic.js';
 import { allNames, faultNames, faultsNamed, levelNames, NO_FAULT_NAMES, systemNames } from '../text/names.js';
-import { type ChosenFaults, everyFault, type FaultItem, roleOf, withBaselines } from './choice.js';
+import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 
 /** Returns a function that labels a configuration, differently from the others of its system, role and baseline. So systems share their rows. */
 export function rowLabels(faults: ChosenFaults): (configuration: FaultItem) => string {
   const all = [...withBaselines(faults.means), ...faults.outages];
-  const groupOf = (item: FaultItem) =>
-    [systemKey(item), roleOf(item), 'text' in item || item.baseline?.setting].join();
-  const labels = new Map<FaultItem, string>();
-  for (const group of groupBy(all, groupOf).values())
-    for (const [item, label] of distinctLabelsOf(group)) labels.set(item, finalLabel(item, label, faults));
+  const labels = new Map<FaultItem, string>(
+    labelsWithinGroups(all).map(([item, label]) => [item, finalLabel(item, label, faults)]),
+  );
   return (configuration) => labels.get(configuration) ?? '';
-}
-
-function distinctLabelsOf<T extends FaultItem>(
-  all: readonly T[],
-  nameOf: (item: Configuration) => string = faultLabel,
-): [T, string][] {
-  const partsOf = (item: FaultItem) => ('setting' in item ? item.setting.split(', ') : []);
-  return [...groupBy(all, faultLabels(all, nameOf))].flatMap(([label, tied]) => {
-    const isShared = (part: string) => tied.every((item) => partsOf(item).includes(part));
-    return tied.map((item): [T, string] => [
-      item,
-      joinWithCommas(label, ...partsOf(item).filter((part) => !isShared(part))),
-    ]);
-  });
 }
 
 /** The fault and its level as the dataset spells them, which the option `labels` accepts too. */
@@ -42,9 +31,8 @@ const storedName = (item: Configuration): string => allNames(item)[0];
 /** Shortens a label, or replaces it with the user's. A fault with several levels keeps its level after a new name. */
 export function finalLabel(item: FaultItem, label: string, { choices, available }: ChosenFaults): string {
   const all = everyFault(available);
-  const siblings = all.filter((other) => other.fault === item.fault && roleOf(other) === roleOf(item));
-  const level = withCommonAmount(item, siblings);
-  const details = label.slice(faultLabel(item).length);
+  const level = withCommonAmount(item, all);
+  const details = detailsOf(item, label);
   const usual = faultLabel(level) + details;
   if (!choices.labels) return usual;
   const ofRow = labelFor(choices, [usual, storedName(item) + details, ...levelNames(item)]);
@@ -53,16 +41,8 @@ export function finalLabel(item: FaultItem, label: string, { choices, available 
     faultNames(item).filter((text) => faultsNamed([item, ...all], text).includes(item)),
   );
   if (ofRow !== undefined || ofFault === undefined) return ofRow ?? usual;
-  const isAlone = !details && siblings.every((other) => levelKey(other) === levelKey(item));
+  const isAlone = !details && siblingsOf(item, all).every((other) => levelKey(other) === levelKey(item));
   return isAlone ? ofFault : joinWithCommas(ofFault, levelLabel(level)) + details;
-}
-
-/** Systems share the row of a relative limit, so it has an amount only if they all had the same. */
-function withCommonAmount(item: FaultItem, siblings: readonly FaultItem[]): FaultItem {
-  const differs = siblings.some(
-    (other) => levelKey(other) === levelKey(item) && other.severity !== item.severity,
-  );
-  return differs ? { ...item, severity: null } : item;
 }
 
 /** The names that the options `faults` and `labels` accept for these faults. */

@@ -9,13 +9,14 @@ import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { mostHarmfulLevel } from '../../../results/performance/harm.js';
 import { levelRanks, mildness } from '../../../results/performance/levels.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
+import { roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { METRICS } from '../../../results/performance/table.js';
 import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { type Choices, isAmong } from '../choices.js';
 import type { DrawnStatistic } from '../statistic.js';
 import { levelNames } from '../text/names.js';
-import { type ChosenFaults, roleOf } from './choice.js';
+import type { ChosenFaults } from './choice.js';
 
 /**
  * Keeps the most harmful level of each fault, for each system and role. It also keeps levels with failed

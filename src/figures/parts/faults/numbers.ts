@@ -4,6 +4,7 @@ import { withThreshold } from '../../../format/outage.js';
 import { joinWithCommas, labelOnRole } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { relabel } from '../choices.js';
 import { absoluteCell, commonestTrialCount, meanRow, methodNote, runIdsOf } from '../numbers/mean-table.js';
@@ -20,7 +21,6 @@ import {
   everyFault,
   type FaultItem,
   type Faults,
-  roleOf,
   withBaselines,
 } from './choice.js';
 import { rowLabels } from './labels.js';

@@ -5,6 +5,7 @@ import { campaignAdvice } from '../../../results/core/run-filters.js';
 import { levelKey } from '../../../results/derived/configurations.js';
 import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
+import { type Role, roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { type Choices, choicesIn, UnmetChoice } from '../choices.js';
 import { type FigureOptions, MissingData, type Queryable } from '../figure.js';
@@ -18,9 +19,7 @@ import {
   type Faults,
   faultsOf,
   filterFaults,
-  type Role,
   requireFewRows,
-  roleOf,
 } from './choice.js';
 
 export interface FaultSelection {

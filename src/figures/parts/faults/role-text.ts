@@ -3,6 +3,7 @@
 import { uncapitalize } from '../../../common/capitalize.js';
 import { capitalize, formatFault, joinWithCommas, onRole } from '../../../format/phrases.js';
 import { KINDS } from '../../../results/derived/find-service-levels.js';
+import { type Role, roleOf } from '../../../results/performance/order.js';
 import { formatFormerFault } from '../../../vocabulary/fault-labels.js';
 import { faultDescription } from '../../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../../vocabulary/not-known.js';
@@ -12,7 +13,6 @@ import { formatStatistic, type Quantity, THROUGHPUT } from '../statistic.js';
 import type { CaptionParts } from '../text/captions.js';
 import { NO_FAULT_NAMES } from '../text/names.js';
 import { faultCaption } from './caption.js';
-import { type Role, roleOf } from './choice.js';
 import { faultCurves } from './load-curves.js';
 import { withCounterparts } from './query.js';
 

@@ -2,16 +2,13 @@
 
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
-import { naturalOrder } from '../../../common/natural-order.js';
 import { onRole } from '../../../format/phrases.js';
 import { systemKey } from '../../../results/derived/systems.js';
-import { levelDirection } from '../../../results/performance/levels.js';
+import { compareFaults, ROLES, roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
-import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
-import { faultDescription, severityRank } from '../../../vocabulary/faults.js';
 import { isAmong } from '../choices.js';
 import { faultsNamed, levelNames } from '../text/names.js';
-import { baselinesOf, type ChosenFaults, type FaultItem, isRemark, ROLES, roleOf } from './choice.js';
+import { baselinesOf, type ChosenFaults, type FaultItem, isRemark } from './choice.js';
 
 export interface FaultRow {
   label: string;
@@ -103,9 +100,7 @@ function sortItems(items: readonly FaultItem[], faults: ChosenFaults): FaultItem
   return items.toSorted(
     (a, b) =>
       requestedPosition(a, items, names) - requestedPosition(b, items, names) ||
-      Number(makesNodeUnavailable(a)) - Number(makesNodeUnavailable(b)) ||
-      naturalOrder(formatFaultVariant(a), formatFaultVariant(b)) ||
-      levelRank(a, faults.means) - levelRank(b, faults.means),
+      compareFaults(a, b, faults.means),
   );
 }
 
@@ -114,15 +109,4 @@ function requestedPosition(item: FaultItem, items: readonly FaultItem[], names: 
   const levelPosition = names.findIndex((name) => isAmong(name, levelNames(item)));
   if (levelPosition >= 0) return levelPosition;
   return names.findIndex((name) => faultsNamed(items, name).includes(item));
-}
-
-function makesNodeUnavailable({ fault }: FaultItem): boolean {
-  return Boolean(faultDescription(fault)?.unavailable);
-}
-
-/** Higher is more severe. For a user's own fault, the measurements show which direction that is. */
-function levelRank(item: FaultItem, summaries: readonly ConfigurationSummary[]): number {
-  if (faultDescription(item.fault)) return severityRank(item.fault, item.severity_share ?? item.severity);
-  const levels = summaries.filter(({ fault }) => fault === item.fault);
-  return (item.severity ?? 0) * levelDirection(levels);
 }

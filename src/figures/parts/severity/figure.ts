@@ -2,6 +2,7 @@ import { meansCsv } from '../../../compat/estimates/figure-csv.js';
 import { capitalize, joinWithCommas, onRole } from '../../../format/phrases.js';
 import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
+import { roleOf } from '../../../results/performance/order.js';
 import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
 import { CHOICE_NAMES, choicesIn, labelFor, relabel, UnmetChoice } from '../choices.js';
 import { faultCaption } from '../faults/caption.js';
@@ -11,7 +12,6 @@ import {
   comparableStatistic,
   type Faults,
   faultsOf,
-  roleOf,
 } from '../faults/choice.js';
 import { faultOffer } from '../faults/labels.js';
 import { faultNumbers } from '../faults/numbers.js';

@@ -9,13 +9,13 @@ import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { faultDurationS } from '../../../results/derived/trials.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { faultName } from '../../../results/performance/names.js';
+import { ROLES, roleOf } from '../../../results/performance/order.js';
 import {
   type ConfigurationSummary,
   isMeasured,
   meanOverTrials,
 } from '../../../results/performance/summaries.js';
 import { type Choices, labelFor } from '../choices.js';
-import { ROLES, roleOf } from '../faults/choice.js';
 import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
 import type { Interval } from '../layout/ticks.js';
 import { valueAxis } from '../layout/value-axis.js';

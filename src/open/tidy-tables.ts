@@ -1,0 +1,34 @@
+// Computes `performance` and `performance_summary`. Queries never read their files, which are for other tools.
+
+import { createEstimates } from '../compat/estimates/create.js';
+import { createTable } from '../dataset/append.js';
+import type { Catalog } from '../dataset/catalog.js';
+import { SAME_BYTES, withSettings } from '../dataset/duck.js';
+import { writeTable } from '../dataset/write-table.js';
+import { inFigureOrder } from '../format/performance-rows.js';
+import { makePerformance } from '../results/performance/rows.js';
+import { makePerformanceSummary, PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
+import { PERFORMANCE } from '../results/performance/table.js';
+import { withNumbers } from '../results/store/with-numbers.js';
+import { TIDY_TABLES } from './tables.js';
+
+export function declareTidyTables(catalog: Catalog): void {
+  catalog.declare(PERFORMANCE.name, async (earlier) => {
+    const rows = inFigureOrder(await makePerformance(withNumbers(earlier)));
+    await createTable(catalog.duck, PERFORMANCE, PERFORMANCE.name, rows);
+  });
+  catalog.declare(PERFORMANCE_SUMMARY.name, async (earlier) => {
+    const rows = await makePerformanceSummary(withNumbers(earlier));
+    await createTable(catalog.duck, PERFORMANCE_SUMMARY, PERFORMANCE_SUMMARY.name, rows);
+  });
+}
+
+/** For results that have just been computed: writes the tidy tables, even without rows, and computes `estimates`. */
+export async function summarizeTrials(catalog: Catalog, folder: string): Promise<void> {
+  declareTidyTables(catalog);
+  for (const table of TIDY_TABLES) {
+    await catalog.defineNamed(table.name);
+    await withSettings(catalog.duck, SAME_BYTES, () => writeTable(catalog.duck, table, folder, table.name));
+  }
+  await createEstimates(catalog);
+}
