@@ -63,6 +63,7 @@ export type {
 export { counted } from './common/counted.js';
 export { UserError } from './common/errors.js';
 export { severityWords, waitWords } from './format/phrases.js';
+export { meanText, ratioText } from './format/quote.js';
 
 // Functions from earlier releases
 

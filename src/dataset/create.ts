@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { cp, mkdir, readdir, rm } from 'node:fs/promises';
 import { join, toNamespacedPath } from 'node:path';
+import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
 import { temporaryBeside } from '../common/files.js';
 import { move } from '../common/move.js';
@@ -9,7 +10,7 @@ import { say } from '../common/say.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
-import { PACKAGE_FILE } from './files.js';
+import { PACKAGE_FILE, TIDY_FILES } from './files.js';
 import type { TableDef } from './schema.js';
 import { hasStudyFile } from './study-files.js';
 
@@ -53,11 +54,8 @@ export async function copyUserFiles(
 ): Promise<void> {
   if (!existsSync(target)) return;
   const generated = await generatedFiles(target, usualTables);
-  for (const { file } of usualTables) {
-    const isNameTaken =
-      !generated.has(file) && [target, folder].every((place) => existsSync(join(place, file)));
-    if (isNameTaken) await keepUnderOtherName(file, target, folder);
-  }
+  for (const file of TIDY_FILES)
+    if (await isUsersOwn(file, target)) await keepUnderOtherName(file, target, folder);
   // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
     recursive: true,
@@ -68,12 +66,19 @@ export async function copyUserFiles(
   });
 }
 
-/** A dataset of an earlier release may have a file of the user's, such as performance.csv, whose name a table now has. */
+/** Whether the user wrote or edited a file that has the name of a table. */
+async function isUsersOwn(file: string, target: string): Promise<boolean> {
+  if (!existsSync(join(target, file))) return false;
+  const old = await readDataPackage(target).catch(() => undefined);
+  const { sha256 } = await checksum(join(target, file));
+  return !old?.resources.some(({ hash }) => hash === `sha256:${sha256}`);
+}
+
 async function keepUnderOtherName(file: string, target: string, folder: string): Promise<void> {
   let name = file;
   while (existsSync(join(target, name))) name = name.replace(/\.\w+$/, '-yours$&');
   await cp(join(target, file), join(folder, name));
-  say(`note: the dataset has a table ${file}, so your file of that name is now ${name}`);
+  say(`note: ${file} is written anew, so your version of it is now ${name}`);
 }
 
 export async function requireReplaceable(path: string): Promise<void> {

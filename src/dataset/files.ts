@@ -12,6 +12,9 @@ export const DOCUMENTS = [
   'SHA256SUMS',
 ] as const;
 
+/** People open these in other programs, and may save them again. */
+export const TIDY_FILES = ['performance.csv', 'performance_summary.csv'];
+
 /** The page of the dataset, which opens with a double click. Older packages lack it. */
 export const PAGE_FILE = 'index.html';
 

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
+import { loadCurveKey } from '../results/derived/baseline.js';
 import { bySystem } from '../results/derived/systems.js';
 import type { MeasuredLevel } from '../results/performance/levels.js';
 import { hasOutage } from '../results/performance/notes.js';
@@ -18,13 +19,12 @@ type Labels = ReadonlyMap<ConfigurationRows, string>;
 export function inFigureOrder(configurations: readonly ConfigurationRows[]): PerformanceRow[] {
   const labels = labelsOf(configurations);
   return sorted(configurations, labels).flatMap((configuration) => {
-    const label = labels.get(configuration) ?? faultLabel(configuration);
+    const label = labels.get(configuration) ?? '';
     const rows = configuration.rows.toSorted((a, b) => naturalOrder(a.kind, b.kind) || a.trial - b.trial);
     return rows.map((row) => ({ ...row, label }));
   });
 }
 
-/** Has no label for the other points of a load curve, which no figure draws as a row. */
 function labelsOf(configurations: readonly ConfigurationRows[]): Labels {
   const faults = configurations.filter(({ fault }) => fault !== NO_FAULT);
   const baselines = new Set(faults.flatMap((fault) => (hasOutage(fault) ? [] : (fault.baseline ?? []))));
@@ -33,12 +33,18 @@ function labelsOf(configurations: readonly ConfigurationRows[]): Labels {
     setting: hasOutage(configuration) ? undefined : configuration.setting,
     configuration,
   }));
-  return new Map(
-    labelsWithinGroups(items).map(([{ configuration }, label]) => [
+  const labels = new Map<ConfigurationRows, string>();
+  for (const [{ configuration }, label] of labelsWithinGroups(items))
+    labels.set(
       configuration,
       faultLabel(withCommonAmount(configuration, faults)) + detailsOf(configuration, label),
-    ]),
-  );
+    );
+  // no figure has a row for the other points of a load curve
+  for (const point of configurations.filter((configuration) => !labels.has(configuration))) {
+    const onCurve = [...baselines].find((baseline) => loadCurveKey(baseline) === loadCurveKey(point));
+    labels.set(point, (onCurve && labels.get(onCurve)) ?? faultLabel(point));
+  }
+  return labels;
 }
 
 /** Each baseline is followed by its control and its faults. The baseline with the most faults comes first. */

@@ -6,7 +6,7 @@ import { createKeys } from './group-keys.js';
 import { groupingBy } from './grouping.js';
 import type { GroupsOf } from './groups.js';
 import { type JoinType, joinFrames } from './joined.js';
-import { checkOptions } from './options.js';
+import { brief, checkOptions, PIVOT_OPTIONS } from './options.js';
 import { valuesAt } from './positions.js';
 import { cumulative } from './statistics.js';
 import { type Danfo, normalizeColumn, sortedPositions } from './values.js';
@@ -28,8 +28,11 @@ export function groupMethods({ DataFrame }: Danfo, groupsOf: GroupsOf): ThisType
   });
   return {
     groupby(by: string | string[], options?: object) {
-      if (options !== undefined)
-        throw new UserError("groupby takes only a list of columns, such as ['fault', 'node']");
+      const unwanted = options ?? (by?.constructor === Object && by);
+      if (unwanted)
+        throw new UserError(
+          `groupby has no options, but received ${brief(unwanted)}\nIt takes only a list of columns, such as ['fault', 'node']`,
+        );
       return groupsOf(this, namesIn(by, 'groupby'));
     },
     resample(width: Width, options: { on?: string } = {}) {
@@ -50,7 +53,7 @@ export function groupMethods({ DataFrame }: Danfo, groupsOf: GroupsOf): ThisType
       return fromContent(DataFrame, joinFrames(this, right, on, options.how ?? 'inner'));
     },
     pivot(options: Partial<Pivot> = {}) {
-      checkOptions('pivot', options, ['index', 'columns', 'values', 'aggregate']);
+      checkOptions('pivot', options, PIVOT_OPTIONS);
       const by = namesIn(options.index, 'pivot: the option "index"');
       const across = nameIn(options.columns, 'pivot: the option "columns"');
       const measure = nameIn(options.values, 'pivot: the option "values"');

@@ -17,6 +17,25 @@ const CHOICES: Readonly<Record<string, readonly unknown[]>> = {
   format: ['row', 'column'],
 };
 
+export const PIVOT_OPTIONS = ['index', 'columns', 'values', 'aggregate'];
+
+/** Our names for options of pandas and seaborn. */
+const OUR_NAMES = new Map([
+  ['hue', 'color'],
+  ['kind', 'mark'],
+  ['col', 'facet'],
+  ['row', 'facet'],
+  ['errorbar', 'interval'],
+  ['ci', 'interval'],
+  ['aggfunc', 'aggregate'],
+  ['estimator', 'aggregate'],
+]);
+
+export function unknownOption(subject: string, name: string, names: readonly string[]): UserError {
+  const ourName = names.find((known) => known === OUR_NAMES.get(name));
+  return unknownName(subject, name, names, ourName);
+}
+
 /** @throws UserError if `options` has a name that is not in `names`, or a value that the option does not know */
 export function checkOptions(method: string, options: unknown, names: readonly string[]): void {
   if (options === undefined) return;
@@ -25,7 +44,7 @@ export function checkOptions(method: string, options: unknown, names: readonly s
       `${method}: expected options in the form { ${names.join(', ')} }, received ${brief(options)}`,
     );
   for (const [name, value] of Object.entries(options as object)) {
-    if (!names.includes(name)) throw unknownName(`option of ${method}`, name, names);
+    if (!names.includes(name)) throw unknownOption(`option of ${method}`, name, names);
     if (value !== undefined && CHOICES[name]) checkChoice(`${method}: ${name}`, value, CHOICES[name]);
   }
 }

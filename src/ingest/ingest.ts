@@ -20,7 +20,7 @@ import { type Row, TABLES, type TableName } from '../dataset/schema.js';
 import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
-import { STORED_TABLES } from '../open/tables.js';
+import { ALL_TABLES, STORED_TABLES } from '../open/tables.js';
 import { summarizeTrials } from '../open/tidy-tables.js';
 import { storeResults } from '../results/store/store.js';
 import { type Discovery, type DiscoveryOptions, discoverRuns, type IngestNote } from './discover-runs.js';
@@ -123,7 +123,7 @@ function parseMetadata({ contributors, title, license }: IngestOptions): Metadat
 
 async function findReplaceableFiles(out: string): Promise<string[]> {
   const generated = await generatedFiles(out, STORED_TABLES);
-  const tableFiles = STORED_TABLES.map(({ file }) => file);
+  const tableFiles = ALL_TABLES.map(({ file }) => file);
   return [...generated, ...tableFiles];
 }
 

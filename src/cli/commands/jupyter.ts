@@ -31,17 +31,19 @@ export const jupyter: DefineCommand = (program) => {
       const environment = await installLocalKernel();
       const { program, path } = jupyterCommand(thisHost());
       const folder = ensureNotebooksFolder();
+      const { startingNotebook } = await import('../../notebook/runner/starting-notebook.js');
+      const notebook = chosen?.data ? await startingNotebook(folder, chosen.data) : undefined;
       const args = [
         // Jupyter opens no link that leaves its root, and the notebooks link to the manual
         `--notebook-dir=${dirname(folder)}`,
-        ...startPageOptions(program, basename(folder)),
+        ...startPageOptions(program, basename(folder), notebook),
         `--MultiKernelManager.default_kernel_name=${KERNEL}`,
         ...(options.browser ? [] : ['--no-browser']),
         ...(options.port ? [`--port=${options.port}`] : []),
         ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
       ];
       printAside(
-        `the notebooks use ${options.data || process.env['DATASET'] || 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
+        `${notebook ? `${notebook} uses ${options.data || process.env['DATASET']}` : 'the notebooks use the included datasets; for your own, add --data'}. Ctrl-C stops Jupyter.\n`,
       );
       // in a session of its own, Jupyter gets a single signal. A second one would end it before it has stopped its kernels
       const { exitCode = 1 } = await interruptible((cancelSignal) =>
@@ -59,8 +61,9 @@ export const jupyter: DefineCommand = (program) => {
   addLogOptions(command, FILE_HEADING);
 };
 
-function startPageOptions(program: string, folder: string): string[] {
-  if (basename(program).startsWith('jupyter-lab')) return [`--LabApp.default_url=/lab/tree/${folder}`];
+function startPageOptions(program: string, folder: string, notebook?: string): string[] {
+  const page = notebook ? `${folder}/${encodeURIComponent(notebook)}` : folder;
+  if (basename(program).startsWith('jupyter-lab')) return [`--LabApp.default_url=/lab/tree/${page}`];
   // Notebook 6 and 7 have different names
-  return ['NotebookApp', 'JupyterNotebookApp'].map((app) => `--${app}.default_url=/tree/${folder}`);
+  return ['NotebookApp', 'JupyterNotebookApp'].map((app) => `--${app}.default_url=/tree/${page}`);
 }

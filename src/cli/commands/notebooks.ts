@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { UserError } from '../../common/errors.js';
+import { say } from '../../common/say.js';
 import { isLog } from '../../dataset/places.js';
 import { type ChosenData, chooseData, type DataOptions, FILE_HEADING } from '../data-or-log.js';
 import { examples } from '../examples.js';
@@ -8,7 +9,7 @@ import type { DefineCommand } from '../options.js';
 import { print } from '../terminal.js';
 
 export const NOTEBOOK_DATA_HELP =
-  'a dataset, or a file or folder of results; default: $DATASET if set, else each notebook’s own default';
+  'a dataset, or a file or folder of results, for notebooks that name none; default: $DATASET if set';
 
 export const notebooks: DefineCommand = (program) => {
   const command = program
@@ -22,15 +23,19 @@ export const notebooks: DefineCommand = (program) => {
     .option('--write', 'save the outputs in the notebooks')
     .option('--check', 'fail if new outputs differ from the saved outputs')
     .configureHelp(
-      examples('npm run notebooks -- --data data/reference 02 03', 'npm run notebooks -- mine.ipynb'),
+      examples('npm run notebooks -- --data data/reference 08', 'npm run notebooks -- mine.ipynb'),
     )
     .action(async (names: string[], options: DataOptions & { write?: boolean; check?: boolean }) => {
-      const { chooseNotebooks, runNotebook } = await import('../../notebook/runner/run.js');
+      const { chooseNotebooks, runNotebook, usesDefaultDataset } = await import(
+        '../../notebook/runner/run.js'
+      );
       using chosen = await notebookData(options);
       const failures: string[] = [];
       for (const path of chooseNotebooks(names)) {
         const { name, seconds, problem } = await runNotebook(path, { ...options, dataset: chosen?.data });
         print(`${name.padEnd(26)} ${problem ? 'FAILED' : 'ok'}  ${seconds.toFixed(1)} s\n`);
+        if (chosen && !usesDefaultDataset(path))
+          say(`note: ${name} names its own dataset, and did not read yours. 08-your-plots.ipynb does`);
         if (problem) failures.push(`${relative('.', path)}, ${problem}`);
       }
       if (failures.length > 0) throw new UserError(failures.join('\n\n'));

@@ -58,6 +58,9 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   let toldParameters: string[] | undefined;
   const valuesIn = (heading: string) => grid.rows.map(({ fields }) => fields[heading] ?? '');
   const free = new Set(grid.headings);
+  // in our own performance.csv, the label only repeats other columns
+  if (['setting', 'baseline', 'fault_label', 'block_id'].every((name) => free.has(name)))
+    free.delete('label');
   const take = (name: string): string => {
     const heading = headingNamed(grid.headings, name);
     if (heading === undefined && name !== NO_COLUMN)

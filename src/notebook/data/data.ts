@@ -9,6 +9,7 @@ import type { Figure } from '../../figures/parts/figure.js';
 import type { ResultsOptions } from '../../ingest/temporary-dataset.js';
 import { withDataset } from '../../open/dataset.js';
 import { type Defaults, defaultsOf } from '../../results/performance/defaults.js';
+import { plainDatasets } from '../display/dataset.js';
 import {
   type Drawing,
   type DrawingOptions,
@@ -62,7 +63,7 @@ export async function openDataset(path?: string, resultsOptions: ResultsOptions 
   const dataset = await openData(path ?? announceDefaultDataset(), resultsOptions);
   openDatasets.add(dataset);
   const { query, frame } = notebookQueries(dataset);
-  return {
+  const data: Data = {
     ...dataset,
     query,
     sql: query as Data['sql'],
@@ -74,6 +75,8 @@ export async function openDataset(path?: string, resultsOptions: ResultsOptions 
     frame: frame as Data['frame'],
     figure: (name, options = {}) => pendingDrawing(drawByName(dataset, name, options)),
   };
+  plainDatasets.set(data, dataset);
+  return data;
 }
 
 /**

@@ -9,6 +9,8 @@ export type Frame<R extends object = Record<string, unknown>> = TypedFrame<R> & 
   [name in keyof R & string]: Series;
 };
 
+type ColumnName<R> = (keyof R & string) | (string & {});
+
 type Groups = ReturnType<DataFrame['groupby']>;
 
 interface TypedFrame<R extends object> extends DataFrame {
@@ -22,7 +24,8 @@ interface TypedFrame<R extends object> extends DataFrame {
   shift(periods?: number): Frame<R>;
   loc(labels: { rows?: (string | number | boolean)[] | Series; columns?: (keyof R & string)[] }): DataFrame;
   query(condition: Series | boolean[], options?: { inplace?: boolean }): Frame<R>;
-  groupby(names: (keyof R & string)[]): Groups;
+  /** Takes a column or a list of columns. Anything else compiles too, because `groupby` explains it better than the compiler does. */
+  groupby(names: ColumnName<R> | ColumnName<R>[] | object, options?: object): Groups;
   /** Groups rows by spans of time, such as `10s`, or by ranges of numbers. Spans without rows are included. */
   resample(width: Width, options: { on: keyof R & string }): Groups;
   /** For each row, makes the window that ends there. `width` is a number of rows, or a span of the column `on`: `10s`, or a number in its unit. */

@@ -6,7 +6,10 @@ import { nearestColumn } from './nearest-column.js';
 
 const SQL_COMMENT = /--.*/g;
 const PARAMETER_NAME = /(?<=\$)\w+/g;
-const UNKNOWN_COLUMN = /(?:Referenced column|a column named) "(\w+)".*(?:\nCandidate bindings: (.*))?/;
+const UNKNOWN_COLUMN = /(?:Referenced column|a column named) "([^"]+)".*(?:\nCandidate bindings: (.*))?/;
+/** A column that is compared with something in double quotes, or with a list that may have some. */
+const COMPARISON =
+  /(\w+)"?\s*(?:(?:==?|!=|<>|(?:not\s+)?i?like)\s*"[^"]*"|(?:not\s+)?in\s*[([]\s*(?:(?:"[^"]*"|'[^']*')[\s,]*)+)/gi;
 /** Where DuckDB starts to quote the query, or to list candidates. */
 const START_OF_DETAILS = /\n+(LINE \d+:|\t)/;
 
@@ -27,7 +30,7 @@ function toUserError(cause: Error, sql: string, parameters: object): UserError {
     return new UserError(message, { cause });
   }
   if (cause.message.includes('bind parameter index')) return unknownParameter(sql, Object.keys(parameters));
-  return new UserError(describeUnknownColumn(cause.message) ?? withoutDetails(cause.message));
+  return new UserError(describeUnknownColumn(cause.message, sql) ?? withoutDetails(cause.message));
 }
 
 function unknownParameter(sql: string, passedNames: readonly string[]): UserError {
@@ -40,11 +43,21 @@ function unknownParameter(sql: string, passedNames: readonly string[]): UserErro
 }
 
 /** Undefined if the message is about something else. */
-function describeUnknownColumn(message: string): string | undefined {
+function describeUnknownColumn(message: string, sql: string): string | undefined {
   const [, column, candidateList = ''] = UNKNOWN_COLUMN.exec(message) ?? [];
   if (!column) return undefined;
+  if (isMeantAsString(column, sql))
+    return `no such column: ${column}\nDouble quotes name a column. A string needs single quotes: '${column}'`;
   const candidates = candidateList.match(/\w+/g) ?? [];
   return `no such column: ${column}${columnHint(column, candidates)}`;
+}
+
+/** It is not if it is compared with numbers, or is nearly the name of the column that it is compared with. */
+function isMeantAsString(name: string, sql: string): boolean {
+  const [, compared] = [...sql.matchAll(COMPARISON)].find(([text]) => text.includes(`"${name}"`)) ?? [];
+  if (!compared || compared.replaceAll('_', '') === name.replaceAll('_', '')) return false;
+  const types = QUERY_TABLES.flatMap(({ columns }) => columns.filter((column) => column.name === compared));
+  return types.length === 0 || types.some(({ type }) => type === 'VARCHAR');
 }
 
 /** Names the tables that have the column, or else a column with a similar name. */

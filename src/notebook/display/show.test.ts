@@ -31,8 +31,11 @@ test('say rounds numbers and escapes texts', () => {
 test('shows rows as a table, with dashes for missing values, and escapes markup', async () => {
   await show([...rows, { node: '<i>', latency_ms: 2 }]);
   const html = String(shown[0]!['text/html']);
-  assert.match(html, /<th style="text-align:left">node<\/th><th style="text-align:right">latency_ms<\/th>/);
-  assert.match(html, /<td style="text-align:left">raft2<\/td><td style="text-align:right">–<\/td>/);
+  assert.match(
+    html,
+    /<th style="text-align:left;[^>]*>node<\/th><th style="text-align:right;[^>]*>latency_ms</,
+  );
+  assert.match(html, /<td style="text-align:left;[^>]*>raft2<\/td><td style="text-align:right;[^>]*>–</);
   assert.match(html, /&lt;i&gt;/);
 });
 

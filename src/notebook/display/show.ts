@@ -1,16 +1,17 @@
 import { setImmediate } from 'node:timers/promises';
 import { escapeHtml } from '../../common/html.js';
-import { dateToJson } from '../../common/instants.js';
-import { textTable } from '../../common/table.js';
+import type { Dataset } from '../../dataset/open.js';
 import { svgSize } from '../../figures/render/svg.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { number } from '../../format/phrases.js';
 import { isMissing } from '../../frames/values.js';
-import { isFrame, type TableLike, tableColumns, tableRows } from '../data/rows.js';
+import type { TableLike } from '../data/rows.js';
 import { interactiveSpec, VEGA_TYPE } from '../interactive/output.js';
+import { datasetBundle, isDataset } from './dataset.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { AnyDrawing } from './drawing.js';
 import { runningSaves } from './save.js';
+import { formatValue, tableBundle } from './table.js';
 
 /** Pictures are made for print, with letters of 9 px. The text of Jupyter has 14 px, and its tables have 12 px. */
 const ZOOM = 1.5;
@@ -19,7 +20,7 @@ const ZOOM = 1.5;
 const INTERACTIVE_ZOOM = 1.25;
 
 /**
- * Displays a figure, a plot or a table below the cell. A table may be the rows of a query, or a danfojs DataFrame or Series. Only its first
+ * Displays a figure, a plot, a dataset or a table below the cell. A table may be the rows of a query, or a danfojs DataFrame or Series. Only its first
  * 50 rows are shown. A picture is enlarged by half, to match the text. If the dataset lacks the data for a figure, a sentence says what is
  * missing.
  *
@@ -37,14 +38,14 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
     // output, so each `show` would wait for the other.
     if (previous && !promise.isAwaited) await previous.settled;
     if (isDrawing(value)) await showDrawing(value, display);
-    else display(tableBundle(value));
+    else display(isDataset(value) ? await datasetBundle(value) : tableBundle(value));
   };
   const promise: OutputPromise = new OutputPromise((resolve, reject) => work().then(resolve, reject));
   pendingOutputs.push(promise);
   return promise;
 }
 
-export type Showable = AnyDrawing | TableLike;
+export type Showable = AnyDrawing | TableLike | Dataset;
 
 export function isDrawing(value: unknown): value is AnyDrawing {
   const drawing = Object(value);
@@ -136,32 +137,6 @@ export async function waitForOutputs(): Promise<void> {
   for (const output of unawaited) await output;
 }
 
-const MAX_ROWS = 50;
-
-function tableBundle(table: TableLike): MimeBundle {
-  const rows = tableRows(table, MAX_ROWS).slice(0, MAX_ROWS).map(withTimesInUtc);
-  const total = isFrame(table) ? table.index.length : (table as readonly object[]).length;
-  if (rows.length === 0) return { 'text/plain': 'no rows' };
-  // a frame supplies its own column order, because its rows, as objects, list numeric keys first
-  const names = [...tableColumns(isFrame(table) ? table : rows).keys()];
-  const isNumber = names.map((name) => rows.some((row) => typeof row[name] === 'number'));
-  const htmlCell = (tag: 'th' | 'td') => (text: string, i: number) =>
-    `<${tag} style="text-align:${isNumber[i] ? 'right' : 'left'}">${escapeHtml(text)}</${tag}>`;
-  const cells = (row: Record<string, unknown>) =>
-    names.map((name) => formatValue(row[name])).map(htmlCell('td'));
-  const head = names.map(htmlCell('th')).join('');
-  const body = rows.map((row) => `<tr>${cells(row).join('')}</tr>`).join('\n');
-  const footnote = total > MAX_ROWS ? `The first ${MAX_ROWS} of ${total.toLocaleString('en')} rows.` : '';
-  return {
-    'text/html': `<table>\n<thead><tr>${head}</tr></thead>\n<tbody>\n${body}\n</tbody>\n</table>${footnote && `<p>${footnote}</p>`}`,
-    'text/plain': `${textTable(names as never[], rows)}${footnote}`,
-  };
-}
-
-function withTimesInUtc(row: Record<string, unknown>): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(row).map(([name, value]) => [name, dateToJson(value)]));
-}
-
 /** Formats the range of these values, such as `3.97 to 16.4 s`, or `3.97 s` if both ends are the same after rounding. */
 export function span(values: readonly number[], unit = ''): string {
   // drops missing values: in the rows of a query they are null, which Math.min would treat as 0
@@ -169,10 +144,4 @@ export function span(values: readonly number[], unit = ''): string {
   if (present.length === 0) return '–';
   const [min, max] = [Math.min, Math.max].map((pick) => number(present.reduce((a, b) => pick(a, b))));
   return `${min === max ? min : `${min} to ${max}`}${unit && ` ${unit}`}`;
-}
-
-function formatValue(value: unknown): string {
-  if (value === null || value === undefined) return '–';
-  if (typeof value !== 'number') return String(dateToJson(value));
-  return Number.isInteger(value) ? value.toLocaleString('en') : number(value);
 }

@@ -64,7 +64,7 @@ test('a frame treats missing values as pandas does', async () => {
     dfd.concat({ dfList: [merged, runs], axis: 0 }).groupby(['fault']).col(['waited_s']).mean()`);
   assert.match(String(shown[0]!['text/plain']), /^fault +waited_s_mean\ncrash +3$/m);
   await fails(`runs.groupby(['fualt'])`);
-  assert.match(told[0]!, /Did you mean '"fault"'/);
+  assert.match(told[0]!, /did you mean fault/);
   assert.deepEqual(cells.complete(`runs['fau`, 9).candidates, ['fault']);
 });
 
@@ -192,3 +192,39 @@ async function runs(source: string): Promise<void> {
 async function fails(source: string): Promise<void> {
   assert.equal(await cells.execute(source), false);
 }
+
+test('a dataset shows its setup and its main tables, without a warning', async () => {
+  await runs(
+    `import * as toolkit from 'dqlite-reliability'; const example = await toolkit.openDataset(${JSON.stringify(EXAMPLE)}); example`,
+  );
+  assert.match(String(shown[0]?.['text/html']), /Runs<.*?>146<.*dqlite 1\.18\.1.*>performance<.*?>292</s);
+  assert.deepEqual([told, printed], [[], []]);
+});
+
+test.for([
+  [
+    "toolkit.plot(table, { mark: 'bar', x: 'ms', y: 'fault', hue: 'kind' })",
+    /hue \(did you mean color\?\)\n.*There are: mark, x/,
+  ],
+  [
+    "toolkit.plot(table, { mark: 'bar', x: { field: 'ms', log: true }, y: 'fault' })",
+    /log\n.*There are: field, title, scale/,
+  ],
+  [
+    "table.pivot({ index: 'fault', columns: 'kind', values: 'ms', aggfunc: 'max' })",
+    /aggfunc \(did you mean aggregate\?\)/,
+  ],
+  ["table.groupby('fault', { as_index: false })", /groupby has no options, but received . as_index/],
+  ["table.groupby({ by: 'fault' })", /groupby has no options, but received . by/],
+  ["table.groupby('falt')", /did you mean fault/],
+  ['example.sql(`from performance where kind = "write"`)', /single quotes: 'write'/],
+  ['example.sql(`from runs where fault in (\'none\', "cpu-limit")`)', /single quotes: 'cpu-limit'/],
+  ['example.sql(`from performance where p50_ms = "mean_m"`)', /did you mean mean_ms/],
+  ['example.sql(`from runs where run_id = "runid"`)', /did you mean run_id/],
+  ['example.sql(`select "workerz" from runs`)', /did you mean workers/],
+] as const)('the mistake %s gets a short hint', async ([cell, hint]) => {
+  await runs("const table = toolkit.frame([{ fault: 'crash', kind: 'read', ms: 1 }]);");
+  assert.equal(await cells.execute(cell), false);
+  assert.match(told.join('\n'), hint);
+  assert.doesNotMatch(told.join('\n'), /assignable/);
+});

@@ -5,6 +5,7 @@ import { openDatasets } from '../data/data.js';
 import { declareQueries, mergeDeclarations, restoreUnassigned } from '../data/declarations.js';
 import { runningQueries } from '../data/queries.js';
 import { isFrame, isGroups } from '../data/rows.js';
+import { isDataset } from '../display/dataset.js';
 import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from '../display/show.js';
 import { completeInQuery, completeInString } from './completion.js';
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
@@ -163,7 +164,8 @@ async function waitForQueries(): Promise<void> {
 async function showLastValue(lastValue: unknown): Promise<void> {
   await waitForOutputs();
   const value = lastValue instanceof OutputPromise ? undefined : await lastValue;
-  if (isFrame(value) || isGroups(value) || isDrawing(value) || areRows(value)) await show(value as Showable);
+  if ([isFrame, isGroups, isDrawing, isDataset, areRows].some((fits) => fits(value)))
+    await show(value as Showable);
   else if (value !== undefined && value !== null) console.log(value);
   await waitForOutputs();
 }

@@ -1,4 +1,7 @@
 import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
+import { PIVOT_OPTIONS, unknownOption } from '../../frames/options.js';
+import { CHANNEL_OPTIONS, PLOT_OPTIONS } from '../plot/checks.js';
 
 const MAX_LINES = 3;
 
@@ -21,7 +24,7 @@ export function shortError(error: unknown, script = '', locals: Record<string, u
 
 /** Keeps the first line of each compiler error, for up to three errors. A single error also keeps its last line, the most specific. */
 export function shortDiagnostics(texts: readonly string[]): string {
-  const lines = [...new Set(texts.map(explainMissingAwait).flatMap(linesOf))];
+  const lines = [...new Set(explainUnknownOptions(texts).map(explainMissingAwait).flatMap(linesOf))];
   if (lines.length <= MAX_LINES) return lines.join('\n');
   const firstLines = lines.filter((line, i) => positionIn(line) !== positionIn(lines[i - 1] ?? ''));
   return (firstLines.length === 1 ? [lines[0], lines.at(-1)] : firstLines.slice(0, MAX_LINES)).join('\n');
@@ -31,6 +34,25 @@ export function shortDiagnostics(texts: readonly string[]): string {
 function explainMissingAwait(text: string): string {
   return / [Tt]ype 'Promise</.test(text) ? `${positionIn(text)} - ${AWAIT_HINT}` : text;
 }
+
+/** Replaces all that the compiler says about an unknown option, which is mostly the type of the options. */
+function explainUnknownOptions(texts: readonly string[]): string[] {
+  return [...groupBy(texts, positionIn)].flatMap(([position, atPosition]) => {
+    const [, name = '', type = ''] = UNKNOWN_OPTION.exec(atPosition.join('\n')) ?? [];
+    const [, subject, names] = OPTIONS_BY_TYPE.find(([start]) => type.startsWith(start)) ?? [];
+    if (!subject || !names) return atPosition;
+    return unknownOption(`option of ${subject}`, name, names).message.replace(/^/gm, `${position} - `);
+  });
+}
+
+const UNKNOWN_OPTION = /known properties, (?:and|but) '(\w+)' does not exist in type '(.*)/;
+
+/** By the start of the type, as the compiler prints it. */
+const OPTIONS_BY_TYPE: readonly [string, string, readonly string[]][] = [
+  ['PlotOptions<', 'plot', PLOT_OPTIONS],
+  ['Pivot &', 'pivot', PIVOT_OPTIONS],
+  ['{ readonly field?', 'x, y or color', CHANNEL_OPTIONS],
+];
 
 const AWAIT_HINT = 'a Promise, not yet its value: write (await …)';
 

@@ -2,6 +2,7 @@
 import { inspect } from 'node:util';
 import { UserError, unknownName } from '../../common/errors.js';
 import { parseWidth } from '../../figures/render/width.js';
+import { unknownOption } from '../../frames/options.js';
 import { nearestColumn } from '../data/nearest-column.js';
 import type { Columns, DataRow } from '../data/rows.js';
 import { combinesRows } from './intervals.js';
@@ -122,6 +123,9 @@ const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
   },
 };
 
+export const PLOT_OPTIONS = Object.keys(PLOT_RULES);
+export const CHANNEL_OPTIONS = Object.keys(CHANNEL_RULES);
+
 const SHADE_END: Rule = {
   expected: 'a number, or the name of a column',
   accepts: (value) => Number.isFinite(value) || isText(value),
@@ -199,7 +203,7 @@ function checkIndependent(options: PlotOptions<DataRow>): void {
 function checkRules(options: object, rules: Record<string, Rule>, prefix: string): void {
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(rules, name))
-      throw unknownName(
+      throw unknownOption(
         'option',
         prefix + name,
         Object.keys(rules).map((known) => prefix + known),

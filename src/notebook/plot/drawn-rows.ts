@@ -42,8 +42,10 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     // the default title, such as `mean of latency_ms`, is also the name of an aggregate's column
     const prefix = aggregate ? `${aggregate} of ` : '';
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
+    const usualTitle =
+      field === 'label' && !aggregate ? null : (columnTitle(field, aggregate) ?? defaultTitle);
     const settings = {
-      title: title === undefined ? (columnTitle(field, aggregate) ?? defaultTitle) : title,
+      title: title === undefined ? usualTitle : title,
       scale,
       zero,
       aggregate,

@@ -4,6 +4,7 @@ import { SERIES_COLOURS } from '../../figures/render/theme.js';
 import type { RatioUnit } from '../../format/ratio.js';
 import type { DataRow } from '../data/rows.js';
 import { type Bins, edgeFields } from './bins.js';
+import { axisOfNames } from './name-axis.js';
 import { type Channel, referenceAt } from './options.js';
 
 /** A plot's x, y or colour, after binning and aggregating. The column `field` holds values, aggregates, or the midpoints of bins. */
@@ -129,7 +130,8 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
     });
   if (mark === 'boxplot' && encoded['type'] === 'nominal')
     Object.assign(encoded, namesInOrder(channel, values));
-  if (name === 'x' && encoded['type'] === 'nominal') encoded['axis'] = axisOfNames(channel, values);
+  if (name === 'x' && encoded['type'] === 'nominal')
+    encoded['axis'] = axisOfNames(channel.names ?? distinctValues(field, values));
   // hides labels that would overlap
   if (name === 'x' && /nominal|ordinal/.test(String(encoded['type'])))
     encoded['axis'] = { ...Object(encoded['axis']), labelOverlap: 'greedy' };
@@ -139,21 +141,6 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
     return { [name]: start, [`${name}2`]: { field: vegaName(to) } };
   }
   return { [name]: encoded };
-}
-
-/** About the width of a letter on an axis, with its share of the gap between two names. */
-const LETTER_PX = 5.4;
-
-/** Turns names only if two neighbours would collide. Vega decides, because `save` lays a plot out again for another width. */
-function axisOfNames({ field, names }: PlotChannel, values: DataRow[]) {
-  const widths = (names ?? distinctValues(field, values)).map((one) => LETTER_PX * String(one).length);
-  const step = widths.reduce((most, width, i) => Math.max(most, (width + (widths[i - 1] ?? 0)) / 2), 0);
-  const collide = `abs(span(range('x'))) < ${Math.ceil(step * widths.length)}`;
-  return {
-    labelAngle: { expr: `${collide} ? 270 : 0` },
-    labelAlign: { expr: `${collide} ? 'right' : 'center'` },
-    labelBaseline: { expr: `${collide} ? 'middle' : 'top'` },
-  };
 }
 
 /** On a logarithmic axis, the shortest bar stands for at least this many times the value at which the axis begins. */

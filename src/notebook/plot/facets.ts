@@ -21,15 +21,19 @@ const FACET_LABEL_PADDING_PX = 18;
 /** On a shared scale, reads would flatten writes, and throughput would flatten latency. */
 const INDEPENDENT_FACETS = ['kind', 'metric'];
 
+/** Their values say what they are. */
+const UNTITLED_FACETS = ['kind', 'database', 'label'];
+
 export function withFacets(panel: object, options: Options, rows: DrawnRows): object {
   const { facet, columns = 3, labels } = options;
   if (!facet) return panel;
   const facetBy = (field: string) => {
-    const title = columnTitle(field) ?? field;
+    const title = UNTITLED_FACETS.includes(field) ? null : (columnTitle(field) ?? field);
     return { field: vegaName(field), title, type: 'nominal', sort: distinctValues(field, rows.values) };
   };
   // labels raise the title of the y axis
-  const header = { labelPadding: FACET_LABEL_PADDING_PX * (labels ? 1.6 : 1) };
+  const titleRoom = FACET_LABEL_PADDING_PX * (labels ? 1.6 : 1);
+  const header = { labelPadding: rows.y.title === null ? 4 : titleRoom };
   const { spec, transform } = hoistFlatten(panel);
   const independentAxes = AXES.filter((axis) => rows[axis].isIndependent);
   const content = { transform, ...resolveScales(spec, independentAxes) };

@@ -18,12 +18,15 @@ import {
   vegaName,
 } from './encoding.js';
 import { equalIn, isCutOff } from './notes.js';
-import { facetsOf, type PlotOptions } from './options.js';
+import { facetsOf, type PlotOptions, referenceAt } from './options.js';
 import { panelWidth, USUAL_HEIGHT_PX } from './side-by-side.js';
 
 type Options = PlotOptions<DataRow>;
 
 const [TEXT, END, DX, DY] = ['(label)', '(label at)', '(dx)', '(dy)'];
+
+/** About how much of its axis a label covers. */
+const LABEL_FRACTION = 0.12;
 
 /** To find room for more labels takes long, and few would get any. */
 const MAX_PLACED = 200;
@@ -78,9 +81,13 @@ function placeAtEnds({ mark, points }: Options, measured: PlotChannel, values: D
   const endOf = (numbers: readonly number[]) => numbers.reduce((a, b) => Math.max(a, b), min);
   // beside the last dot of its bar, a label would be taken for the value of that dot
   const commonEnd = isLength && points ? endOf(numbersOn(measured, values)) : undefined;
+  const reference = isLength && measured.scale !== 'log' ? (referenceAt(measured) ?? min) : min;
+  const axisEnd = Math.min(max, endOf(numbersOn(measured, values)));
   for (const row of values) {
     const numbers = drawnNumbers(measured, row);
-    row[END] = numbers.length > 0 ? Math.min(max, commonEnd ?? endOf(numbers)) : null;
+    const end = Math.min(max, commonEnd ?? endOf(numbers));
+    const crossesReference = end < reference && reference - end < LABEL_FRACTION * axisEnd;
+    row[END] = numbers.length > 0 ? (crossesReference ? reference : end) : null;
   }
 }
 

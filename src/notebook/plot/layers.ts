@@ -11,6 +11,8 @@ import { MIDDLE } from './side-by-side.js';
 
 type Options = PlotOptions<DataRow>;
 
+const BESIDE_ERROR_BAR_PX = 4;
+
 interface Layer {
   transform?: object[];
   mark: object;
@@ -24,18 +26,18 @@ export function withLayers(main: Layer, options: Options, rows: DrawnRows, value
     ? { value: '$ink' }
     : (main.encoding['color'] ?? { value: options.palette?.[0] ?? '$strong' });
   const coloured = { ...centre, color };
-  const aggregated = AXES.filter((axis) => rows[axis].aggregate);
   const hasInterval = (axis: Axis) =>
     rows.values.some((row) => row[spreadFields(rows[axis].field).low] != null);
   const intervals = AXES.filter(hasInterval).map((axis) =>
     intervalLayer(axis, main, coloured, options, rows),
   );
+  const dots = options.points ? [singlesLayer(options, coloured, rows, valueAxis)] : [];
   const labels = options.labels ? labelled(options, rows, centre, valueAxis) : undefined;
   const layers: Layer[] = [
     ...shadeLayers(options, centre['x'] ?? {}),
-    main,
+    // dots hide nothing, but a bar would hide them
+    ...(options.mark === 'bar' ? [main, ...dots] : [...dots, main]),
     ...intervals,
-    ...(options.points ? [singlesLayer(aggregated, coloured, rows)] : []),
     ...AXES.flatMap((axis) => referenceLayers(axis, centre, rows)),
     ...(labels ? [labels.layer] : []),
   ];
@@ -83,13 +85,19 @@ function logStart(axis: Axis, main: Layer, rows: DrawnRows): number {
 }
 
 /** A box plot has no aggregated axes: its rows are the single values. */
-function singlesLayer(aggregated: readonly Axis[], centre: Encoding, rows: DrawnRows): Layer {
+function singlesLayer(options: Options, centre: Encoding, rows: DrawnRows, valueAxis?: Axis): Layer {
+  const aggregated = AXES.filter((axis) => rows[axis].aggregate);
   const fields = aggregated.map((axis) => spreadFields(vegaName(rows[axis].field)).singles);
   const positions = aggregated.map((axis, i) => [axis, { ...centre[axis], field: fields[i] }]);
+  const isBar = options.mark === 'bar';
+  const placeAxis = valueAxis === 'x' ? 'y' : 'x';
+  const hasRoomBeside = isBar || centre[placeAxis]?.['type'] === 'nominal';
+  const offset = options.interval && hasRoomBeside && { [`${placeAxis}Offset`]: BESIDE_ERROR_BAR_PX };
+  const colour = (isBar || options.mark === 'boxplot') && { color: { value: '$muted' } };
   return {
     transform: fields.length > 0 ? [{ filter: `isArray(datum['${fields[0]}'])` }, { flatten: fields }] : [],
-    mark: { type: 'circle', size: 12, opacity: 0.45 },
-    encoding: { ...centre, ...Object.fromEntries(positions) },
+    mark: { type: 'circle', size: 12, opacity: 0.35, ...offset },
+    encoding: { ...centre, ...colour, ...Object.fromEntries(positions) },
   };
 }
 

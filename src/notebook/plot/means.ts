@@ -1,6 +1,7 @@
 /** The numbers behind the options `interval`, `points` and `baseline` of a plot. They are computed as those of the figures are. */
 
 import { UserError, unknownName } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
 import { isMissing } from '../../frames/values.js';
 import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../../results/core/interval.js';
 import { type BlockValue, ratioOfMeans } from '../../results/performance/ratio.js';
@@ -8,7 +9,7 @@ import { countUnbounded, eachStatistic } from '../../results/performance/summari
 import type { Columns, DataRow } from '../data/rows.js';
 import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
-import { numberOf, spreadFields } from './encoding.js';
+import { distinctValues, numberOf, spreadFields } from './encoding.js';
 import { outOf } from './notes.js';
 import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions } from './options.js';
 import { valueAxisOf } from './panel.js';
@@ -143,7 +144,11 @@ function baselinesOf({ values, x, y, color }: DrawnRows, options: Options): numb
   const baselines = values.filter((row) => String(row[field]) === name);
   const others = values.filter((row) => String(row[field]) !== name);
   // a baseline with a colour or panel of its own, such as the role `none`, serves all colours or panels
-  const shared = keys.filter((key) => others.some((row) => baselines.some((one) => one[key] === row[key])));
+  const isShared = (key: string) => others.some((row) => baselines.some((one) => one[key] === row[key]));
+  // the control has the baseline's role too
+  const isRoleOfBaseline = (key: string) =>
+    key === 'target_role' && distinctValues(key, baselines).length === 1;
+  const shared = keys.filter((key) => isShared(key) && !isRoleOfBaseline(key));
   return values.map((row, i) => {
     if (baselines.includes(row)) return i;
     const [match, ...more] = baselines.filter((one) => shared.every((key) => one[key] === row[key]));
@@ -156,19 +161,41 @@ function baselinesOf({ values, x, y, color }: DrawnRows, options: Options): numb
 }
 
 /** Tells of means without an interval, and of those over rows of `performance` that are no trials of the same thing. */
-export function meanNotes({ groups }: DrawnRows, columns: Columns, options: Options): string[] {
+export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): string[] {
+  if (options.mark === 'boxplot') return mixedNotes('boxes', rowsOfBoxes(rows, options), columns);
+  const { groups } = rows;
   const gaps = gapNotes(groups, columns, options);
   if (!needsMean(options)) return gaps;
-  const differs = (field: string) =>
-    groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
-  const mixed = ['setting', 'kind', 'metric'].filter(differs);
   const averaged = AXES.map((axis) => channelOptions(options[axis])).filter(({ aggregate }) => aggregate);
-  const isSingle = (rows: readonly number[]) =>
-    averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, rows)).length === 1);
+  const isSingle = (group: readonly number[]) =>
+    averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, group)).length === 1);
   const single = options.interval ? groups.filter(isSingle).length : 0;
   return [
     ...gaps,
-    ...(mixed.length > 0 ? [`Some means mix rows that differ in ${mixed.join(' and ')}.`] : []),
+    ...mixedNotes('means', groups, columns),
     ...(single > 0 ? [`No interval: ${single} of ${groups.length} means are of one value.`] : []),
   ];
+}
+
+/** What `setting` is made of, for a query that left it out. */
+const PARTS_OF_SETTING = ['database', 'workers', 'fault', 'target_role', 'severity'];
+
+function mixedNotes(marks: string, groups: DrawnRows['groups'], columns: Columns): string[] {
+  const differs = (field: string) =>
+    groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
+  // without faults, `label` is a column of the user's
+  const labels = columns.has('fault') && !columns.has('severity') ? ['label'] : [];
+  const names = columns.has('setting') ? ['setting'] : [...PARTS_OF_SETTING, ...labels];
+  const mixed = [...names, 'kind', 'metric'].filter(differs);
+  return mixed.length > 0 ? [`Some ${marks} mix rows that differ in ${mixed.join(' and ')}.`] : [];
+}
+
+/** Returns the numbers of the table's rows in each box. */
+function rowsOfBoxes(rows: DrawnRows, options: Options): number[][] {
+  const place = valueAxisOf(rows) === 'x' ? rows.y : rows.x;
+  const fields = [place.field, rows.color?.field ?? place.field, ...facetsOf(options)];
+  const boxes = groupBy([...rows.values.entries()], ([, row]) =>
+    JSON.stringify(fields.map((field) => row[field])),
+  );
+  return [...boxes.values()].map((entries) => entries.flatMap(([index]) => rows.groups[index] ?? []));
 }

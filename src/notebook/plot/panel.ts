@@ -16,6 +16,7 @@ import { withGaps } from './gaps.js';
 import { withLayers } from './layers.js';
 import { coveredNote, coveredRows, equalIn } from './notes.js';
 import { facetsOf, type PlotOptions } from './options.js';
+import { hasLightColours } from './roles.js';
 import { type Arrangement, sideBySide } from './side-by-side.js';
 
 type Options = PlotOptions<DataRow>;
@@ -147,7 +148,7 @@ function styleOf(options: Options, { values, color }: DrawnRows, isStacked: bool
         binSpacing: 1 + OUTLINE_PX,
         ...(color ? {} : { stroke: options.palette?.[0] ?? '$strong' }),
         // dots and error bars must be seen on the bar
-        ...(options.interval || options.points ? { fillOpacity: 0.5 } : {}),
+        ...((options.interval || options.points) && !hasLightColours(options) ? { fillOpacity: 0.5 } : {}),
       };
     case 'rule':
       return { strokeWidth: 2, strokeCap: 'square' }; // the cap shows a rule of length 0
@@ -194,7 +195,9 @@ function overlapNotes(
     const placed = values.filter((row) => row[place.field] !== null);
     const marks = equalIn(placed, [place.field, ...facets, ...(color ? [color.field] : [])]);
     if (marks.length < placed.length)
-      notes.push(`Several rows have the same ${place.field}, and each is drawn.`);
+      notes.push(
+        `Several rows have the same ${place.field}, and each is drawn. For their mean, add interval: true.`,
+      );
   }
   if (place && ['bar', 'rule', 'boxplot'].includes(mark)) return notes;
   const hidden = new Set(coveredRows(values, [x.field, y.field, ...facets], color));

@@ -18,12 +18,17 @@ export function withRoleColours(rows: DrawnRows, options: Options): { rows: Draw
   if (!color || options.palette) return { rows, options };
   const names = color.names ?? distinctValues(color.field, values);
   const roles = names.map((name) => roleOf(name, options));
-  // with intervals or points, bars are translucent, which makes the dark colours light
-  const shade = options.mark === 'bar' && !options.interval && !options.points ? 'light' : 'dark';
+  const shade = options.mark === 'bar' ? 'light' : 'dark';
   const palette = roles.map((role) => (ROLE_COLOURS.get(role) ?? OTHER_COLOURS)[shade]);
   const showsRoles = roles.includes('leader') || roles.includes('follower');
   if (!showsRoles || new Set(palette).size < names.length) return { rows, options };
   return { rows: { ...rows, color: { ...color, names } }, options: { ...options, palette } };
+}
+
+/** Whether bars have the colours of roles, on which dots and error bars can be seen. */
+export function hasLightColours({ palette }: Options): boolean {
+  const lightColours = [...ROLE_COLOURS.values(), OTHER_COLOURS].map(({ light }) => light);
+  return palette?.every((colour) => lightColours.includes(colour)) ?? false;
 }
 
 function roleOf(name: unknown, options: Options): string {

@@ -46,7 +46,7 @@ export function sideBySide(
     mark: options.mark === 'boxplot' ? { size: Math.min(BOX_PX, slotPx * GROUP_SHARE) } : {},
     ...(count > 1 &&
       slotPx < MIN_SLOT_PX && {
-        note: `Up to ${count.toLocaleString('en')} values stand at one ${channel.field}, too many to tell apart: use an aggregate, or points.`,
+        note: `Up to ${count.toLocaleString('en')} values stand at one ${channel.field}, too many to tell apart: for their mean, add interval: true.`,
       }),
   });
 

@@ -6,21 +6,21 @@ import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { type SyntheticOptions, writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
 import type { Notebook } from './ipynb.js';
-import { chooseNotebooks, runNotebook } from './run.js';
+import { chooseNotebooks, runNotebook, usesDefaultDataset } from './run.js';
 
-test('every notebook runs on a dataset with several trials of each configuration', async (context) => {
+test('the notebooks for any data run on a dataset with several trials of each configuration', async (context) => {
   await runAll(context, { operations: 20_000 });
 });
 
-test('every notebook runs on single trials, which have no intervals', async (context) => {
+test('the notebooks for any data run on single trials, which have no intervals', async (context) => {
   await runAll(context, { operations: 5_000, keep: (plan) => plan.trial === 1 });
 });
 
-test('every notebook runs on a campaign with the client', async (context) => {
+test('the notebooks for any data run on a campaign with the client', async (context) => {
   await runOn((await openClientDataset(context)).folder);
 });
 
-test('a table of totals is drawn by every notebook that needs no requests', async (context) => {
+test('a table of totals is drawn by the starting notebook', async (context) => {
   const path = join(temporaryFolder(context), 'results.csv');
   const lines = [
     'fault,role,threads,ops_per_sec,avg_latency_us',
@@ -33,7 +33,7 @@ test('a table of totals is drawn by every notebook that needs no requests', asyn
   const withPlots = (await runOn(path)).filter(({ text }) => text.includes('image/png'));
   assert.deepEqual(
     withPlots.map(({ name }) => name.slice(0, 2)),
-    ['00', '01', '02', '03', '04', '06'],
+    ['08'],
   );
 });
 
@@ -41,18 +41,18 @@ test('a section without data says so', async (context) => {
   const keep = (plan: { scenario: string; trial: number }) =>
     plan.scenario === 'baseline' && plan.trial === 1;
   const notebooks = await runAll(context, { operations: 5_000, keep });
-  assert.match(notebooks.find(({ name }) => name.startsWith('05'))!.text, /left out, since this dataset has/);
+  assert.match(notebooks.find(({ name }) => name.startsWith('08'))!.text, /left out, since this dataset has/);
 });
 
 test('two runs have the same outputs', async (context) => {
   const dataset = await madeUp(context, { operations: 20_000 });
-  const [path] = chooseNotebooks(['01']);
+  const [path] = chooseNotebooks(['08']);
   const [first, second] = [await runNotebook(path!, { dataset }), await runNotebook(path!, { dataset })];
   assert.deepEqual(first.notebook, second.notebook);
   assert.ok(JSON.stringify(first.notebook).includes('image/png'));
 });
 
-/** Runs all notebooks on a made-up dataset, and returns them with their outputs. */
+/** Runs the notebooks for any data on a made-up dataset, and returns them with their outputs. */
 async function runAll(
   context: TestContext,
   options: SyntheticOptions,
@@ -62,7 +62,7 @@ async function runAll(
 
 async function runOn(dataset: string): Promise<{ name: string; text: string }[]> {
   const done: { name: string; text: string }[] = [];
-  for (const path of chooseNotebooks([])) {
+  for (const path of chooseNotebooks([]).filter(usesDefaultDataset)) {
     const { name, problem, notebook } = await runNotebook(path, { dataset });
     assert.equal(problem, undefined, `${name}: ${problem}`);
     assert.deepEqual(sentences(notebook!).filter(isBroken), [], name);

@@ -12,6 +12,9 @@ import { type Cell, type Notebook, readNotebook, sourceOf, withOutputs, writeNot
 
 const TIMEOUT_MINUTES = 10;
 
+/** Of the notebooks that `jupyter --data` makes. They only run if they are named, because they need their data. */
+export const STARTING_SUFFIX = '.plots.ipynb';
+
 interface NotebookRun {
   name: string;
   seconds: number;
@@ -45,7 +48,9 @@ export function chooseNotebooks(names: readonly string[]): string[] {
     if (name.endsWith('.ipynb') && existsSync(name)) return resolve(name);
     const folder = ensureNotebooksFolder();
     const files = readdirSync(folder).filter((file) => file.endsWith('.ipynb'));
-    const matches = files.filter((file) => file.startsWith(basename(name)));
+    const matches = files.filter((file) =>
+      name ? file.startsWith(basename(name)) : !file.endsWith(STARTING_SUFFIX),
+    );
     const knownNames = files.map((file) => file.replace(/\.ipynb$/, ''));
     if (name && matches.length === 0) throw unknownName('notebook', basename(name), knownNames);
     return matches.sort().map((file) => join(folder, file));
@@ -70,6 +75,12 @@ export async function runNotebook(path: string, { dataset, write, check }: RunOp
   const advice = write ? 'the file now has the new ones' : '--write saves the new ones';
   const problem = `the outputs of ${describeCell(firstChanged)} differ from the saved ones: ${advice}`;
   return { ...run, notebook: updated, problem };
+}
+
+/** Whether a notebook reads the dataset that the environment variable DATASET names. */
+export function usesDefaultDataset(path: string): boolean {
+  const sources = codeCellsOf(readNotebook(path)).map(sourceOf);
+  return sources.some((source) => /defaultDataset|DATASET|openDataset\(\s*(\)|undefined)/.test(source));
 }
 
 function codeCellsOf({ cells }: Notebook): Cell[] {

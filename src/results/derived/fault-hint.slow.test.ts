@@ -28,10 +28,13 @@ test('grouped by the label, a crash and a host failure keep their own lengths', 
 });
 
 test.for([
-  ["from runs where fault = 'freeze'", ["'freeze'", "'Freeze'", "'pause'"]],
-  ["from runs r where r.fault in ('pause', 'host failure')", ["'host failure'", "'Host failure'", "'crash'"]],
-  ["from runs where fault='frozen'", ["'Freeze'"]],
+  ["from runs where fault = 'freeze'", ["'freeze'", "Did you mean 'pause'?"]],
+  ["from runs r where r.fault in ('pause', 'host failure')", ["'host failure'", "'crash'", "'Host failure'"]],
+  ["from runs where fault='frozen'", ["Did you mean 'pause'?"]],
+  ["from performance where fault = 'crahs'", ["Did you mean 'crash'?"]],
   ["from fault_labels where fault_label = 'pause'", ["'Freeze'"]],
+  ["from performance where label = 'Host failur'", ["Did you mean 'Host failure'?"]],
+  ['select fault as label, count(*) from runs group by fault', ['Crash and Host failure']],
   ["from runs where fault = 'flood'", ["'flood'", "'crash', 'pause'"]],
   ["from runs where fault = 'crash'", ['Crash and Host failure', 'fault_label']],
   ['select fault, count(*) from runs group by fault', ['Crash and Host failure']],
@@ -39,9 +42,23 @@ test.for([
   assertTells((await faultHint(data, sql))!, ...facts);
 });
 
+test.for([
+  'runs',
+  'performance',
+  'performance_summary',
+  'performance join runs using (run_id, fault)',
+  'impact join runs using (run_id)',
+])('on %s, following the hint finds the rows', async (table) => {
+  const hint = (await faultHint(data, `from ${table} where fault = 'host failure'`)) ?? '';
+  const [condition] = /fault_label = '.*?'/.exec(hint) ?? [];
+  const [join = ''] = /join fault_labels using \(run_id\)/.exec(hint) ?? [];
+  const rows = await data.query(`select distinct fault_label from ${table} ${join} where ${condition}`);
+  assert.deepEqual(rows, [{ fault_label: 'Host failure' }]);
+});
+
 test('a former label leads to the present one', async () => {
   const hint = await faultHint(stalled, "from fault_labels where fault_label = 'Slow disk'");
-  assertTells(hint!, "fault_label = 'Process stall at disk writes'", "'disk-slow'");
+  assertTells(hint!, "Did you mean 'Process stall at disk writes'?");
 });
 
 test('a query that names one fault rightly gets no hint', async () => {

@@ -55,7 +55,7 @@ export const NAME_COLUMNS = {
   ),
   label: varchar(
     'label',
-    'The name of the row in the figures, such as “Memory limit, 1/2 (40 MB)”. Roles, systems and loads share a label, so also filter or group by target_role, database and workers',
+    'The name of the row in the figures, such as “Memory limit, 1/2 (40 MB)”. Unlike setting, it is not unique: roles, systems, loads and variants share it',
   ),
 } as const;
 

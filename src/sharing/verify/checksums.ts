@@ -6,8 +6,8 @@ import { UserError } from '../../common/errors.js';
 import { output } from '../../common/output.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { checksummedFiles, type DataPackage, readDataPackage } from '../../dataset/datapackage.js';
-import { PACKAGE_FILE } from '../../dataset/files.js';
-import { ALL_TABLES, TIDY_TABLES } from '../../open/tables.js';
+import { PACKAGE_FILE, TIDY_FILES } from '../../dataset/files.js';
+import { ALL_TABLES } from '../../open/tables.js';
 import type { Problem } from './problem.js';
 
 /** `changesWarning` checks a file above this limit by its size alone, because hashing it would take longer than drawing all figures. */
@@ -47,7 +47,7 @@ async function describeChanges(folder: string, maxHashedBytes?: number): Promise
 
 /** The toolkit only writes the tidy tables, so `pack` and `upgrade` can replace one that was changed. */
 export function affectsResults({ file }: Problem): boolean {
-  return !TIDY_TABLES.some((table) => table.file === file);
+  return !TIDY_FILES.includes(file);
 }
 
 /** Compares the size and SHA-256 of a dataset's files with datapackage.json. Files above `maxHashedBytes` are compared by size alone. */

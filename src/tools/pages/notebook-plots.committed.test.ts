@@ -4,7 +4,8 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../index.js';
-import { readNotebook, sourceOf } from '../../notebook/runner/ipynb.js';
+import { VEGA_TYPE } from '../../notebook/interactive/output.js';
+import { readNotebook } from '../../notebook/runner/ipynb.js';
 import { runNotebook } from '../../notebook/runner/run.js';
 import { barsIn, curvesIn } from '../testing/drawn-marks.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
@@ -45,42 +46,42 @@ test('the study has the values that the guide gives as examples', async (context
   }
 });
 
-test.for([
-  { notebook: '02-baseline', figures: ['baseline'], means: 2 * 16 },
-  { notebook: '03-leader', figures: ['leader-throughput', 'leader-latency'], means: 9 },
-  { notebook: '04-follower', figures: ['follower-throughput', 'follower-latency'], means: 6 },
-])('the cells of $notebook have the means of $figures', async ({ notebook, figures, means }, context) => {
-  const code = readNotebook(packagePath('notebooks', `${notebook}.ipynb`)).cells.filter(
-    (cell) => cell.cell_type === 'code',
+test('the five plots of the first notebook have the values, names and order of the five figures', async (context) => {
+  const outputs = readNotebook(packagePath('notebooks/00-first-steps.ipynb')).cells.flatMap(
+    (cell) => cell.outputs ?? [],
   );
-  // the first cell asks for the rows, and the next ones draw the figures
-  const [query = '', ...plots] = code.map(sourceOf);
-  const folder = await runCells(temporaryFolder(context), [
-    query,
-    ...figures.map((name, i) => saving(plots[i] ?? '', `${name}.vl.json`)),
-  ]);
+  // notebooks.committed.test.ts checks that these are what the cells draw
+  const [baseline, ...bars] = outputs.flatMap((output) => ('data' in output && output.data[VEGA_TYPE]) || []);
   const data = await openDataset(packagePath('data/shipped/study'));
   context.onTestFinished(() => data.close());
-  for (const name of figures) {
-    const ofCell = estimatesIn(readFileSync(join(folder, `${name}.vl.json`), 'utf8'));
-    const figure = await data.figure(name, { kind: 'read' });
+
+  const curves = await data.figure('baseline');
+  assert.ok('spec' in curves);
+  const ofCurves = curvesIn(curves.spec).flatMap(({ points }) =>
+    points.flatMap((point) =>
+      ['x', 'y'].map((axis) =>
+        digits([axis, `${axis}_low`, `${axis}_high`].map((key) => Object(point)[key])),
+      ),
+    ),
+  );
+  assert.ok(ofCurves.length >= 2 * 16);
+  expect(rowsWithIntervals(baseline).map(({ numbers }) => digits(numbers))).toEqual(
+    expect.arrayContaining(ofCurves),
+  );
+
+  const names = ['leader-throughput', 'leader-latency', 'follower-throughput', 'follower-latency'];
+  assert.equal(bars.length, names.length);
+  for (const [index, name] of names.entries()) {
+    const figure = await data.figure(name, { shares: true });
     assert.ok('spec' in figure);
-    const ofFigure = [
-      ...barsIn(figure.spec).flatMap(({ rows }) =>
-        rows.flatMap(({ value, low = 0, high = 0 }) =>
-          value === undefined ? [] : digits([value, low, high]),
-        ),
-      ),
-      ...curvesIn(figure.spec).flatMap(({ points }) =>
-        points.flatMap((point) =>
-          ['x', 'y'].map((axis) =>
-            digits([axis, `${axis}_low`, `${axis}_high`].map((key) => Object(point)[key])),
-          ),
-        ),
-      ),
-    ];
-    assert.equal(ofFigure.length, means);
-    expect(ofCell).toEqual(expect.arrayContaining(ofFigure));
+    const ofFigure = barsIn(figure.spec).flatMap(({ rows }) => rows.filter(({ low }) => low != null));
+    const ofPlot = rowsWithIntervals(bars[index]).toSorted((a, b) => a.kind.localeCompare(b.kind));
+    assert.ok(ofFigure.length >= 10, name);
+    const scale = name.endsWith('throughput') ? 100 : 1;
+    assert.deepEqual(
+      ofPlot.map(({ label, numbers }) => [label, digits(numbers.map((ratio) => ratio * scale))]),
+      ofFigure.map(({ label, value = 0, low = 0, high = 0 }) => [label, digits([value, low, high])]),
+    );
   }
 });
 
@@ -106,16 +107,12 @@ async function runCells(folder: string, cells: readonly string[]): Promise<strin
 
 const digits = (numbers: number[]) => numbers.map((value) => value.toPrecision(6)).join(' ');
 
-/** Returns each mean of a spec with its interval. */
-function estimatesIn(spec: string): string[] {
-  const found = new Set<string>();
-  JSON.parse(spec, (_, row) => {
-    for (const low of Object.keys(Object(row)).filter((name) => /^low$| \(low\)$/.test(name))) {
-      const mean = low === 'low' ? 'value' : low.replace(' (low)', '');
-      const numbers = [row[mean], row[low], row[low.replace('low', 'high')]];
-      if (numbers.every(Number.isFinite)) found.add(digits(numbers));
-    }
-    return row;
-  });
-  return [...found];
+/** Returns each value of a Vega spec that has an interval. */
+function rowsWithIntervals(spec: unknown): { label: string; kind: string; numbers: number[] }[] {
+  const rows = JSON.parse(Object(spec).data[0].values);
+  return rows.flatMap((row: Record<string, number>) =>
+    Object.keys(row)
+      .filter((name) => row[`${name} (low)`] != null)
+      .map((name) => ({ ...row, numbers: [row[name], row[`${name} (low)`], row[`${name} (high)`]] })),
+  );
 }

@@ -28,11 +28,15 @@ await ingest({ paths: [`${original}.csv`], out: original });
 const dataset = (...args: string[]) => runCli(['dataset', ...args]);
 const rowsIn = (path: string) => parse<Record<string, string>>(readFileSync(path), { columns: true });
 
-/** Returns a copy of the dataset. Its checksums match the edited performance.csv. */
-async function edited(context: TestContext, edit: (text: string) => string | undefined): Promise<string> {
+/** Returns a copy of the dataset. Its checksums match the edited file. */
+async function edited(
+  context: TestContext,
+  edit: (text: string) => string | undefined,
+  file = 'performance.csv',
+): Promise<string> {
   const folder = join(temporaryFolder(context), 'data');
   cpSync(original, folder, { recursive: true });
-  const path = join(folder, 'performance.csv');
+  const path = join(folder, file);
   const text = edit(readFileSync(path, 'utf8'));
   if (text === undefined) rmSync(path);
   else writeFileSync(path, text);
@@ -80,6 +84,7 @@ test('a file that a spreadsheet saved again fails verify, but stops neither a su
   assert.match((await dataset('verify', folder)).stderr, /performance.csv: has 14 bytes.*upgrade/s);
   assert.doesNotMatch((await runCli(['summary', '--data', folder])).stderr, /may be wrong/);
   assert.equal((await dataset('upgrade', folder)).exitCode, 0);
+  assert.equal(readFileSync(join(folder, 'performance-yours.csv'), 'utf8'), 'run_id;trial\r\n');
   assert.equal((await dataset('verify', folder)).exitCode, 0);
 });
 
@@ -106,3 +111,26 @@ test('importing performance.csv gives the same configurations', async (context) 
     rowsIn(join(folder, 'performance_summary.csv')).map(({ setting, ratio }) => [setting, ratio]);
   assert.deepEqual(ratiosIn(out), ratiosIn(original));
 });
+
+test('verify notices a stale summary', async (context) => {
+  const folder = await edited(context, (text) => text.replace(',0.95,', ',0.96,'), 'performance_summary.csv');
+  assert.match(
+    (await dataset('verify', folder)).stderr,
+    /performance_summary.csv, row 6, column ratio: is stale/,
+  );
+});
+
+test.for([
+  ['label,block_id,threads,ops_per_sec\nbaseline,1,8,1000\nslow-disk,1,8,200\n', /fault=label/],
+  [
+    `second,ops_per_sec,label\n${[...Array(12).keys()].map((s) => (s > 8 ? `${s},0,down` : `${s},100${s},ok`)).join('\n')}`,
+    /as a time series/,
+  ],
+] as const)(
+  'a column named label in table %# of a user keeps its meaning',
+  async ([table, reading], context) => {
+    const path = join(temporaryFolder(context), 'mine.csv');
+    writeFileSync(path, table);
+    assert.match((await runCli(['summary', '--data', path])).stderr, reading);
+  },
+);

@@ -4,8 +4,9 @@ import { groupBy } from '../../common/group.js';
 import { renderFigures } from '../../figures/output/figures.js';
 import { OutputFolder } from '../../figures/output/folder.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
-import { filterFaults, roleOf } from '../../figures/parts/faults/choice.js';
+import { filterFaults } from '../../figures/parts/faults/choice.js';
 import type { Configuration } from '../../results/derived/configurations.js';
+import { roleOf } from '../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import {

@@ -2,7 +2,6 @@
 
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
-import { ROLES, type Role } from '../../figures/parts/faults/choice.js';
 import { COLUMN_PX, type Figure, type Spec } from '../../figures/parts/figure.js';
 import {
   beside,
@@ -23,6 +22,7 @@ import { textPx } from '../../figures/parts/layout/wrap.js';
 import type { CaptionParts } from '../../figures/parts/text/captions.js';
 import { onRole, round } from '../../format/phrases.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
+import { ROLES, type Role } from '../../results/performance/order.js';
 import type { Effect } from './effects.js';
 import type { Setup } from './setups.js';
 
