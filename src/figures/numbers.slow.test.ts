@@ -61,8 +61,8 @@ test('options choose and rename the rows, but do not change a key', async (conte
 
 test('the setup describes only the runs of the figure', async (context) => {
   const { data, runIds } = await numbersOf(context, RUNS);
-  assert.match(await setupParagraph(data, runIds), /, 4 workers/);
-  assert.match(await setupParagraph(data), /, 4 or 8 workers/);
+  assert.match(await setupParagraph(data, runIds), /with 4 workers/);
+  assert.match(await setupParagraph(data), /with 4 or 8 workers/);
 });
 
 test('the keys of the baseline name the load', async (context) => {

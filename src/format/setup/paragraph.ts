@@ -1,12 +1,13 @@
+import { capitalize } from '../../common/capitalize.js';
 import { cached, type Queryable } from '../../results/core/query.js';
 import { conditionsByRun } from '../../results/runs/conditions.js';
 import { allRuns } from '../../results/runs/run.js';
 import { describeMachines } from './machines.js';
-import { describeSystems } from './systems.js';
-import { NOT_RECORDED, type Run } from './values.js';
-import { describeWorkloads } from './workloads.js';
+import { systemSentence } from './systems.js';
+import { listAll, NOT_RECORDED, type Run } from './values.js';
+import { workloadSentence } from './workloads.js';
 
-/** The setup of some runs, or else of the whole dataset, as running text. */
+/** The setup of some runs, or else of the whole dataset, in three or four sentences. */
 export async function setupParagraph(data: Queryable, runIds?: readonly string[]): Promise<string> {
   if (!runIds) return describeDataset(data);
   const wanted = new Set(runIds);
@@ -20,13 +21,42 @@ const describeDataset = cached(async (data) => {
 });
 
 async function describeRuns(data: Queryable, runs: readonly Run[]): Promise<string> {
-  const facts = {
-    ...describeSystems(runs),
-    ...describeWorkloads(runs),
-    ...describeMachines(runs, await conditionsByRun(data)),
-  };
-  return Object.entries(facts)
-    .filter(([, value]) => value !== NOT_RECORDED)
-    .map(([name, value]) => `${name}: ${value}.`)
-    .join(' ');
+  const machines = describeMachines(runs, await conditionsByRun(data));
+  const sentences = [
+    systemSentence(runs),
+    machineSentence(machines),
+    workloadSentence(runs),
+    faultSentence(machines),
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+type Facts = Readonly<Record<string, string>>;
+
+/** Returns the phrase for a fact in a list, or no phrase if the fact is unknown. */
+function phrase(fact: string | undefined, words: (fact: string) => string): string[] {
+  return fact && fact !== NOT_RECORDED ? [words(fact.replaceAll('; ', ' or '))] : [];
+}
+
+function machineSentence(facts: Facts): string {
+  const [hardware] = phrase(facts['Host'], (host) =>
+    /^\d+ CPUs?\b/.test(host) ? `a host with ${host}` : host,
+  );
+  const details = [
+    ...phrase(facts['Kernel'], (kernel) => `the kernel was ${kernel}`),
+    ...phrase(facts['Swap'], (swap) => (swap === 'none' ? 'there was no swap' : `swap space was ${swap}`)),
+    ...phrase(facts['CPUs used'], (cpus) =>
+      cpus === 'all' ? 'all CPUs were used' : `processes were ${cpus}`,
+    ),
+  ];
+  const subject = hardware ? `The experiments ran on ${hardware}` : `The hardware was ${NOT_RECORDED}`;
+  return details.length > 0 ? `${subject}; ${listAll(details)}.` : `${subject}.`;
+}
+
+function faultSentence(facts: Facts): string {
+  const clauses = [
+    ...phrase(facts['Delay injector'], (injector) => `network delays were injected with ${injector}`),
+    ...phrase(facts['Swap device'], (device) => `the swap device under memory limits was ${device}`),
+  ];
+  return clauses.length > 0 ? `${capitalize(listAll(clauses))}.` : '';
 }

@@ -4,9 +4,10 @@ import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
 import { allRuns } from '../../results/runs/run.js';
 import { describeMachines } from './machines.js';
-import { describeSystems } from './systems.js';
+import { setupParagraph } from './paragraph.js';
+import { describeSystems, systemSentence } from './systems.js';
 import type { Run } from './values.js';
-import { describeWorkloads } from './workloads.js';
+import { describeWorkloads, workloadSentence } from './workloads.js';
 
 const studyRuns = await withDataset(packagePath('data/shipped/study'), allRuns);
 const slicedRun = studyRuns.find((run) => run.workload === 'slices') ?? assert.fail();
@@ -49,4 +50,29 @@ test('the controller is not described as the machine of remote nodes', () => {
   const machine = describeMachines([runWith({ runtime: 'hosts' })], new Map());
   assert.match(machine['Host'] ?? '', /the controller/);
   assert.equal(machine['Swap'], 'not recorded');
+});
+
+test('the setup of a figure is running text', async () => {
+  const paragraph = await withDataset(packagePath('data/shipped/study'), (data) =>
+    setupParagraph(data, [slicedRun.run_id]),
+  );
+  const [system, machine, workload, ...others] = paragraph.split(/(?<=\.) /);
+  assert.match(
+    system ?? '',
+    /^We measured dqlite \S+ \(Debian trixie\) on 3 nodes in containers .*go-dqlite/,
+  );
+  assert.match(machine ?? '', /^The experiments ran on a host with 2.CPUs, .*swap space was 1\.0 GiB\.$/);
+  assert.match(workload ?? '', /^The workload was a closed loop with \d+ workers? \(.*10,000.keys/);
+  assert.deepEqual(others, []);
+});
+
+test('the sentences name settings of the nodes, and each workload', () => {
+  assert.match(
+    systemSentence([runWith({ node_settings: '{"count":5,"voters":5}' })]),
+    /5.nodes \(voters: 5\)/,
+  );
+  assert.match(
+    workloadSentence(studyRuns),
+    /780.runs used a closed loop .*; 3.runs used an open loop with 8 workers at 1,000 requests\/s/,
+  );
 });

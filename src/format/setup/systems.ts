@@ -1,10 +1,12 @@
+import { counted } from '../../common/counted.js';
 import { isOwnLoad } from '../../results/core/run-filters.js';
 import { clientLabel, distinctLabels, isStack } from '../../vocabulary/databases.js';
+import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { RELEASES, releaseRank } from '../../vocabulary/releases.js';
 import { RUNTIMES } from '../../vocabulary/runtimes.js';
 import { isClientWorkload } from '../../vocabulary/workloads.js';
 import { joinWithCommas } from '../phrases.js';
-import { distinct, listValues, NOT_RECORDED, type Run } from './values.js';
+import { distinct, listAll, listValues, NOT_RECORDED, type Run } from './values.js';
 
 const DEFAULT_NODE_COUNT = 3;
 
@@ -20,6 +22,33 @@ export function describeSystems(runs: readonly Run[]): Record<string, string> {
     ),
     Client: listValues(runs, clientOf),
   };
+}
+
+/** Returns `We measured dqlite 1.18.1-1 (Debian trixie) on 3 nodes in containers, with the client go-dqlite 2.0.0.` */
+export function systemSentence(runs: readonly Run[]): string {
+  const labelOf = distinctLabels(runs);
+  const named = runs.filter((run) => run.database !== NOT_KNOWN || run.database_label);
+  const systems = distinct(
+    named.map((run) => systemOf(run, labelOf(run)).replace(/, (Debian \w+)$/, ' ($1)')),
+  );
+  const sizes = distinct(runs.map(sizeOf));
+  const runtimes = distinct(
+    runs.flatMap(({ runtime }) => (runtime === 'unknown' ? [] : RUNTIMES[runtime].label)),
+  );
+  const clients = distinct(runs.flatMap((run) => clientOf(run)?.replace(/, (.*)/, ' ($1)') || []));
+  const subject = `We measured ${listAll(systems) || 'a system whose name was not recorded'}`;
+  const size = sizes.length > 0 && sizes.every(Boolean) ? ` on ${sizes.join(' or ')}` : '';
+  const place = runtimes.length > 0 ? ` in ${runtimes.join(' or ')}` : '';
+  const client =
+    clients.length > 0 ? `, with the client${clients.length > 1 ? 's' : ''} ${listAll(clients)}` : '';
+  return `${subject}${size}${place}${client}.`;
+}
+
+/** Returns `5 nodes (voters: 5)`. Empty if the number is unknown. */
+function sizeOf(run: Run): string {
+  const [count, ...settings] = nodesOf(run).split(', ');
+  if (count === NOT_RECORDED) return '';
+  return counted(Number(count), 'node') + (settings.length > 0 ? ` (${settings.join(', ')})` : '');
 }
 
 function systemOf(run: Run, label: string): string {

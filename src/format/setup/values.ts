@@ -29,3 +29,5 @@ export function listNumbers(numbers: readonly number[]): string {
   if (texts.length > MAX_LISTED_NUMBERS) return `${texts[0]} to ${texts.at(-1)}`;
   return new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(texts);
 }
+
+export const listAll = (texts: readonly string[]): string => new Intl.ListFormat('en-GB').format(texts);

@@ -24,14 +24,38 @@ const OPERATION_NAMES: Record<string, string> = {
 
 const MAX_LISTED_FAULTS = 3;
 
-/** Describes each distinct workload of each campaign, beginning with the one that has the most runs. */
-export function describeWorkloads(runs: readonly Run[]): Record<string, string> {
+/** The distinct workloads of all campaigns, beginning with the one that has the most runs. */
+function distinctWorkloads(runs: readonly Run[], describe: (runs: readonly Run[]) => string) {
   const groups = [
     ...groupBy(runs, (run) => [run.campaign, loopOf(run), requestsOf(run)].join('\n')).values(),
   ];
-  const workloads = [...groupBy(groups, workloadOf)]
+  return [...groupBy(groups, describe)]
     .map(([text, sameGroups]) => ({ text, workloadRuns: sameGroups.flat() }))
     .sort((a, b) => b.workloadRuns.length - a.workloadRuns.length);
+}
+
+export function workloadSentence(runs: readonly Run[]): string {
+  const workloads = distinctWorkloads(runs, workloadPhrase);
+  if (workloads.length <= 1) return `The workload was ${workloads[0]?.text ?? NOT_RECORDED}.`;
+  const clauses = workloads.map(
+    ({ text, workloadRuns }) => `${counted(workloadRuns.length, 'run')} used ${text}`,
+  );
+  return `The workloads differed: ${clauses.join('; ')}.`;
+}
+
+/** Returns `a closed loop with 9 workers (95% reads, 5% writes; 500 keys, uniform distribution; 100-byte values)`. */
+function workloadPhrase(runs: readonly Run[]): string {
+  const isRecorded = (fact: string): boolean => !fact.endsWith(NOT_RECORDED);
+  const loop = distinct(runs.map(loopOf)).join(' or ');
+  const workers = isRecorded(workersOf(runs)) ? ` with ${workersOf(runs)}` : '';
+  const rates = ratesOf(runs) && ` at ${ratesOf(runs)}`;
+  const requests = distinct(runs.map(requestsOf)).flatMap((text) => text.split('; ').filter(isRecorded));
+  const details = requests.length > 0 ? ` (${requests.join('; ')})` : '';
+  return `${/^[aeiou]/.test(loop) ? 'an' : 'a'} ${loop}${workers}${rates}${details}`;
+}
+
+export function describeWorkloads(runs: readonly Run[]): Record<string, string> {
+  const workloads = distinctWorkloads(runs, workloadOf);
   if (workloads.length <= 1) return { Workload: workloads[0]?.text ?? NOT_RECORDED };
   const hasSeveralCampaigns = distinct(runs.map((run) => run.campaign)).length > 1;
   return Object.fromEntries(
@@ -54,11 +78,14 @@ function faultOf({ fault, target_role: role }: Run): string {
   return role === 'leader' || role === 'follower' ? `${role} ${fault}` : fault;
 }
 
-function workloadOf(runs: readonly Run[]): string {
+function workersOf(runs: readonly Run[]): string {
   const workers = listNumbers(runs.flatMap((run) => run.workers ?? []));
   const workerNoun = workers === '1' ? 'worker' : 'workers';
-  const concurrency = workers ? `${workers} ${workerNoun}` : `workers ${NOT_RECORDED}`;
-  const load = joinWithCommas(...distinct(runs.map(loopOf)), concurrency, ratesOf(runs));
+  return workers ? `${workers} ${workerNoun}` : `workers ${NOT_RECORDED}`;
+}
+
+function workloadOf(runs: readonly Run[]): string {
+  const load = joinWithCommas(...distinct(runs.map(loopOf)), workersOf(runs), ratesOf(runs));
   return [load, ...distinct(runs.map(requestsOf))].join('; ');
 }
 

@@ -69,10 +69,10 @@ test('the setup groups equal hosts, and gives each fact to the right nodes', asy
   const paragraph = await withDataset(data, setupParagraph);
   assertTells(
     paragraph,
-    'Host: 3 machines (raft1, raft2, client), each with 8 CPUs, Xeon, 16.0 GiB memory, and 1 machine (raft3) with 8 CPUs, EPYC, 16.0 GiB memory.',
-    'Kernel: 6.1 (raft1, raft2, client), 6.8 (raft3).',
+    'ran on 3 machines (raft1, raft2, client), each with 8 CPUs, Xeon, 16.0 GiB memory, and 1 machine (raft3) with 8 CPUs, EPYC, 16.0 GiB memory;',
+    'kernel was 6.1 (raft1, raft2, client), 6.8 (raft3)',
     'CPU set 0,1 (raft3).',
-    'Swap: 1.0 GiB (raft1, raft3, client), none (raft2).',
+    'swap space was 1.0 GiB (raft1, raft3, client), none (raft2)',
   );
   assert.doesNotMatch(paragraph + readFileSync(join(data, 'datapackage.json'), 'utf8'), /lab\.example/);
   assert.equal((await runCli(['dataset', 'verify', data])).exitCode, 0);
@@ -82,7 +82,7 @@ test('the setup says that a machine is Docker’s virtual machine', async (conte
   const data = await studyOn(context, [machine('raft1', { is_docker_vm: true, host_cpu_model: null })]);
   assertTells(
     await withDataset(data, setupParagraph),
-    "Host: Docker's virtual machine with 8 CPUs, 16.0 GiB memory. Kernel: 6.1.",
+    "ran on Docker's virtual machine with 8 CPUs, 16.0 GiB memory; the kernel was 6.1",
   );
 });
 
