@@ -3,7 +3,7 @@ import { groupBy } from '../common/group.js';
 import { meanOf } from '../results/core/interval.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { faultDurationS } from '../results/derived/trials.js';
-import { faultName, namedRole } from '../results/performance/names.js';
+import { faultName, namedRole, withPlaceNames } from '../results/performance/names.js';
 import {
   databaseKey,
   databaseLabel,
@@ -249,7 +249,10 @@ export const faultAndRoleLabel = (configuration: Configuration): string =>
 
 /** The label of the fault, followed by all else that the column `setting` needs to tell the configuration from the others. */
 export function configurationLabel(configuration: Configuration & { setting: string }): string {
-  return configuration.setting.replace(faultName(configuration), () => faultAndRoleLabel(configuration));
+  const label = configuration.setting.replace(faultName(configuration), () =>
+    faultAndRoleLabel(configuration),
+  );
+  return withPlaceNames(label, configuration);
 }
 
 /** Returns a function that labels a configuration with its fault, its severity, and the settings in which it differs from the others. */

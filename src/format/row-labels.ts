@@ -3,6 +3,7 @@
 import { groupBy } from '../common/group.js';
 import { type Configuration, levelKey } from '../results/derived/configurations.js';
 import { systemKey } from '../results/derived/systems.js';
+import { withPlaceNames } from '../results/performance/names.js';
 import { roleOf } from '../results/performance/order.js';
 import { faultLabels } from './labels.js';
 import { faultLabel, joinWithCommas } from './phrases.js';
@@ -18,7 +19,8 @@ export type RowItem = Configuration & {
 export function labelsWithinGroups<T extends RowItem>(items: readonly T[]): [T, string][] {
   const groupOf = (item: T) =>
     [systemKey(item), roleOf(item), !item.setting || item.baseline?.setting].join();
-  return [...groupBy(items, groupOf).values()].flatMap((group) => distinctLabelsOf(group));
+  const labelled = [...groupBy(items, groupOf).values()].flatMap((group) => distinctLabelsOf(group));
+  return labelled.map(([item, label]) => [item, withPlaceNames(label, item)]);
 }
 
 export function distinctLabelsOf<T extends RowItem>(

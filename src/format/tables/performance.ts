@@ -1,6 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Configuration } from '../../results/derived/configurations.js';
+import { withPlaceNames } from '../../results/performance/names.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import {
   type ConfigurationSummary,
@@ -108,5 +109,5 @@ function distinctFaultLabels(all: readonly ConfigurationSummary[]): (one: Config
   return (one) =>
     byKey.get(keyOf(one))?.length === 1
       ? labelOf(one)
-      : joinWithCommas(labelOf(one), one.variant ?? one.setting);
+      : joinWithCommas(labelOf(one), withPlaceNames(one.variant ?? one.setting, one));
 }

@@ -2,6 +2,7 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { naturalOrder } from '../../common/natural-order.js';
 import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
 import {
   CONTROL_FAULT,
@@ -14,6 +15,7 @@ import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
 import type { MeasuredConfiguration } from './configurations.js';
+import { SEVERAL_MACHINES } from './machines.js';
 import type { PerformanceRow } from './table.js';
 
 type Names = Pick<PerformanceRow, 'setting' | 'database' | 'release' | 'rate' | 'variant' | 'fault_label'>;
@@ -140,4 +142,38 @@ export function sourceNames(
   const needsCampaign = repeats.some((same) => differIn('campaign', same));
   const needsMachine = [...groupBy(all, configurationKey).values()].some((same) => differIn('machine', same));
   return ({ campaign, machine }) => join(needsCampaign && campaign, needsMachine && machine) || null;
+}
+
+/** What a reader sees in place of parts of `setting`, as in `{ 'seed=2026': 'session 1', 'machine=vm': 'machine A' }`. */
+export type PlaceNames = Readonly<Record<string, string>>;
+
+/** Returns a function that names the session and the machine of a configuration. Those without trials come last, and so rename no others. */
+export function placeNames(
+  all: readonly MeasuredConfiguration[],
+): (configuration: MeasuredConfiguration) => PlaceNames {
+  const inOrder = (factOf: Naming): string[] => {
+    const measured = all.filter(({ trials }) => trials.length > 0).map(factOf);
+    const values = new Set([...measured.sort(naturalOrder), ...all.map(factOf)]);
+    return [...values].filter((value) => value !== '' && value !== SEVERAL_MACHINES);
+  };
+  // an imported seed is a parameter of the user
+  const seedOf: Naming = ({ session, source }) =>
+    source === 'imported' ? '' : (session.split('\n')[1] ?? '');
+  const [seeds, machines] = [inOrder(seedOf), inOrder(({ machine }) => machine)];
+  return (configuration) => {
+    const [seed, machine] = [seedOf(configuration), configuration.machine];
+    const index = machines.indexOf(machine);
+    return {
+      ...(seed && { [`seed=${seed}`]: `session ${seeds.indexOf(seed) + 1}` }),
+      ...(index >= 0 && { [`machine=${machine}`]: `machine ${LETTERS[index] ?? index + 1}` }),
+    };
+  };
+}
+
+const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** Returns a text with parts of a configuration's `setting` or `variant`, as a reader sees it. */
+export function withPlaceNames(text: string, configuration: Configuration & { places?: PlaceNames }): string {
+  const places = Object.entries(configuration.places ?? {});
+  return places.reduce((named, [stored, name]) => named.replace(stored, () => name), text);
 }
