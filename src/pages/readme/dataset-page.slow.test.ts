@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { markdownTable } from '../../format/tables/markdown.js';
 import { afterFile } from '../../tools/testing/after-file.js';
@@ -112,4 +113,23 @@ test('signs with a meaning in Markdown are escaped in tables', () => {
 test('code between backticks is not escaped, except for the bars that would end a cell', () => {
   const table = markdownTable([{ scenario: '`count(*)` * `a|b`', fault: '`a``b` <b> `' }]);
   assert.equal(table.split('\n').at(-1), '| `count(*)` \\* `a\\|b` | `a``b` \\<b> ` |');
+});
+
+test.for([
+  ['figure-overveiw', /README\.md: unknown marker: figure-overveiw .*\nThere are: .*figure-timeline/],
+  ['recovry', /README\.md: unknown marker: recovry .*\nThere are: .*verdicts/],
+] as const)('the marker %s is refused', async ([name, message]) => {
+  await assertUserError(datasetPage(client, emptyMarkers(name)), message);
+});
+
+test('the markers of packages and of earlier releases are accepted', async () => {
+  const names = ['opening', 'measure-again', 'figure-recovery', 'figure-severity-levels'];
+  const released = names.map(emptyMarkers).join('\n\n');
+  assert.equal(await datasetPage(client, released), released);
+});
+
+test('a figure that only some datasets have is found', async () => {
+  const attachments = new Map();
+  const packed = await packedPage(packagePath('data/shipped/severity'), attachments);
+  assert.match(packed, /<img src="figure-severity-levels\.png"/);
 });

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { adaptCommands } from '../../common/adapt-commands.js';
+import { UserError, unknownName } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
 import { escapeHtml } from '../../common/html.js';
 import { packagePath, relativeWithSlashes } from '../../common/paths.js';
@@ -9,7 +10,7 @@ import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
 import { LICENCE_LINE } from '../../dataset/licence-in-readme.js';
 import type { Dataset } from '../../dataset/open.js';
 import { figuresFolder, REFERENCE } from '../../dataset/places.js';
-import { figures, shippedDataOf } from '../../figures/index.js';
+import { figures, figuresOf, shippedDataOf } from '../../figures/index.js';
 import { captionsOf, type Figure } from '../../figures/parts/figure.js';
 import { formatSomeLost } from '../../format/impact.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
@@ -19,10 +20,11 @@ import { withDataset } from '../../open/dataset.js';
 import { sumOf } from '../../results/core/interval.js';
 import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
+import { STUDY } from '../../vocabulary/shipped-data.js';
 import { isAboutSpeed } from '../subject.js';
 import { withLicence } from './licence-line.js';
 import { emptyMarkers, fillMarkers, hasMarkers, linkTarget } from './markdown.js';
-import { withStudySection } from './study-section.js';
+import { STUDY_MARKER, withStudySection } from './study-section.js';
 
 export interface PageUpdate {
   path: string;
@@ -47,9 +49,10 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
     if (name === 'title') return `# ${escapeMarkdown(dataPackage.title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))
       return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
-    return name in FINDINGS_TABLES
-      ? tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend)
-      : undefined;
+    if (Object.hasOwn(FINDINGS_TABLES, name))
+      return tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend);
+    if (FILLED_ELSEWHERE.includes(name)) return undefined;
+    throw await unknownMarker(name, data);
   });
   const page = await withStudySection(withTables, dataPackage.studies);
   const statesLicence = LICENCE_LINE.test(page) || (!hasLegend && dataPackage.licenses.length > 0);
@@ -67,6 +70,24 @@ export async function writePage({ path, before, after }: PageUpdate): Promise<vo
 
 /** A page shows the figure NAME at the marker `<!-- figure-NAME -->`. */
 export const FIGURE_MARKER_PREFIX = 'figure-';
+
+/** Holds the pictures that `pack` adds to a page without any. */
+export const OPENING = 'opening';
+const FILLED_ELSEWHERE = [OPENING, STUDY_MARKER];
+
+async function unknownMarker(name: string, data: Dataset): Promise<UserError> {
+  const ofFigures = (await figuresOf(data)).map((figure) => FIGURE_MARKER_PREFIX + figure.name);
+  const others = ['title', 'legend', 'verdicts', ...Object.keys(FINDINGS_TABLES), ...FILLED_ELSEWHERE];
+  const { message } = unknownName('marker', name, name.startsWith(FIGURE_MARKER_PREFIX) ? ofFigures : others);
+  return new UserError(
+    `${join(data.folder, README_FILE)}: ${message}\nCorrect its name, or remove both of its lines`,
+  );
+}
+
+export async function findFigure(name: string, data: Dataset): Promise<Figure | undefined> {
+  const hasName = (figure: Figure): boolean => figure.name === name;
+  return figures.find(hasName) ?? (await figuresOf(data)).find(hasName);
+}
 
 /** A page with this marker links to the manual's explanations of its tables, and does not repeat them. */
 const LEGEND_MARKER = '<!-- legend -->';
@@ -117,12 +138,14 @@ async function verdictsLine(data: Dataset): Promise<string> {
   return `Consistency verdicts: ${counts.join(', ')}.${lost ? ` ${lost}; a run is still valid if its system allows that.` : ''}`;
 }
 
-async function figureSection(name: string, data: Dataset): Promise<string | undefined> {
-  const figure = figures.find((one) => one.name === name);
-  if (!figure) return undefined;
+async function figureSection(name: string, data: Dataset): Promise<string> {
+  const figure = await findFigure(name, data);
+  // a package with some of the runs keeps the page of all, and may lack these curves
+  if (!figure && name === 'severity-levels') return '';
+  if (!figure) throw await unknownMarker(FIGURE_MARKER_PREFIX + name, data);
   // `npm run figures` draws the five plots beside the figures of the reference
-  const shipped = shippedDataOf(name);
-  const drawnWith = shipped && resolve(data.folder) === resolve(shipped) ? REFERENCE : data.folder;
+  const isOfStudy = shippedDataOf(name) === STUDY && resolve(data.folder) === resolve(STUDY);
+  const drawnWith = isOfStudy ? REFERENCE : data.folder;
   const file = join(figuresFolder(drawnWith), `${name}.png`);
   if (!existsSync(file)) return '';
   return pictureWithCaption(figure, await figure.query(data, {}), relativeWithSlashes(data.folder, file));

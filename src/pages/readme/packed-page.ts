@@ -5,7 +5,7 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
-import { FIVE_PLOTS, figures } from '../../figures/index.js';
+import { FIVE_PLOTS } from '../../figures/index.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -19,7 +19,9 @@ import { withCitation } from './citation.js';
 import {
   datasetPage,
   FIGURE_MARKER_PREFIX,
+  findFigure,
   LEGEND_SECTION,
+  OPENING,
   pictureWithCaption,
   readPage,
 } from './dataset-page.js';
@@ -57,7 +59,6 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
   return withCitation(withLicence(withoutDeadLinks(page, isPacked), dataPackage), dataPackage);
 }
 
-const OPENING = 'opening';
 const TITLE = /^# .*\n(<!-- \/title -->\n)?/m;
 
 /** Draws the figures that a page has markers for. A page without any gets those of its subject, below its title. */
@@ -85,7 +86,7 @@ async function withPictures(page: string, data: Dataset, attachments?: Attachmen
 
 /** Empty if the dataset lacks the runs. A figure that is broken does not keep the data from being sent. */
 async function pictureSection(name: string, data: Dataset, attachments: Attachments): Promise<string> {
-  const figure = figures.find((one) => one.name === name);
+  const figure = await findFigure(name, data);
   if (!figure) return '';
   try {
     const [answer] = await orEmpty(Promise.all([figure.query(data, {})]));

@@ -3,16 +3,16 @@ import type { StudyEntry } from '../../dataset/datapackage.js';
 import { escapeMarkdown } from '../../format/tables/markdown.js';
 import { emptyMarkers, fillMarkers } from './markdown.js';
 
-const MARKER = 'measure-again';
+export const STUDY_MARKER = 'measure-again';
 
 export const STUDY_CAUTION =
   'Read the study file first: reproduce runs the drivers and builds that it names.';
 
 /** Adds the commands that repeat a dataset's studies to its page, or updates them. */
 export function withStudySection(page: string, studies: readonly StudyEntry[] = []): Promise<string> {
-  const needsMarkers = studies.length > 0 && !page.includes(`<!-- ${MARKER} -->`);
-  const marked = needsMarkers ? `${page.trimEnd()}\n\n${emptyMarkers(MARKER)}\n` : page;
-  return fillMarkers(marked, async (name) => (name === MARKER ? studySection(studies) : undefined));
+  const needsMarkers = studies.length > 0 && !page.includes(`<!-- ${STUDY_MARKER} -->`);
+  const marked = needsMarkers ? `${page.trimEnd()}\n\n${emptyMarkers(STUDY_MARKER)}\n` : page;
+  return fillMarkers(marked, async (name) => (name === STUDY_MARKER ? studySection(studies) : undefined));
 }
 
 function studySection(studies: readonly StudyEntry[]): string {
