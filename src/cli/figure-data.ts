@@ -1,6 +1,7 @@
 import type { Dataset } from '../dataset/open.js';
 import { contentChecksum } from '../dataset/source.js';
 import { type ChosenData, chooseData, type DataOptions } from './data-or-log.js';
+import { cancelRecording, recordInputs } from './figures-repeat.js';
 
 export type DataPool = ReturnType<typeof dataPool>;
 
@@ -10,8 +11,15 @@ export function dataPool() {
   const datasets = new Map<string, Promise<Dataset>>();
   const checksums = new Map<string, Promise<string>>();
   return {
-    choose: (options: DataOptions) => once(sources, JSON.stringify(options), () => chooseData(options)),
-    checksum: (folder: string) => once(checksums, folder, () => contentChecksum(folder)),
+    choose(options: DataOptions) {
+      recordInputs(options.data);
+      if ('mapping' in options) cancelRecording(); // it may name files anywhere
+      return once(sources, JSON.stringify(options), () => chooseData(options));
+    },
+    checksum(folder: string) {
+      recordInputs(folder);
+      return once(checksums, folder, () => contentChecksum(folder));
+    },
     open: (folder: string, database?: string) =>
       once(datasets, `${folder}\n${database}`, async () => {
         const { openDataset } = await import('../open/dataset.js');

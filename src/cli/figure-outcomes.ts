@@ -3,14 +3,14 @@ import { adaptCommands } from '../common/adapt-commands.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { pdflatexWarning } from '../common/latex.js';
-import { figures, MAIN_FIGURES } from '../figures/index.js';
+import { figures } from '../figures/index.js';
 import { aliasesOf, outdatedFigures } from '../figures/output/alias-files.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
-import { added } from '../figures/parts/added.js';
 import { STAND_INS } from '../figures/parts/aliases.js';
 import { groupByReason } from '../figures/parts/figure.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
+import { recordUpToDate, UP_TO_DATE } from './figures-repeat.js';
 
 export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 
@@ -55,20 +55,16 @@ export function captionsWarning(outcomes: readonly FigureOutcome[]): string {
   return pdflatexWarning(captions.join(' '), 'captions.tex');
 }
 
-/** Among all figures, only the main ones, the user's own and those with a warning get a line each. */
-export function hasOwnLine({ figure, note }: FigureOutcome): boolean {
-  return Boolean(note) || [...MAIN_FIGURES, ...added.flat().map(({ name }) => name)].includes(figure.name);
-}
-
-export function describeOthers(drawn: readonly FigureOutcome[]): string {
-  const names = drawn.filter((one) => !hasOwnLine(one)).map(({ figure }) => figure.name);
-  if (names.length === 0) return '';
-  return `${counted(names.length, names.length < drawn.length ? 'more figure' : 'figure')}: ${names.join(', ')}\n`;
+export function describeDiagnostics(diagnostics: readonly FigureOutcome[]): string {
+  const names = diagnostics.map(({ figure }) => figure.name);
+  return names.length > 0 ? `Diagnostics: ${names.join(', ')}\n` : '';
 }
 
 export function describeUnchanged(drawn: readonly FigureOutcome[]): string {
-  const count = drawn.filter(({ isUnchanged }) => isUnchanged).length;
-  return count > 0 ? `up to date, so not drawn again: ${counted(count, 'figure')}\n` : '';
+  const lineFor = (count: number): string =>
+    count > 0 ? `${UP_TO_DATE}: ${counted(count, 'figure')}\n` : '';
+  recordUpToDate(lineFor(drawn.length));
+  return lineFor(drawn.filter(({ isUnchanged }) => isUnchanged).length);
 }
 
 export function refuseDifferences(differences: readonly string[]): void {

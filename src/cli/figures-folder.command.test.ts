@@ -73,12 +73,33 @@ test.for([
 
 test('a caption is available under its dataset’s name and its aliases', async (t) => {
   const out = temporaryFolder(t);
-  for (const name of ['baseline', 'databases']) await runCli(['figures', '--only', name, '--out', out]);
+  for (const name of ['baseline', 'published', 'databases'])
+    await runCli(['figures', '--only', name, '--out', out]);
   assertTells(
     readFileSync(join(out, 'captions.tex'), 'utf8'),
     '\\dqfigadd{study}{baseline}',
     '\\dqfigalso{reference/baseline}',
     '\\dqfigalso{2022/baseline}',
+    '\\dqfigadd{2022}{published}',
+    '\\dqfigalso{reference/published}',
+    '\\dqfigalso{study/published}',
     '\\dqfigadd{reference}{databases}',
   );
+});
+
+test('the terminal and the page present the main figures, and fold the diagnostics', async (t) => {
+  const { out, draw } = drawer(t);
+  const printed = await draw(5, ...CRASH);
+  assert.match(printed, /^timeline +svg/m);
+  assert.match(printed, /^Diagnostics: .*outage-anatomy/m);
+  const [presented = '', folded = ''] = readFileSync(join(out, 'index.html'), 'utf8').split('>Diagnostics<');
+  assert.match(presented, /<nav.*<a href="#timeline"><img src="timeline\.svg".*<details id="diagnostics">/s);
+  assert.doesNotMatch(presented, /outage-anatomy/);
+  assert.match(folded, /<section id="outage-anatomy"/);
+});
+
+test('the outages of several systems are presented', async (t) => {
+  const out = temporaryFolder(t);
+  await runCli(['figures', '--data', 'data/shipped/three-systems', '--only', 'databases', '--out', out]);
+  assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /<a href="#databases"><img/);
 });

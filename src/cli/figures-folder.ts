@@ -2,33 +2,34 @@
 
 import { join } from 'node:path';
 import { counted } from '../common/counted.js';
-import { MAIN_FIGURES } from '../figures/index.js';
+import { FIVE_PLOTS } from '../figures/index.js';
 import { checkFigures } from '../figures/output/check.js';
 import { checkChoices } from '../figures/output/check-choices.js';
 import { type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { added } from '../figures/parts/added.js';
 import {
+  describeDiagnostics,
   describeFolder,
   describeLeftOut,
-  describeOthers,
   describeOutcome,
   describePictures,
   describeUnchanged,
-  hasOwnLine,
   refuseDifferences,
 } from './figure-outcomes.js';
 import { reportBroken } from './figures-broken.js';
 import { createFigureJob, datasetFolderOf, datasetFolders, type FolderPlan } from './figures-job.js';
 import { type FiguresOptions, wantsAllFigures } from './figures-options.js';
+import { recordOutputFolder } from './figures-repeat.js';
 import { print, printAside } from './terminal.js';
 
 export async function drawFolder(plan: FolderPlan, options: FiguresOptions): Promise<void> {
   const outcomes: FigureOutcome[] = [];
+  recordOutputFolder(plan.out);
   const job = await createFigureJob(plan, options);
   job.onOutcome = (outcome) => {
     outcomes.push(outcome);
-    if (isDrawn(outcome)) printProgress(outcome, plan, options);
+    if (isDrawn(outcome)) printProgress(outcome, job, plan, options);
   };
   await checkChoices(plan.chosen, job.open, options, options.only !== undefined);
 
@@ -50,15 +51,24 @@ async function modifiedDataWarnings(folders: readonly string[]): Promise<string>
   return warnings.join('');
 }
 
-function printProgress(outcome: FigureOutcome, plan: FolderPlan, options: FiguresOptions): void {
-  const getsOwnLine = !wantsAllFigures(plan.files, options) || hasOwnLine(outcome);
-  if (getsOwnLine && !plan.isBrief) {
+function printProgress(
+  outcome: FigureOutcome,
+  job: FigureJob,
+  plan: FolderPlan,
+  options: FiguresOptions,
+): void {
+  if (hasOwnLine(outcome, job) && !plan.isBrief) {
     const hasSeveralDatasets = datasetFolders(plan, options).length > 1;
     const dataset = hasSeveralDatasets ? datasetFolderOf(outcome.figure, plan, options) : undefined;
     print(describeOutcome(outcome, dataset));
   }
-  if (isQuickStart(plan, options) && outcome.figure.name === MAIN_FIGURES.at(-1))
+  if (isQuickStart(plan, options) && outcome.figure.name === FIVE_PLOTS.at(-1))
     print(`${join(plan.out, 'overview.pdf')} is ready; the other figures follow\n`);
+}
+
+/** Among all figures, the diagnostics share one line, except for those with a warning. */
+function hasOwnLine({ figure, note }: FigureOutcome, job: FigureJob): boolean {
+  return !job.hasAllFigures || Boolean(note) || !job.isDiagnostic?.(figure);
 }
 
 function printSummary(
@@ -69,7 +79,7 @@ function printSummary(
 ): void {
   const { out, isBrief, resultsText } = plan;
   const drawn = outcomes.filter(isDrawn);
-  if (job.hasAllFigures && !isBrief) print(describeOthers(drawn));
+  if (!isBrief) print(describeDiagnostics(drawn.filter((outcome) => !hasOwnLine(outcome, job))));
   printAside(describeUnchanged(drawn));
   printLeftOut(outcomes.filter(isLeftOut), plan, options);
 

@@ -2,13 +2,15 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import { sourceOf } from '../dataset/source.js';
-import { shippedDataOf } from '../figures/index.js';
+import { PRESENTED_FIGURES, shippedDataOf } from '../figures/index.js';
 import { cacheKey } from '../figures/output/cache.js';
 import type { DrawOptions } from '../figures/output/draw.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { added } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { RenderOptions } from '../figures/render/render.js';
+import { allRuns } from '../results/runs/run.js';
+import { databaseKey } from '../vocabulary/databases.js';
 import type { ChosenData } from './data-or-log.js';
 import type { DataPool } from './figure-data.js';
 import { labelsWithBaseline } from './figure-labels.js';
@@ -39,8 +41,10 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
   const folderOf = (figure: Pick<Figure, 'name'>) => datasetFolderOf(figure, plan, options);
   const datasetNameUnless = (mainFolder: string, figure: Pick<Figure, 'name'>) =>
     folderOf(figure) === mainFolder ? undefined : datasetName(folderOf(figure), database);
-  // Beside the study's figures, a figure from another dataset shows that dataset's name.
-  const datasetNoteOf = (figure: Figure) => (study ? datasetNameUnless(study, figure) : undefined);
+  // Beside the study's figures, a figure from the reference or the example shows that dataset's name.
+  const datasetNoteOf = (figure: Figure) =>
+    study && folderOf(figure) === data ? datasetNameUnless(study, figure) : undefined;
+  const presented = await presentedNames(plan, options);
 
   return {
     ...options,
@@ -53,6 +57,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     dataset: datasetName(data, database),
     parent: resultsFile ? undefined : parentName(data),
     otherDatasetOf: (figure) => datasetNameUnless(data, figure),
+    isDiagnostic: ({ name, drawnAs }) => !presented.includes(drawnAs ?? name),
     hasAllFigures: wantsAllFigures(files, options),
     includesAliases: files.length === 0 && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), resultsFile),
@@ -65,6 +70,16 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
       return cacheKey(subject, optionsInCacheKey(options, style));
     },
   };
+}
+
+async function presentedNames(plan: FolderPlan, options: FiguresOptions): Promise<string[]> {
+  const ownFigures = [...plan.userFigures, ...added.flat()];
+  const names = [...PRESENTED_FIGURES, ...ownFigures.map(({ name }) => name)];
+  const comparison = plan.chosen.find(({ name }) => name === 'databases');
+  if (!comparison) return names;
+  const data = await plan.datasets.open(datasetFolderOf(comparison, plan, options), plan.database);
+  const systems = new Set((await allRuns(data)).map(databaseKey));
+  return systems.size > 1 ? [...names, comparison.name] : names;
 }
 
 /** The folders of all datasets that the chosen figures are drawn from. */

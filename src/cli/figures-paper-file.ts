@@ -12,6 +12,7 @@ import { datasetToRead, isShippedName } from '../dataset/places.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
 import { checkOptions, STYLE_OPTIONS } from '../figures/parts/options.js';
 import type { Style } from '../notebook/display/style.js';
+import { recordInputs, recordOutputFolder } from './figures-repeat.js';
 
 export interface PaperOptions extends FigureOptions, Style {
   figure?: string;
@@ -68,10 +69,12 @@ export async function readPaper(file: string): Promise<Paper> {
       `${file} has no figures\nExpected: “figures:”, and below it lines such as “tail: { figure: leader-latency }”`,
     );
   const out = beside(file, content.out ?? join('figures', parse(file).name));
+  recordOutputFolder(out);
   return { out, defaults: await readOptions(file, 'defaults', content.defaults), figures };
 }
 
 function readYaml(file: string): unknown {
+  recordInputs(file);
   const text = readInput(file);
   try {
     return parseYaml(text, { merge: true });
@@ -99,6 +102,8 @@ async function readOptions(file: string, name: string, entry: z.output<typeof EN
     if (font)
       options.font = (typeof font === 'string' ? font.split(/, */) : font).map((path) => beside(file, path));
     if (typeof palette === 'string') options.palette = beside(file, palette);
+    recordInputs(data && beside(file, data), ...[options.font].flat());
+    if (typeof options.palette === 'string') recordInputs(options.palette);
     return options;
   });
 }

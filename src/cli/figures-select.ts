@@ -14,6 +14,7 @@ import { readOwnFigures } from './own-figures.js';
 
 export interface FigureSelection {
   chosen: readonly Figure[];
+  userFigures: readonly Figure[];
   /** The errors in those of the user's figure files that could not be loaded. */
   loadErrors: readonly string[];
 }
@@ -37,7 +38,7 @@ export async function selectFigures(
   const drawsOnlyUserFigures = userFigures.length > 0 && only.length === 0;
   const chosen = chooseFigures(drawsOnlyUserFigures ? userFigures : available, only, run);
   if (run) requireSingleRunFigure(chosen, available);
-  return { chosen, loadErrors };
+  return { chosen, userFigures, loadErrors };
 }
 
 /** Whether the selection may include figures that are named after the faults in a dataset. */

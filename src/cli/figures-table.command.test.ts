@@ -44,5 +44,5 @@ test('the timeline is the main figure of series, also if they have bars', async 
 test('series without a stated fault are not drawn as fault-free baselines', async (t) => {
   const cwd = writeFiles(t, { 'runs.csv': `time_s,system,throughput\n${SERIES.replaceAll('none', 'fast')}` });
   const { all } = await runCli(FIGURES, { cwd });
-  assert.match(all, /^1 figure: timeline$/m);
+  assert.deepEqual(all.match(/^\S+(?= +svg)|^Diagnostics/gm), ['timeline']);
 });

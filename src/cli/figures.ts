@@ -6,14 +6,16 @@ import { setFlagsFromString } from 'node:v8';
 import { UserError } from '../common/errors.js';
 import { rowWidth } from '../common/output.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
-import { EXAMPLE, figuresFolder, REFERENCE } from '../dataset/places.js';
+import { candidatePaths, EXAMPLE, figuresFolder, REFERENCE } from '../dataset/places.js';
 import { figures, shippedDataOf } from '../figures/index.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
+import { added } from '../figures/parts/added.js';
 import { givenChoices } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { RenderOptions } from '../figures/render/render.js';
 import { wrapColumns } from '../format/tables/formats.js';
 import { readStyle } from '../notebook/display/style.js';
+import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
 import { type ChosenData, isLog } from './data-or-log.js';
 import { type DataPool, dataPool } from './figure-data.js';
 import { NAME_WIDTH } from './figure-outcomes.js';
@@ -21,6 +23,7 @@ import { exampleNote, isPackageDefault, silentDefaultData, studyBeside } from '.
 import { drawFolder } from './figures-folder.js';
 import type { FolderPlan } from './figures-job.js';
 import { type FiguresOptions, wantsAllFigures } from './figures-options.js';
+import { cancelRecording, recordInputs, recordOutputFolder } from './figures-repeat.js';
 import { figureFinder, selectFigures } from './figures-select.js';
 import { print, printAside } from './terminal.js';
 
@@ -28,8 +31,12 @@ import { print, printAside } from './terminal.js';
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
   if (options.list) return listFigures();
   for (const flag of SHORT_PROCESS_V8_FLAGS) setFlagsFromString(flag);
+  if (added.length > 0) cancelRecording();
+  if (!options.data) recordInputs(...[REFERENCE, STUDY, CAMPAIGN_2022].flatMap(candidatePaths));
   if (options.paper) return drawFromPaperFile(options.paper, files, options);
   const style = await readStyle(options);
+  recordInputs(style.fonts?.regular, style.fonts?.semibold);
+  if (typeof options.palette === 'string') recordInputs(options.palette);
   if (options.spec) return drawFromSpecFile(options.spec, options.out, style);
   if (options.watch) return drawOnEveryChange(files, options);
   return drawFromData(files, options, style);
@@ -48,7 +55,7 @@ async function drawFromData(
 
   const useCache = wantsAllFigures(files, options) && !options.check;
   const finder = await figureFinder(datasets, { data: study ?? data, database, out }, useCache);
-  const { chosen, loadErrors } = await selectFigures(files, options, finder.find);
+  const selection = await selectFigures(files, options, finder.find);
 
   const plan: FolderPlan = {
     out,
@@ -58,17 +65,16 @@ async function drawFromData(
     study,
     resultsText,
     files,
-    chosen,
-    loadErrors,
+    ...selection,
     style,
   };
   if (isPackageDefault(files, options)) {
     await drawPackageDefault(plan, options);
   } else {
-    if (study && data === EXAMPLE) printAside(exampleNote(chosen, options.run));
+    if (study && data === EXAMPLE) printAside(exampleNote(plan.chosen, options.run));
     await drawFolder(plan, options);
   }
-  await finder.remember(chosen);
+  await finder.remember(plan.chosen);
 }
 
 function chooseDataOrDefault(
@@ -111,6 +117,7 @@ async function drawFromPaperFile(
   if (files.length > 0)
     throw new UserError(`--paper draws only the figures of its file: leave out ${files[0]}`);
   const { drawPaper } = await import('./figures-paper.js');
+  if (options.out) recordOutputFolder(options.out);
   await drawPaper(paperFile, options);
 }
 

@@ -7,6 +7,7 @@ import { readInput } from '../common/inputs.js';
 import { isInside, packagePath } from '../common/paths.js';
 import { indent } from '../common/say.js';
 import type { Figure } from '../figures/parts/figure.js';
+import { cancelRecording } from './figures-repeat.js';
 
 /** Returns the figures in the user's files, and an error message for each unusable file. Throws if a file is missing, or none is usable. */
 export async function readOwnFigures(files: readonly string[]) {
@@ -28,6 +29,7 @@ export async function readOwnFigures(files: readonly string[]) {
 }
 
 async function importFigures(file: string): Promise<Figure[]> {
+  cancelRecording();
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
     absWorkingDir: process.cwd(), // by default, the folder in which esbuild was loaded

@@ -1,6 +1,6 @@
 // The list of figures. The build adds a user's own files in this folder through parts/added.ts.
 
-import { STUDY } from '../vocabulary/shipped-data.js';
+import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
 import closedLoop from './closed-loop.js';
@@ -69,15 +69,23 @@ export const FIVE_PLOTS: readonly string[] = [
   'follower-latency',
 ];
 
-export const MAIN_FIGURES: readonly string[] = ['overview', ...FIVE_PLOTS, 'published'];
+const MAIN_FIGURES: readonly string[] = ['overview', ...FIVE_PLOTS, 'latency-distribution', 'timeline'];
 
-/** The figures that the shipped study has runs for. A test compares this list with the data. */
+/** The other built-in figures are diagnostics, except for `databases` if it compares several systems. */
+export const PRESENTED_FIGURES: readonly string[] = [
+  ...MAIN_FIGURES,
+  'published',
+  'node-throughput',
+  'node-latency',
+  'severity-levels',
+  'at-a-glance',
+];
+
+/** The figures that are drawn from the shipped study. A test compares this list with the data. */
 const STUDY_FIGURES: readonly string[] = [
   ...MAIN_FIGURES,
   'load-curve',
   'leader-or-follower',
-  'latency-distribution',
-  'timeline',
   'every-request',
   'outage-anatomy',
   'errors',
@@ -93,6 +101,7 @@ export function shippedDataOf(name: string, run?: string): string | undefined {
   const isAddedByUser = figure && added.flat().includes(figure);
   const showsChosenRun = run && figure?.ofRun;
   if (isAddedByUser || showsChosenRun) return undefined;
+  if (name === 'published') return CAMPAIGN_2022; // only it has that year's workload
 
   const isInStudy = name.endsWith('-levels') || STUDY_FIGURES.includes(figure?.drawnAs ?? name);
   return isInStudy ? STUDY : undefined;

@@ -46,8 +46,12 @@ export const figures: DefineCommand = (program) => {
       ),
     )
     .action(async (files: string[], options: FiguresOptions) => {
-      const { runFigures } = await import('../figures.js');
-      await runFigures(files, options);
+      const run = async (): Promise<void> => {
+        const { runFigures } = await import('../figures.js');
+        await runFigures(files, options);
+      };
+      const { unlessRepeat } = await import('../figures-repeat.js');
+      await (options.check || options.watch ? run() : unlessRepeat(run));
     });
   addFigureOptions(command);
   addLogOptions(command, FILE_HEADING);

@@ -23,6 +23,7 @@ export interface Entry
   source?: Source;
   /** The name of its dataset's folder, if that is not the one of the other figures. */
   dataset?: string;
+  isDiagnostic?: boolean;
 }
 
 /** The dataset of a figure. */
@@ -42,6 +43,8 @@ export interface PagesJob extends DrawOptions {
   parent?: string;
   /** Like `dataset`, for a figure that is drawn from another dataset. */
   otherDatasetOf?(figure: Pick<Figure, 'name'>): string | undefined;
+  /** Whether index.html folds a figure away. Default: none is. */
+  isDiagnostic?(figure: Figure): boolean;
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
@@ -89,6 +92,7 @@ export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): En
       lacksData,
       source: job.sourceOf?.(figure),
       dataset: job.otherDatasetOf?.(figure),
+      isDiagnostic: job.isDiagnostic?.(figure),
     };
   });
 }
@@ -120,31 +124,50 @@ export function isOutdated(entry: Entry, { sourceOf }: PagesJob): boolean {
   return sourceOf !== undefined && entry.source?.checksum !== sourceOf(entry).checksum;
 }
 
+const INDEX_STYLE = `td:first-child { width: 65%; max-width: none; }
+nav { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); gap: 1.5rem; }
+nav img { display: block; width: 100%; height: 13rem; object-fit: contain; background: #fff; border: 1px solid var(--line); }
+#diagnostics > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; cursor: pointer; }`;
+
 export function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const drawn = entries.filter(hasCaptions);
-  const sections = drawn.map((entry) => {
-    const { name, title, question, long, files, source } = entry;
-    const origin = [source && `Data: ${source.name}.`, isOutdated(entry, job) && 'Drawn from earlier data.'];
-    const links = files.map((file) => html`<a href="${encodeURI(file)}">${file.slice(name.length + 1)}</a> `);
-    return html`<section id="${name}">
+  const presented = drawn.filter(({ isDiagnostic }) => !isDiagnostic);
+  const diagnostics = drawn.filter(({ isDiagnostic }) => isDiagnostic).map((entry) => section(entry, job));
+  const thumbnails = presented.map(
+    (entry) =>
+      html`<div><a href="#${entry.name}">${images(entry).slice(0, 1)}${entry.title}</a><p class="note">${entry.short}</p></div>\n`,
+  );
+  const folded = html`<details id="diagnostics"${presented.length > 0 ? '' : ' open'}><summary>Diagnostics</summary>\n${diagnostics}</details>\n`;
+  const leftOut = groupByReason(entries).map(
+    ([reason, group]) => html`<li>${reason}: ${group.map(({ title }) => title).join('; ')}</li>\n`,
+  );
+  const body = html`<h1>Figures</h1>
+<nav aria-label="Contents">${thumbnails}</nav>
+${presented.map((entry) => section(entry, job))}${diagnostics.length > 0 ? folded : ''}
+${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>` : ''}`;
+  return htmlPage('Figures', html``, body, INDEX_STYLE);
+}
+
+function section(entry: Entry & Captions, job: PagesJob): Html {
+  const { name, title, question, long, files, source } = entry;
+  const origin = [source && `Data: ${source.name}.`, isOutdated(entry, job) && 'Drawn from earlier data.'];
+  const links = files.map((file) => html`<a href="${encodeURI(file)}">${file.slice(name.length + 1)}</a> `);
+  return html`<section id="${name}">
 <h2>${title}</h2>
 <p>${question}</p>
 <figure>
-${files.filter((file) => file.endsWith('.svg')).map((file) => html`<img src="${encodeURI(file)}" alt="${title}" loading="lazy">`)}
+${images(entry)}
 <figcaption>${long}</figcaption>
 </figure>
 <p>${origin.filter(Boolean).join(' ')} ${links}</p>
 ${macroList(entry)}
 </section>
 `;
-  });
-  const leftOut = groupByReason(entries).map(
-    ([reason, group]) => html`<li>${reason}: ${group.map(({ title }) => title).join('; ')}</li>\n`,
-  );
-  const body = html`<h1>Figures</h1>
-<nav aria-label="Contents">${drawn.map(({ name, title }) => html`<a href="#${name}">${title}</a> `)}</nav>
-${sections}${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>` : ''}`;
-  return htmlPage('Figures', html``, body, 'td:first-child { width: 65%; max-width: none; }');
+}
+
+function images({ files, title }: Entry): Html[] {
+  const pages = files.filter((file) => file.endsWith('.svg'));
+  return pages.map((file) => html`<img src="${encodeURI(file)}" alt="${title}" loading="lazy">`);
 }
 
 function macroList({ name, tabular, values = {}, setup }: Entry): Html {
@@ -178,8 +201,8 @@ export function captionsTex(entries: readonly Entry[], { dataset, parent }: Page
     const { name, title, short, long } = entry;
     const texts = [title, short, long].map((text) => `{${escapeLatex(text)}}`);
     const line = `\\dqfigadd{${folderOf(entry)}}{${name}}%\n${texts.join('%\n')}`;
-    // earlier releases filed all figures of a folder under one dataset, and then the five plots under 2022. Papers use those names
-    const formerFolders = entry.dataset ? [folderOf(), ...(entry.dataset === 'study' ? ['2022'] : [])] : [];
+    // earlier releases filed all figures of a folder under one dataset, then the five plots under 2022, and `published` under study. Papers use those names
+    const formerFolders = entry.dataset ? [folderOf(), formerName(folderOf(entry))] : [];
     const otherFolders = parent ? [...formerFolders, pathOf(entry)] : formerFolders;
     const aliases = otherFolders.map((folder) => `\\dqfigalso{${folder}/${name}}`);
     const definitions = drawn.includes(entry) ? definitionLines(entry) : [];
@@ -230,6 +253,10 @@ export function captionsTex(entries: readonly Entry[], { dataset, parent }: Page
 ${NUMBER_MACROS}
 ${lines.join('\n')}
 `;
+}
+
+function formerName(shipped: string): string {
+  return shipped.replace(/^(study|2022)/, (name) => (name === 'study' ? '2022' : 'study'));
 }
 
 /** Replaces characters that can break LaTeX, such as % and #. */

@@ -90,12 +90,12 @@ test('without --data, the five plots lead, and each figure names its dataset', a
   ]);
   assert.match(
     stdout,
-    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/study .*\ndatabases +data\/reference /,
+    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/2022 .*\ndatabases +data\/reference /,
   );
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
   assert.deepEqual(
     entries.map(({ source }) => packagePath(source!.name)),
-    ['shipped/study', 'shipped/study', 'shipped/study', 'reference'].map((name) => packagePath('data', name)),
+    ['shipped/study', 'shipped/study', 'shipped/2022', 'reference'].map((name) => packagePath('data', name)),
   );
 });
 
@@ -129,7 +129,7 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.doesNotMatch(stdout, /add .*scenario/);
   assert.match(
     stdout,
-    /^overview .*\nbaseline .*\n((leader|follower)-.*\n){4}published .*\n.*overview\.pdf is ready.*\n\d+ more figures: .*errors/,
+    /^overview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*errors.*databases/,
   );
   const study = await openCommitted('shipped/study');
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
@@ -141,7 +141,7 @@ test('without options, the command ends with the way to the five plots, and advi
     );
     assert.deepEqual(
       [name, source?.name.endsWith('study'), svg.includes('Dataset: reference')],
-      [name, isOfStudy, !isOfStudy],
+      [name, isOfStudy && name !== 'published', !isOfStudy],
     );
     assert.ok(0.75 * smallestFontPx(svg) >= 7, `${name} has text below 7 pt`);
   }
