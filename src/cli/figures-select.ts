@@ -1,14 +1,10 @@
 // Selects the figures to draw, among the built-in ones and those in the user's files.
 
-import { existsSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
-import { figures, figuresOf } from '../figures/index.js';
-import { cacheKey, lacksFurtherFigures, rememberNoFurtherFigures } from '../figures/output/cache.js';
+import { figures } from '../figures/index.js';
 import { chooseFigures } from '../figures/output/figures.js';
 import { compileErrors } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
-import type { ChosenData } from './data-or-log.js';
-import type { DataPool } from './figure-data.js';
 import type { FiguresOptions } from './figures-options.js';
 import { readOwnFigures } from './own-figures.js';
 
@@ -23,7 +19,7 @@ export interface FigureSelection {
 export async function selectFigures(
   files: readonly string[],
   options: FiguresOptions,
-  findInDataset: FigureFinder['find'],
+  findInDataset: () => Promise<readonly Figure[]>,
 ): Promise<FigureSelection> {
   const { only = [], run } = options;
   const { userFigures, errors } = await readOwnFigures(files);
@@ -69,34 +65,4 @@ function requireSingleRunFigure(chosen: readonly Figure[], available: readonly F
 
 function hasFigure(candidates: readonly Figure[], name: string): boolean {
   return candidates.some((figure) => figure.name === name);
-}
-
-export interface FigureFinder {
-  /** Returns the fixed list of built-in figures, and further ones that are named after a dataset's faults. */
-  find(): Promise<readonly Figure[]>;
-  /** Call this after drawing. If there were no further figures, the next command skips the slow search. */
-  remember(chosen: readonly Figure[]): Promise<void>;
-}
-
-interface FigureSearch extends Pick<ChosenData, 'data' | 'database'> {
-  /** The output folder, which holds the cache. */
-  out: string;
-}
-
-export async function figureFinder(
-  datasets: DataPool,
-  { data, database, out }: FigureSearch,
-  useCache: boolean,
-): Promise<FigureFinder> {
-  const dataKey = useCache ? cacheKey([await datasets.checksum(data), database], {}) : undefined;
-  return {
-    async find() {
-      if (dataKey && lacksFurtherFigures(out, dataKey)) return figures;
-      return figuresOf(await datasets.open(data, database));
-    },
-    async remember(chosen) {
-      const hasFurtherFigures = chosen.some((figure) => !figures.includes(figure));
-      if (dataKey && !hasFurtherFigures && existsSync(out)) await rememberNoFurtherFigures(out, dataKey);
-    },
-  };
 }

@@ -7,7 +7,7 @@ import { UserError } from '../common/errors.js';
 import { rowWidth } from '../common/output.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import { candidatePaths, EXAMPLE, figuresFolder, REFERENCE } from '../dataset/places.js';
-import { figures, shippedDataOf } from '../figures/index.js';
+import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
 import { added } from '../figures/parts/added.js';
 import { givenChoices } from '../figures/parts/choices.js';
@@ -22,9 +22,9 @@ import { NAME_WIDTH } from './figure-outcomes.js';
 import { exampleNote, isPackageDefault, silentDefaultData, studyBeside } from './figures-default-data.js';
 import { drawFolder } from './figures-folder.js';
 import type { FolderPlan } from './figures-job.js';
-import { type FiguresOptions, wantsAllFigures } from './figures-options.js';
+import type { FiguresOptions } from './figures-options.js';
 import { cancelRecording, recordInputs, recordOutputFolder } from './figures-repeat.js';
-import { figureFinder, selectFigures } from './figures-select.js';
+import { selectFigures } from './figures-select.js';
 import { print, printAside } from './terminal.js';
 
 /** Draws the built-in figures, or those that `files` define. `options.only` can name figures of both. */
@@ -53,9 +53,8 @@ async function drawFromData(
   const usesDefaults = options.data === undefined && files.length === 0;
   const study = usesDefaults ? studyBeside(data) : undefined;
 
-  const useCache = wantsAllFigures(files, options) && !options.check;
-  const finder = await figureFinder(datasets, { data: study ?? data, database, out }, useCache);
-  const selection = await selectFigures(files, options, finder.find);
+  const findInDataset = async () => figuresOf(await datasets.open(study ?? data, database));
+  const selection = await selectFigures(files, options, findInDataset);
 
   const plan: FolderPlan = {
     out,
@@ -74,7 +73,6 @@ async function drawFromData(
     if (study && data === EXAMPLE) printAside(exampleNote(plan.chosen, options.run));
     await drawFolder(plan, options);
   }
-  await finder.remember(plan.chosen);
 }
 
 function chooseDataOrDefault(

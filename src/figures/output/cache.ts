@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { packagePath } from '../../common/paths.js';
 import type { Drawing, DrawOptions } from './draw.js';
-import { checksumOf, type Listing, readFileList, updateFileList } from './file-list.js';
+import { checksumOf, type Listing } from './file-list.js';
 
 /** Returns the listed drawing, if it has the same key, and its files are intact. */
 export function cachedDrawing(
@@ -24,18 +24,6 @@ export function cacheKey(subject: readonly unknown[], options: DrawOptions): str
   const fontFiles = fonts && checksumOfFiles([fonts.regular, fonts.semibold]);
   codeChecksum ??= checksumOfCode();
   return checksumOf(JSON.stringify([subject, options, fontFiles, codeChecksum, process.version]));
-}
-
-/** Stands for the figures that are named after a dataset's faults. To find out that it has none takes longer than all other checks. */
-const FURTHER_FIGURES = '(further figures)';
-
-export function lacksFurtherFigures(folder: string, dataKey: string): boolean {
-  return readFileList(folder).get(FURTHER_FIGURES)?.key === dataKey;
-}
-
-export async function rememberNoFurtherFigures(folder: string, dataKey: string): Promise<void> {
-  if (lacksFurtherFigures(folder, dataKey)) return;
-  await updateFileList(folder, new Map([[FURTHER_FIGURES, { key: dataKey, checksums: {} }]]));
 }
 
 let codeChecksum: string | undefined;
