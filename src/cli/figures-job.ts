@@ -2,15 +2,14 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import { sourceOf } from '../dataset/source.js';
-import { PRESENTED_FIGURES, shippedDataOf } from '../figures/index.js';
+import { shippedDataOf } from '../figures/index.js';
 import { cacheKey } from '../figures/output/cache.js';
 import type { DrawOptions } from '../figures/output/draw.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { added } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { RenderOptions } from '../figures/render/render.js';
-import { allRuns } from '../results/runs/run.js';
-import { databaseKey } from '../vocabulary/databases.js';
+import { presentedFigures } from '../pages/presented.js';
 import type { ChosenData } from './data-or-log.js';
 import type { DataPool } from './figure-data.js';
 import { labelsWithBaseline } from './figure-labels.js';
@@ -74,12 +73,10 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
 
 async function presentedNames(plan: FolderPlan, options: FiguresOptions): Promise<string[]> {
   const ownFigures = [...plan.userFigures, ...added.flat()];
-  const names = [...PRESENTED_FIGURES, ...ownFigures.map(({ name }) => name)];
   const comparison = plan.chosen.find(({ name }) => name === 'databases');
-  if (!comparison) return names;
-  const data = await plan.datasets.open(datasetFolderOf(comparison, plan, options), plan.database);
-  const systems = new Set((await allRuns(data)).map(databaseKey));
-  return systems.size > 1 ? [...names, comparison.name] : names;
+  const outages =
+    comparison && (await plan.datasets.open(datasetFolderOf(comparison, plan, options), plan.database));
+  return [...(await presentedFigures(outages)), ...ownFigures.map(({ name }) => name)];
 }
 
 /** The folders of all datasets that the chosen figures are drawn from. */

@@ -69,16 +69,11 @@ export const FIVE_PLOTS: readonly string[] = [
   'follower-latency',
 ];
 
-const MAIN_FIGURES: readonly string[] = ['overview', ...FIVE_PLOTS, 'latency-distribution', 'timeline'];
-
-/** The other built-in figures are diagnostics, except for `databases` if it compares several systems. */
-export const PRESENTED_FIGURES: readonly string[] = [
-  ...MAIN_FIGURES,
-  'published',
-  'node-throughput',
-  'node-latency',
-  'severity-levels',
-  'at-a-glance',
+export const MAIN_FIGURES: readonly string[] = [
+  'overview',
+  ...FIVE_PLOTS,
+  'latency-distribution',
+  'timeline',
 ];
 
 /** The figures that are drawn from the shipped study. A test compares this list with the data. */
