@@ -21,6 +21,7 @@ import { sumOf } from '../../results/core/interval.js';
 import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
+import { answerOf } from '../report/answer.js';
 import { isAboutSpeed } from '../subject.js';
 import { withLicence } from './licence-line.js';
 import { emptyMarkers, fillMarkers, hasMarkers, linkTarget } from './markdown.js';
@@ -45,6 +46,7 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const withTables = await fillMarkers(await withMarkers(before, data), async (name) => {
     if (name === 'legend')
       return `[How to read these tables](${linkTarget(relativeWithSlashes(data.folder, LEGEND_PAGE))})`;
+    if (name === 'answer') return escapeMarkdown(await answerOf(data));
     if (name === 'verdicts') return verdictsLine(data);
     if (name === 'title') return `# ${escapeMarkdown(dataPackage.title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))
@@ -77,7 +79,14 @@ const FILLED_ELSEWHERE = [OPENING, STUDY_MARKER];
 
 async function unknownMarker(name: string, data: Dataset): Promise<UserError> {
   const ofFigures = (await figuresOf(data)).map((figure) => FIGURE_MARKER_PREFIX + figure.name);
-  const others = ['title', 'legend', 'verdicts', ...Object.keys(FINDINGS_TABLES), ...FILLED_ELSEWHERE];
+  const others = [
+    'title',
+    'answer',
+    'legend',
+    'verdicts',
+    ...Object.keys(FINDINGS_TABLES),
+    ...FILLED_ELSEWHERE,
+  ];
   const { message } = unknownName('marker', name, name.startsWith(FIGURE_MARKER_PREFIX) ? ofFigures : others);
   return new UserError(
     `${join(data.folder, README_FILE)}: ${message}\nCorrect its name, or remove both of its lines`,
@@ -110,7 +119,7 @@ async function withMarkers(page: string, data: Dataset): Promise<string> {
   const isHandWritten = page !== '' && notes === undefined;
   const parts = isHandWritten
     ? [page.trim(), HINT, ...tables]
-    : [HINT, emptyMarkers('title'), ...tables, '## Notes', notes?.trim() ?? ''];
+    : [HINT, emptyMarkers('title'), emptyMarkers('answer'), ...tables, '## Notes', notes?.trim() ?? ''];
   return `${parts.join('\n\n').trim()}\n`;
 }
 

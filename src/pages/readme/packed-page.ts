@@ -59,9 +59,9 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
   return withCitation(withLicence(withoutDeadLinks(page, isPacked), dataPackage), dataPackage);
 }
 
-const TITLE = /^# .*\n(<!-- \/title -->\n)?/m;
+const TITLE = /^# .*\n(<!-- \/title -->\n)?(\n<!-- answer -->\n(.*\n)?<!-- \/answer -->\n)?/m;
 
-/** Draws the figures that a page has markers for. A page without any gets those of its subject, below its title. */
+/** Draws the figures that a page has markers for. A page without any gets those of its subject, below its title and answer. */
 async function withPictures(page: string, data: Dataset, attachments?: Attachments): Promise<string> {
   const hasPictures = [FIGURE_MARKER_PREFIX, OPENING].some((name) => page.includes(`<!-- ${name}`));
   const marked = hasPictures

@@ -12,6 +12,7 @@ import { ROLES, roleOf } from '../../results/performance/order.js';
 import { pValue, type RatioEstimate } from '../../results/performance/ratio.js';
 import { type ConfigurationSummary, measuredSummaries } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { isAboutSpeed } from '../subject.js';
 
 type SystemNamer = (system: Parameters<typeof systemLabels>[0][number]) => string;
 
@@ -29,7 +30,7 @@ const METRICS = ['throughput_per_s', 'p99_ms', 'mean_ms'] as const;
 const SIGNIFICANCE_LEVEL = 0.05;
 const MIN_HARM = 1.1;
 
-/** The main result of a performance study, in two sentences if the data allows: what faults cost on the leader, and on a follower. */
+/** The main result, in two sentences if the data allows: what faults cost on the leader and on a follower. A study of outages leads with the worst. */
 export async function answerOf(data: Queryable): Promise<string> {
   const summaries = await measuredSummaries(data);
   const labelOf = systemLabels(summaries);
@@ -42,8 +43,11 @@ export async function answerOf(data: Queryable): Promise<string> {
 
   const [outage] = (await orEmpty(leaderOutages(data))).toSorted(worstFirst);
   const outcome = outage && formatMeanOutcome(outage);
-  if (outcome)
-    sentences.push(`${faultOnRole(outage)}${forSystem(outage)}: ${outcome}${formatMeanTrials([outage])}.`);
+  if (outcome) {
+    const sentence = `${faultOnRole(outage)}${forSystem(outage)}: ${outcome}${formatMeanTrials([outage])}.`;
+    if (await isAboutSpeed(data)) sentences.push(sentence);
+    else sentences.unshift(sentence);
+  }
   const baselines = summaries.filter(({ fault }) => fault === NO_FAULT);
   for (const ofType of groupBy(baselines, ({ kind }) => kind).values())
     sentences.push(baselineSentence(ofType, forSystem));
