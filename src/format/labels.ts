@@ -3,7 +3,13 @@ import { groupBy } from '../common/group.js';
 import { meanOf } from '../results/core/interval.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { faultDurationS } from '../results/derived/trials.js';
-import { faultName, namedRole, withPlaceNames } from '../results/performance/names.js';
+import {
+  faultName,
+  namedRole,
+  originLabel,
+  type Placed,
+  withPlaceNames,
+} from '../results/performance/names.js';
 import {
   databaseKey,
   databaseLabel,
@@ -135,10 +141,14 @@ export function systemLabels(all: readonly Sourced[]): (system: Sourced) => stri
   const nameOf = releaseLabels(all);
   if (new Set(all.map(({ origin }) => origin ?? null)).size < 2) return nameOf;
   const namesDiffer = new Set(all.map(nameOf)).size > 1;
-  return (system) => joinWithCommas(system.origin, (namesDiffer || !system.origin) && nameOf(system));
+  return (system) => {
+    // an outage has an origin, but no places
+    const placed = all.find(({ origin, places }) => places && origin === system.origin) ?? system;
+    return joinWithCommas(originLabel(placed), (namesDiffer || !system.origin) && nameOf(system));
+  };
 }
 
-type Sourced = Software & { origin?: string | null };
+type Sourced = Software & Placed;
 
 function releaseLabels(all: readonly Software[]): (one: Software) => string {
   if (haveSeveralReleases(all)) return softwareLabels(all);

@@ -3,6 +3,7 @@ import { cached, type Queryable } from '../../results/core/query.js';
 import { conditionsByRun } from '../../results/runs/conditions.js';
 import { allRuns } from '../../results/runs/run.js';
 import { describeMachines } from './machines.js';
+import { placesLegend } from './places.js';
 import { systemSentence } from './systems.js';
 import { listAll, NOT_RECORDED, type Run } from './values.js';
 import { workloadSentence } from './workloads.js';
@@ -26,7 +27,7 @@ async function describeRuns(data: Queryable, runs: readonly Run[]): Promise<stri
     systemSentence(runs),
     machineSentence(machines),
     workloadSentence(runs),
-    faultSentence(machines),
+    detailSentence(machines, await placesLegend(data, runs)),
   ];
   return sentences.filter(Boolean).join(' ');
 }
@@ -53,10 +54,11 @@ function machineSentence(facts: Facts): string {
   return details.length > 0 ? `${subject}; ${listAll(details)}.` : `${subject}.`;
 }
 
-function faultSentence(facts: Facts): string {
+function detailSentence(facts: Facts, legend: string): string {
   const clauses = [
     ...phrase(facts['Delay injector'], (injector) => `network delays were injected with ${injector}`),
     ...phrase(facts['Swap device'], (device) => `the swap device under memory limits was ${device}`),
   ];
-  return clauses.length > 0 ? `${capitalize(listAll(clauses))}.` : '';
+  const text = [listAll(clauses), legend].filter(Boolean).join('; ');
+  return text && `${capitalize(text)}.`;
 }

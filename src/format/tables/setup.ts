@@ -9,6 +9,7 @@ import { isStack } from '../../vocabulary/databases.js';
 import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../../vocabulary/flags.js';
 import { NOT_MEASURED } from '../measures.js';
 import { describeMachines } from '../setup/machines.js';
+import { placesLegend } from '../setup/places.js';
 import { describeSystems } from '../setup/systems.js';
 import { listNumbers, listValues, NOT_RECORDED } from '../setup/values.js';
 import { describeWorkloads } from '../setup/workloads.js';
@@ -44,6 +45,7 @@ export const setupTable: FindingsTable = {
     const lengths = runs.map(lengthS).filter((seconds) => seconds > 0); // totals may not tell theirs
     // nobody watched the machine of an imported run
     const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
+    const legend = await placesLegend(data, runs);
     return Object.entries({
       Runs: runs.length,
       'Incomplete runs': count(({ status }) => status !== 'complete'),
@@ -69,6 +71,7 @@ export const setupTable: FindingsTable = {
           ? `${Math.min(...lengths)} to ${Math.max(...lengths)} s`
           : distinct((run) => (run.duration_s > 0 ? `${lengthS(run)} s` : null)),
       ...describeMachines(runs, await conditionsByRun(data)),
+      ...(legend && { Labels: legend }),
       Source: distinct(({ source }) => (source === 'measured' ? 'measured' : 'imported')),
     }).map(([item, value]) => ({ item, value }));
   },

@@ -7,7 +7,7 @@ import type { Trial } from '../derived/trials.js';
 import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import { machineByRun } from './machines.js';
-import { configurationNames, sourceNames } from './names.js';
+import { configurationNames, type PlaceNames, placeNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
 
 interface NamedConfiguration
@@ -15,6 +15,7 @@ interface NamedConfiguration
     Pick<PerformanceRow, 'setting' | 'rate' | 'variant'> {
   /** The campaign or machine. Null unless the dataset has the same configuration from several of them. */
   origin: string | null;
+  places?: PlaceNames;
 }
 
 /** One operation type of a configuration, such as its reads, with every run that was attempted. */
@@ -29,6 +30,7 @@ export async function attemptedConfigurations(data: Queryable): Promise<Attempte
   const excludedByConfiguration = await groupExcludedRuns(data);
   const configurations = [...excludedByConfiguration.keys()];
   const originOf = sourceNames(configurations);
+  const placesOf = placeNames(configurations);
   const namesOf = configurationNames(configurations);
   const performanceRows = await data.query<PerformanceRow>('FROM performance');
   const rowsByRun = groupBy(performanceRows, (row) => row.run_id);
@@ -37,7 +39,8 @@ export async function attemptedConfigurations(data: Queryable): Promise<Attempte
     const rows = configuration.trials.flatMap((trial) => rowsByRun.get(trial.run_id) ?? []);
     // A configuration that has rows keeps the names that it has in `performance`.
     const { setting, rate, variant } = rows[0] ?? namesOf(configuration);
-    const named = { ...configuration, setting, rate, variant, origin: originOf(configuration) };
+    const places = placesOf(configuration);
+    const named = { ...configuration, setting, rate, variant, places, origin: originOf(configuration) };
     return splitByOperationType(named, rows, excluded);
   });
 }

@@ -11,6 +11,7 @@ import { FAULT_WORKERS_2022, published, recomputedCurve } from '../derived/publi
 import { STATISTIC_NAMES } from './beside-2022.js';
 import { claimParts, type MeasuredPart } from './claim-parts.js';
 import { isBelowLimit } from './configurations.js';
+import { originLabel } from './names.js';
 import { pValue } from './ratio.js';
 import { type ConfigurationSummary, measuredSummaries, ratioOf } from './summaries.js';
 
@@ -96,7 +97,7 @@ export function testPart(measured: MeasuredPart<ConfigurationSummary> | undefine
   const isWorseThanBound = ours.value < bound === (measure === 'reads_per_s');
   const isBiased = substitutes.includes(isWorseThanBound ? last : first);
   const p = pValue(ratio, bound ** steps);
-  return { ours, pValue: p !== null && isBiased ? 1 : p, substitutes, origin: last.origin };
+  return { ours, pValue: p !== null && isBiased ? 1 : p, substitutes, origin: originLabel(last) };
 }
 
 /** Judges the claims of 2022 by the means and ratios of `performance_summary`. */

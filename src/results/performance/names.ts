@@ -177,3 +177,16 @@ export function withPlaceNames(text: string, configuration: Configuration & { pl
   const places = Object.entries(configuration.places ?? {});
   return places.reduce((named, [stored, name]) => named.replace(stored, () => name), text);
 }
+
+export interface Placed {
+  origin?: string | null;
+  machine?: string;
+  places?: PlaceNames;
+}
+
+/** Returns `origin` as a reader sees it. The keys of `\figvalue` use `origin` itself. */
+export function originLabel({ origin = null, machine, places }: Placed): string | null {
+  const name = places?.[`machine=${machine}`];
+  if (!origin || !name) return origin;
+  return origin === machine ? name : origin.replace(`, ${machine}`, `, ${name}`);
+}
