@@ -128,11 +128,17 @@ export function softwareLabels(all: readonly Software[]): (one: Software) => str
     (!hasTwin(one) && formatVersion(one)) || [databaseOf(one), one.debian_release].filter(Boolean).join(' ');
 }
 
+/** Puts the version beside the product's name: `PostgreSQL 17.12 (synchronous)`. */
+export function withVersion(label: string, version: string): string {
+  const [name, ...settings] = label.split(', ');
+  return settings.length > 0 ? `${name} ${version} (${settings.join(', ')})` : `${name} ${version}`;
+}
+
 /** Returns `dqlite 1.18.1` for a release of Debian. A user's build is known by its name, and has none. */
 export function formatVersion(one: Software): string | undefined {
   const isPackaged = RELEASES.some((release) => release === one.debian_release);
   return isPackaged && one.database_version
-    ? `${databaseLabel(one)} ${upstreamVersion(one.database_version)}`
+    ? withVersion(databaseLabel(one), upstreamVersion(one.database_version))
     : undefined;
 }
 

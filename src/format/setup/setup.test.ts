@@ -3,6 +3,7 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
 import { allRuns } from '../../results/runs/run.js';
+import { formatVersion } from '../labels.js';
 import { describeMachines } from './machines.js';
 import { setupParagraph } from './paragraph.js';
 import { describeSystems, systemSentence } from './systems.js';
@@ -75,4 +76,10 @@ test('the sentences name settings of the nodes, and each workload', () => {
     workloadSentence(studyRuns),
     /780.runs used a closed loop .*; 3.runs used an open loop with 8 workers at 1,000 requests\/s/,
   );
+});
+
+test('a version stands beside the name of its product', () => {
+  const run = runWith({ database: 'postgres-sync', database_label: null, database_version: '17.12-0' });
+  assert.equal(formatVersion(run), 'PostgreSQL 17.12 (synchronous)');
+  assert.match(systemSentence([run]), /PostgreSQL 17\.12-0 \(synchronous, Debian trixie\)/);
 });

@@ -5,6 +5,7 @@ import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { RELEASES, releaseRank } from '../../vocabulary/releases.js';
 import { RUNTIMES } from '../../vocabulary/runtimes.js';
 import { isClientWorkload } from '../../vocabulary/workloads.js';
+import { withVersion } from '../labels.js';
 import { joinWithCommas } from '../phrases.js';
 import { distinct, listAll, listValues, NOT_RECORDED, type Run } from './values.js';
 
@@ -29,7 +30,11 @@ export function systemSentence(runs: readonly Run[]): string {
   const labelOf = distinctLabels(runs);
   const named = runs.filter((run) => run.database !== NOT_KNOWN || run.database_label);
   const systems = distinct(
-    named.map((run) => systemOf(run, labelOf(run)).replace(/, (Debian \w+)$/, ' ($1)')),
+    named.map((run) =>
+      systemOf(run, labelOf(run))
+        .replace(/, (Debian \w+)$/, ' ($1)')
+        .replace(') (Debian', ', Debian'),
+    ),
   );
   const sizes = distinct(runs.map(sizeOf));
   const runtimes = distinct(
@@ -55,7 +60,7 @@ function systemOf(run: Run, label: string): string {
   const { database_version: version, debian_release: release } = run;
   if (isStack(run)) return `${label} (${version ?? `version ${NOT_RECORDED}`})`;
   const build = release && (releaseRank(release) < RELEASES.length ? `Debian ${release}` : release);
-  return joinWithCommas(`${label} ${version ?? `(version ${NOT_RECORDED})`}`, build);
+  return joinWithCommas(withVersion(label, version ?? `(version ${NOT_RECORDED})`), build);
 }
 
 function nodesOf(run: Run): string {
