@@ -71,8 +71,8 @@ test('the setup groups equal hosts, and gives each fact to the right nodes', asy
     paragraph,
     'ran on 3 machines (raft1, raft2, client), each with 8 CPUs, Xeon, 16.0 GiB memory, and 1 machine (raft3) with 8 CPUs, EPYC, 16.0 GiB memory;',
     'kernel was 6.1 (raft1, raft2, client), 6.8 (raft3)',
-    'CPU set 0,1 (raft3).',
     'swap space was 1.0 GiB (raft1, raft3, client), none (raft2)',
+    'CPU set 0,1 (raft3).',
   );
   assert.doesNotMatch(paragraph + readFileSync(join(data, 'datapackage.json'), 'utf8'), /lab\.example/);
   assert.equal((await runCli(['dataset', 'verify', data])).exitCode, 0);
