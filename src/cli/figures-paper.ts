@@ -14,7 +14,9 @@ import { added } from '../figures/parts/added.js';
 import type { Offer } from '../figures/parts/choices.js';
 import { choicesIn } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
+import { commonOffer } from '../figures/parts/text/remaining-labels.js';
 import { readStyle } from '../notebook/display/style.js';
+import { databasesOf } from '../results/core/one-database.js';
 import { changesWarning } from '../sharing/verify/checksums.js';
 import { type DataPool, dataPool } from './figure-data.js';
 import { captionsWarning, describeOutcome, describeUnchanged, refuseDifferences } from './figure-outcomes.js';
@@ -93,7 +95,7 @@ async function prepareEntry(
   const answer = await found.query(dataset, given).catch((cause: Error) => {
     throw new UserError(cause.message, { cause });
   });
-  const offers = found.offer ? [found.offer(answer)] : [];
+  const offers = [commonOffer(await databasesOf(dataset)), ...(found.offer ? [found.offer(answer)] : [])];
   refuseUnused(own, offers);
   const key = isOwn
     ? undefined

@@ -1,5 +1,15 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { type TestContext, test } from 'vitest';
@@ -10,7 +20,7 @@ import { runCli } from '../tools/testing/run-cli.js';
 
 const RUNS = 'workers,throughput,mean_ms\n1,100,10\n2,190,11\n4,300,13\n';
 
-function workspace(context: TestContext) {
+function workspace(context: TestContext, root = packagePath()) {
   const cwd = writeFiles(context, {
     'runs.csv': RUNS,
     'colours.json': '{}',
@@ -24,7 +34,7 @@ function workspace(context: TestContext) {
   const figures = async (line: string) => {
     const writtenAt = () => statSync(at('out/captions.tex'), { throwIfNoEntry: false })?.ctimeMs;
     const before = writtenAt();
-    const args = [packagePath('dist/src/cli/main.js'), 'figures', ...line.split(' ')];
+    const args = [join(root, 'dist/src/cli/main.js'), 'figures', ...line.split(' ')];
     const { stdout, stderr } = await execa(process.execPath, args, {
       cwd,
       env: { XDG_CACHE_HOME: at('cache') },
@@ -73,4 +83,32 @@ test('a figure of the user is always drawn, and presented', async (context) => {
   await figures(line);
   assert.equal((await figures(line)).isInstant, false);
   assert.match(readFileSync(at('out/index.html'), 'utf8'), /<a href="#mine"><img src="mine\.svg"/);
+});
+
+test('a changed build, a record of another command and a damaged record are noticed', async (context) => {
+  const root = writeFiles(context, {});
+  cpSync(packagePath('dist'), join(root, 'dist'), {
+    recursive: true,
+    filter: (path) => !/\.(map|ts)$/.test(path),
+  });
+  cpSync(packagePath('package.json'), join(root, 'package.json'));
+  for (const name of ['node_modules', 'data']) symlinkSync(packagePath(name), join(root, name));
+  const { at, figures } = workspace(context, root);
+  const line = '--data runs.csv --only baseline --out out';
+  await figures(line);
+  assert.equal((await figures(line)).isInstant, true);
+  appendFileSync(join(root, 'dist/src/figures/baseline.js'), '\n');
+  assert.equal((await figures(line)).isInstant, false);
+
+  const records = at('cache/dqlite-reliability/figures');
+  const [name = ''] = readdirSync(records);
+  const record = readFileSync(join(records, name));
+  writeFileSync(join(records, name), '{');
+  assert.equal((await figures(line)).isInstant, false);
+  assert.notDeepEqual(readFileSync(join(records, name)), record);
+
+  const current = readFileSync(join(records, name));
+  for (let i = 0; i < 256; i++)
+    writeFileSync(join(records, `${i.toString(16).padStart(2, '0')}.json`), current);
+  assert.equal((await figures(`${line} --width full`)).isInstant, false);
 });

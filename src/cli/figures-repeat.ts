@@ -94,10 +94,15 @@ function storeRun(run: Recording): void {
   } catch {} // so does a cache that cannot be written
 }
 
-function runFile(): string {
+function commandChecksum(): string {
   const command = [process.cwd(), process.argv.slice(2), CODE, process.version, output().stdout.isTTY];
+  return hash('sha256', JSON.stringify(command));
+}
+
+/** With two digits in the name, there are never more than 256 records. */
+function runFile(): string {
   const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  return join(cache, 'dqlite-reliability', 'figures', `${hash('sha256', JSON.stringify(command))}.json`);
+  return join(cache, 'dqlite-reliability', 'figures', `${commandChecksum().slice(0, 2)}.json`);
 }
 
 interface FileState {
@@ -110,7 +115,7 @@ interface FileState {
 function fingerprintOf(inputs: readonly FileState[], { outputFolders, printed }: Recording): string {
   // a folder of figures may contain the folders of other datasets, which do not matter
   const outputs = outputFolders.flatMap((folder) => statesOf(folder, 1));
-  return hash('sha256', JSON.stringify([inputs, outputs, printed]));
+  return hash('sha256', JSON.stringify([commandChecksum(), inputs, outputs, printed]));
 }
 
 function inputStates({ inputs }: Recording): FileState[] {

@@ -21,3 +21,8 @@ const FORMER_STUDY_LEVELS: Readonly<Record<string, readonly string[]>> = {
 
 export const formerStudyLevels = (scenario: string, severity: number): readonly string[] =>
   FORMER_STUDY_LEVELS[`${scenario} ${severity}`] ?? [];
+
+/** Up to 0.6.0, the version of a system came after its settings, and a machine had its stored name. */
+export function formerSystemLabel(label: string, machine = ''): string {
+  return label.replace(/ (\d\S*) \((.*)\)$/, ', $2 $1').replace(/machine [A-Z]\b/, () => machine);
+}

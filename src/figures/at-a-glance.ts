@@ -14,6 +14,7 @@ import { COLUMN_PX, figure } from './parts/figure.js';
 import { outageDetails, outageMethod } from './parts/outages/caption.js';
 import { type OutagePlot, type OutageRow, outageSpec } from './parts/outages/plot.js';
 import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
+import { relabellerOf } from './parts/text/text-options.js';
 
 type Answer = Glance & { choices?: Choices };
 
@@ -29,7 +30,8 @@ export default figure<Answer>({
   query: async (data, options) => ({ ...(await glanceOf(data)), choices: choicesIn(options) }),
   isWide: ({ systems, faults }) =>
     faults.length > MAX_FAULTS_IN_COLUMN || systems.length * faults.length > MAX_CELLS_IN_COLUMN,
-  spec: (answer, widthPx = COLUMN_PX) => outageSpec(plotOf(answer), captionParts(answer), widthPx),
+  spec: (answer, widthPx = COLUMN_PX) =>
+    outageSpec(plotOf(answer), captionParts(answer), widthPx, relabellerOf(answer, answer.choices ?? {})),
   ...captionsFrom(captionParts),
 });
 

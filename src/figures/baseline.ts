@@ -5,7 +5,7 @@ import { formerLabels } from '../compat/figure-labels.js';
 import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
-import { contentWidth, type Strip, stackSpec } from './parts/layout/layout.js';
+import { contentWidth, paragraphs, type Strip, stackSpec } from './parts/layout/layout.js';
 import { warningLines } from './parts/layout/warning-lines.js';
 import { levelGrid } from './parts/levels/grid.js';
 import { singleLoadBars } from './parts/load/bars.js';
@@ -20,11 +20,13 @@ import {
   baselinePanels,
   hasCurve,
   hasSeveralLoads,
+  isOnlyQuoted,
   type LoadPlot,
   loadCsv,
   loadNotes,
   loadPlot,
   plateauSentence,
+  quotedPoints,
   seriesOf,
   statisticsOf,
 } from './parts/load/plot.js';
@@ -63,12 +65,18 @@ function baselineStrips(plot: LoadPlot, width: number): Strip[] {
   const remaining = summaries.filter((summary) => !onSweep.has(summary) && !onLoadCurves.includes(summary));
   const failedOutsideSweep = failed.filter((summary) => !onSweep.has(summary));
 
-  const panels = baselinePanels(plot, showsTrials(plot));
+  const panels = baselinePanels(plot);
   const curveStrips = panels.map((panel) => curvePanel({ ...panel, marginPx: 30 }, width));
   const sweepStrips = sweep ? levelGrid(parameterRows(sweep, statisticsOf(plot), choices), width) : [];
   const barStrips = singleLoadBars(plot, remaining, width);
   const warnings = warningLines([...failedOutsideSweep, ...onLoadCurves], width);
-  return [...curveStrips, ...sweepStrips, ...barStrips, ...warnings];
+  return [
+    ...curveStrips,
+    ...sweepStrips,
+    ...barStrips,
+    ...paragraphs(quotedPoints(plot), width),
+    ...warnings,
+  ];
 }
 
 /** At a constant load, a numeric parameter becomes the x axis, unless an option refers to the bars. */
@@ -82,24 +90,6 @@ function sweepOf(plot: LoadPlot): ParameterSweep | undefined {
 
 function defaultSeriesLabels(plot: LoadPlot): string[] {
   return seriesOf({ ...plot, choices: {} }).map(({ label }) => label);
-}
-
-const FEW_TRIALS = 4;
-/** A margin of error, as a fraction of the mean. */
-const WIDE_MARGIN = 0.3;
-
-/** With few trials and a wide margin of error, a dot for each trial says more than an error bar. */
-function showsTrials(plot: LoadPlot): boolean {
-  const summaries = plot.curves.flat();
-  const statistics = statisticsOf(plot);
-  const estimates = summaries.flatMap(({ means }) =>
-    statistics.flatMap((statistic) => means[statistic] ?? []),
-  );
-  const isImprecise = estimates.some(
-    ({ value, high, trials }) => trials <= FEW_TRIALS && (high ?? 0) > (1 + WIDE_MARGIN) * value,
-  );
-  const hasOnlyCurves = kindsIn(summaries).every((kind) => hasCurve(plot, kind));
-  return isImprecise && hasOnlyCurves;
 }
 
 /** Returns the heading, and then those of earlier releases, which the option `labels` still accepts. */
@@ -130,11 +120,13 @@ function formatStatistics(plot: LoadPlot): string {
 function baselineCaption(plot: LoadPlot): CaptionParts {
   const { choices, leftOut } = plot;
   const customHeading = choices.withoutTitle && labelFor(choices, headingNames(plot));
-  const subject = customHeading || `${capitalize(formatSubject(plot))} without a fault`;
+  const drawnKinds = kindsIn(plot.curves.flat()).filter((kind) => !isOnlyQuoted(plot, kind));
+  const scope = quotedPoints(plot).length > 0 ? `, for ${drawnKinds.join('s and ')}s` : '';
+  const subject = customHeading || `${capitalize(formatSubject(plot))} without a fault${scope}`;
   return {
     subject: `${subject}.`,
     method: describeMethod(plot),
-    findings: [plateauSentence(plot)],
+    findings: [plateauSentence(plot), ...quotedPoints(plot)],
     notes: loadNotes(plot),
     details: leftOut.length > 0 ? [`Not drawn: ${leftOut.join('; ')}.`] : [],
     choices,
@@ -144,16 +136,8 @@ function baselineCaption(plot: LoadPlot): CaptionParts {
 function describeMethod(plot: LoadPlot): Method {
   const curves = baselinePanels(plot).flatMap((panel) => panel.curves);
   const hidesSomeErrorBars = curves.some(({ points }) => points.some((point) => point.hidesErrorBars));
-  const scope = hidesSomeErrorBars ? ' at selected loads' : '';
-  const method = methodSentences(plot.curves.flat(), plot.choices, scope);
-  if (!showsTrials(plot)) return method;
-
-  const mentionDots = (line: string) => line.replace(', 95% CIs', ' (small dots)');
-  return {
-    full: method.full.replace(/; error bars: .*/, `${scope}; small dots: all single trials.`),
-    brief: mentionDots(method.brief),
-    shorter: method.shorter?.map(mentionDots),
-  };
+  const scope = hidesSomeErrorBars ? ' at the labelled loads; small dots: other loads' : '';
+  return methodSentences(plot.curves.flat(), plot.choices, scope);
 }
 
 /** Lists the options that apply to this plot, and the texts that the option `labels` can replace. */

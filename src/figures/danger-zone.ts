@@ -44,7 +44,9 @@ function caption(plot: DangerZone): CaptionParts {
   const drawnRuns = new Set(plot.sweeps.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const drawn = plot.means
     .map((mean) => ({ ...mean, trials: mean.trials.filter(({ run_id }) => drawnRuns.has(run_id)) }))
-    .filter(({ trials }) => trials.length > 0);
+    .filter(({ trials }) => trials.length > 0)
+    // the intervals of a fraction are bounded, and always drawn
+    .map((mean) => ({ ...mean, isImprecise: false }));
   return {
     subject: 'Requests served within 1 s, against fault severity.',
     method: methodSentences(drawn, {}),

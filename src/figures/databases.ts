@@ -11,6 +11,7 @@ import { outageDetails, outageMethod } from './parts/outages/caption.js';
 import { matrixNumbers } from './parts/outages/numbers.js';
 import { type OutageCell, type OutagePlot, outageSpec } from './parts/outages/plot.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
+import { relabellerOf } from './parts/text/text-options.js';
 
 type Answer = Matrix & { choices?: Choices };
 
@@ -26,7 +27,8 @@ export default figure<Answer>({
   query: async (data, options) => ({ ...(await downtimeMatrix(data)), choices: choicesIn(options) }),
   isWide: (matrix) =>
     Math.min(new Set(cellsOf(matrix).map(databaseKey)).size, matrix.columns.length) > MAX_IN_COLUMN,
-  spec: (answer, widthPx = COLUMN_PX) => outageSpec(plotOf(answer), captionParts(answer), widthPx),
+  spec: (answer, widthPx = COLUMN_PX) =>
+    outageSpec(plotOf(answer), captionParts(answer), widthPx, relabellerOf(answer, answer.choices ?? {})),
   numbers: matrixNumbers,
   tables: (matrix) =>
     estimatesCsv(cellsOf(matrix), 'disruption_s', 'downtime_s', 'longest_gap_s', 'lost_writes'),

@@ -100,12 +100,13 @@ test('runs without a fault are left out if no fault that is drawn has their kind
   assert.doesNotMatch(JSON.stringify(errors.spec(await errors.query(data, {}))), /No fault/);
 });
 
-test('the short caption defines the unit, and names a system that is not drawn', async (context) => {
+test('the short caption defines the unit, and the long one names a system that is not drawn', async (context) => {
   const { answer } = await draw(context, {
     dqlite: refusing('crash', 2, 15),
     etcd: refusing('crash', 3, 15, { database: 'etcd' }),
   });
-  assert.match(errors.short?.(answer) ?? '', /under a fault\. “Seconds of load” is .* Not drawn: etcd/);
+  assert.match(errors.short?.(answer) ?? '', /under a fault\. “Seconds of load” is .* System: dqlite/);
+  assert.match(errors.caption(answer), /Not drawn: etcd/);
 });
 
 test('late requests have the colour of the role', async (context) => {

@@ -77,7 +77,9 @@ function faultFigure(definition: Definition): Figure {
 function roleSpec(plot: RolePlot, role: Role, widthPx: number): Spec {
   const strips = roleStrips(plot, contentWidth(widthPx));
   const heading = relabel(plot.choices, ...roleHeadings(plot, role));
-  return stackSpec(strips, heading, roleCaption(plot, role), widthPx);
+  // the outages of a single system have their own line, which gives their trials
+  const outages = bySystem(plot.means).length > 1 ? plot.outages : [];
+  return stackSpec(strips, heading, roleCaption({ ...plot, outages }, role), widthPx);
 }
 
 /** Lists the options that apply to this plot, and the names that `faults` and `labels` accept. */

@@ -97,7 +97,7 @@ for (const figure of figures.filter(({ name, drawnAs }) => !drawnAs && !NAMED_OT
       JSON.parse(result, (name, value) => (name === 'database' ? database : value));
     for (const [database, named] of [
       ['etcd', /etcd/],
-      ['postgres-sync', /PostgreSQL\W+synchronous/],
+      ['postgres-sync', /PostgreSQL[\W\d]+synchronous/],
     ] as const) {
       assert.match(JSON.stringify(figure.spec(of(database))), named);
       assert.match(captionsOf(figure, of(database)).short, named);

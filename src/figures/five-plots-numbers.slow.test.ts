@@ -27,7 +27,7 @@ const oneSystem = await openTotals(
   ${trials('none,,2', 40, 2, 1, 0.1)}
   ${trials('Backup,leader,8', 50, 4, 2.5, 0.2)}
   ${trials('Scan,leader,8', 80, 8, 3.1, 0.2)}
-  ${trials('Backup,follower,8', 90, 30, 100, 60)}`,
+  ${trials('Backup,follower,8', 95, 2, 100, 6)}`,
 );
 
 test('each bar of a fault is labelled with its ratio to the baseline', async () => {
@@ -80,15 +80,20 @@ test('latencies far above the baseline get a logarithmic axis', async () => {
   assert.deepEqual([reads?.axis.type, reads?.axis.title], ['log', 'Mean latency (ms), log scale']);
 });
 
-test('an error bar that extends beyond the axis has no caps', async () => {
-  const [reads] = barsIn(await specOf(oneSystem, 'follower-latency'));
+test('an error bar that extends beyond the axis has no caps', async (t) => {
+  const lines = [1, 2, 5, 9, 900].flatMap((ms, trial) => [
+    `none,,${trial},2`,
+    `Backup,follower,${trial},${ms}`,
+  ]);
+  const data = await openTotals(t, ['fault,role,trial,mean_ms', ...lines].join('\n'));
+  const [reads] = barsIn(await specOf(data, 'follower-latency'));
   const belowBaseline = reads?.rules.filter(({ row }) => row > (reads.rows[0]?.dy ?? 0) + 6);
   assert.equal(belowBaseline?.length, 1);
 });
 
 test('a caption summarizes the experiment with its largest effect', async () => {
   assertTells(
-    await captionOf(oneSystem, 'leader-throughput'),
+    await captionOf(oneSystem, 'leader-throughput', 'long'),
     'Throughput',
     '8 workers',
     '3 trials',
@@ -96,13 +101,16 @@ test('a caption summarizes the experiment with its largest effect', async () => 
     'Backup',
     '50%',
   );
-  assertTells(await captionOf(oneSystem, 'leader-latency'), 'Scan', 'latency is 1.55×');
+  assertTells(await captionOf(oneSystem, 'leader-latency', 'long'), 'Scan', 'latency is 1.55×');
 });
 
 test('a caption claims only what the confidence intervals support', async () => {
-  assert.match(await captionOf(oneSystem, 'follower-throughput'), /No throughput differs significantly/);
-  assert.match(await captionOf(oneSystem, 'baseline'), /intervals\.$/);
-  assert.match(await captionOf(twoSystems, 'leader-throughput'), /no error bars\.$/);
+  assert.match(
+    await captionOf(oneSystem, 'follower-throughput', 'long'),
+    /No throughput differs significantly/,
+  );
+  assert.match(await captionOf(oneSystem, 'baseline', 'long'), /intervals\.$/);
+  assert.match(await captionOf(twoSystems, 'leader-throughput', 'short'), /no error bars\.$/);
 });
 
 test('the baseline and the load curve have a point for each load', async () => {
@@ -184,8 +192,9 @@ test('the baselines of several systems share one panel', async () => {
 
 test('leader and follower are compared at the same level of the same system', async () => {
   assert.deepEqual(cellTextsIn(await specOf(twoSystems, 'leader-or-follower')), [
-    ['No fault: 100/s', 'Quota, 0.5: 50%', 'Quota, 0.5: 90%'],
+    ['Leader: 50%', 'Follower: 90%'],
   ]);
+  assert.match(JSON.stringify(await specOf(twoSystems, 'leader-or-follower')), /Quota, 0\.5/);
 });
 
 test('a throughput of 0 is a bar, but on a logarithmic axis only a text', async () => {
@@ -295,10 +304,10 @@ test('a caption reports only an effect that is larger than the control’s', asy
     ${trials('Scan,follower', 95, 1, 2, 0.1)}
     ${trials('Scan,leader', 80, 1, 2, 0.1)}`,
   );
-  assertTells(await captionOf(data, 'leader-throughput'), 'Scan', 'of the baseline');
+  assertTells(await captionOf(data, 'leader-throughput', 'long'), 'Scan', 'of the baseline');
   for (const options of [{}, { faults: ['Scan'] }])
     assertTells(
-      await captionOf(data, 'follower-throughput', 'short', options),
+      await captionOf(data, 'follower-throughput', 'long', options),
       'No change',
       'larger than the control’s',
     );
@@ -346,4 +355,21 @@ test('a bar says so if only some of its trials have its statistic', async (t) =>
   assert.deepEqual(cellTextsIn(await specOf(data, 'leader-latency')), [
     ['No fault: 2 ms', 'Scan: 2.0×, 1 of 2 trials'],
   ]);
+});
+
+test('a caption names another fault before a network delay, whose cost follows from the setup', async (t) => {
+  const data = await openTotals(
+    t,
+    `fault,target_role,block,kind,throughput,mean_ms
+    ${trials('none,', 100, 1, 2, 0.1)}
+    ${trials('network-delay,leader', 5, 0.1, 2, 0.1)}
+    ${trials('cpu-limit,leader', 20, 0.1, 2, 0.1)}`,
+  );
+  assertTells(
+    await captionOf(data, 'leader-throughput', 'long'),
+    'CPU limit',
+    '20.0%',
+    'Network delay',
+    '5.0%',
+  );
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../tools/testing/after-file.js';
-import { cellTextsIn, curvesIn, notesIn } from '../tools/testing/drawn-marks.js';
+import { cellTextsIn, notesIn } from '../tools/testing/drawn-marks.js';
 import { areasIn, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { assertMarksAreMeans, captionOf, specOf, WHOLE_SET } from '../tools/testing/five-plots.js';
@@ -16,16 +16,13 @@ const data = await openSynthetic(afterFile, { operations: 60_000 });
 const named = (name: string) => figures.find((one) => one.name === name)!;
 
 test('every bar and point is the mean of its runs', async () => {
-  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 7 + 7 + 5 + 5 + 4 + 4);
+  // beside the dots of its few trials, the baseline has the means of 1, 2, 4, 8 and 16 workers
+  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 5 + 7 + 7 + 5 + 5 + 4 + 4);
 });
 
 test('only the figure “published” has the values of 2022', async () => {
-  const [curve, , memory] = curvesIn(await specOf(data, 'published'));
-  assert.equal(curve?.points.length, 16 + 16 + 15);
-  assert.equal(
-    memory?.points.find(({ label, x }) => label === '2022' && x === 50)?.y.toFixed(2),
-    ((100 * 497_808) / 562_905).toFixed(2),
-  );
+  const ratioAt50MB = ((100 * 497_808) / 562_905).toPrecision(6);
+  assertTells(JSON.stringify(await specOf(data, 'published')), `"x":${ratioAt50MB}`);
   for (const name of [...WHOLE_SET, 'overview', 'load-curve'])
     assert.doesNotMatch(JSON.stringify(await specOf(data, name)), /"2022/);
 });
@@ -92,14 +89,17 @@ test('only the long caption repeats a warning that is shown in its row', async (
   assertTells(await captionOf(troubled, 'leader-throughput', 'long'), 'below its resource limit', '100 MB');
 });
 
-test('the line of notes says so if an outage has fewer trials than the bars', async (t) => {
+test('an outage stands below the axis of the bars, with its own trials', async (t) => {
   const uneven = await openDatasetOfLoads(t, {
     healthy: {},
     first: { run: memory(50, { trial: 1 }) },
     second: { run: memory(50, { trial: 2 }) },
     crash: { outage: { fromS: 5, toS: 9 }, run: on('leader', 'crash', { inject_at_s: 5 }) },
   });
-  assertTells(notesIn(await specOf(uneven, 'leader-throughput')), '2 trials', 'Outage: one run');
+  const spec = await specOf(uneven, 'leader-throughput');
+  assertTells(notesIn(spec), '2 trials');
+  assertTells(JSON.stringify(spec), 'Crash: down for 4.0 s (one run)');
+  assert.doesNotMatch(String(cellTextsIn(spec)), /Crash/);
 });
 
 test('the caption has lost writes first', async () => {

@@ -38,8 +38,9 @@ const data = await openDatasetOfLoads(afterFile, {
 
 interface DrawnLine {
   label: string;
-  ms: number[];
-  fraction: number[];
+  /** Latency in ms. */
+  x: number[];
+  y: number[];
 }
 
 async function draw(options: FigureOptions) {
@@ -52,7 +53,9 @@ async function draw(options: FigureOptions) {
   const { linear: cdfs = [], log: tails = [] } = panels;
   const plain = (words: string) => words.replace(/\s/g, ' ');
   const medians = cdfs.map((lines) =>
-    lines.map(({ label, ms, fraction }) => plain(`${label}: ${Math.round(ms[fraction.indexOf(0.5)] ?? 0)}`)),
+    lines.map(({ label, x: ms, y: fraction }) =>
+      plain(`${label}: ${Math.round(ms[fraction.indexOf(0.5)] ?? 0)}`),
+    ),
   );
   return { medians, tails, text: plain(text), caption: plain(latencyDistribution.caption(answer)) };
 }
@@ -93,7 +96,7 @@ test('a fault without a curve is refused, with those that have one', async () =>
 
 test('with 50 successes, the tail ends above 1 in 50, the caption has no p99, and the legend has the errors', async () => {
   const { tails, caption, text } = await draw({ faults: ['memory-limit'] });
-  assert.equal(tails[0]?.[1]?.fraction.at(-1)?.toFixed(3), '0.025');
+  assert.equal(tails[0]?.[1]?.y.at(-1)?.toFixed(3), '0.025');
   assert.match(caption, /p95 write latency rises from 4 ms to 20 ms/);
   assert.match(text, /Memory limit \(7[56]% errors\)/);
 });

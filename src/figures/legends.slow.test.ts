@@ -7,7 +7,7 @@ import { textLayoutOf } from '../tools/testing/text-boxes.js';
 for (const [figure, named] of [
   ['figures/baseline', ['16 workers', 'Throughput (reads/s)', 'Mean latency (ms)']],
   ['figures/leader-throughput', ['No fault', 'Throughput (reads/s)', 'Throughput (writes/s)']],
-  ['figures/published', ['dqlite 1.18.1', '2022, published', '2022, recomputed']],
+  ['figures/published', ['Published in 2022', 'Here', 'Relative read throughput']],
   ['figures/load-curve', ['Reads', 'Writes', 'Workers']],
   ['figures/evidence', ['node with the fault', 'nodes without a fault']],
 ] as const)

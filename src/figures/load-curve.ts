@@ -1,13 +1,13 @@
 import { capitalize } from '../common/capitalize.js';
 import { MissingData } from '../results/core/query.js';
-import { choicesIn } from './parts/choices.js';
-import { curvePanel, MAX_CURVES, seriesStyle } from './parts/curve-panel.js';
+import { textChoicesIn } from './parts/choices.js';
+import { curvePanel } from './parts/curve-panel.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { beside, chunks, contentWidth, GAP_PX, type Strip, stackSpec } from './parts/layout/layout.js';
 import { legend } from './parts/layout/legend.js';
 import { warningLines } from './parts/layout/warning-lines.js';
 import { loadNumbers } from './parts/load/numbers.js';
-import { type LoadSeries, loadPanels } from './parts/load/panels.js';
+import { type LoadSeries, loadPanels, seriesNumbers } from './parts/load/panels.js';
 import {
   hasSeveralLoads,
   type LoadPlot,
@@ -19,6 +19,7 @@ import {
   statisticsOf,
 } from './parts/load/plot.js';
 import { formatStatistic } from './parts/statistic.js';
+import { MAX_CURVES, seriesStyle } from './parts/styles.js';
 import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 
 export default figure<LoadPlot>({
@@ -28,10 +29,9 @@ export default figure<LoadPlot>({
   question: 'At which load does throughput stop growing, and latency start to rise?',
   namesDatabase: true,
   query: async (data, options) => {
-    const plot = await loadPlot(data, {}, 'mean_ms');
+    const plot = await loadPlot(data, textChoicesIn(options), 'mean_ms');
     if (!hasSeveralLoads(plot)) throw new MissingData('fewer than two loads without a fault');
-    const { withoutTitle, withoutNotes } = options;
-    return { ...plot, choices: choicesIn({ withoutTitle, withoutNotes }) };
+    return plot;
   },
   spec: (plot, widthPx = COLUMN_PX) => {
     const width = contentWidth(widthPx);
@@ -62,7 +62,7 @@ function gridOf(plot: LoadPlot, series: readonly LoadSeries[], width: number): S
     return beside(...strips);
   });
   const entries = labels.map((label, i) => {
-    const { colour, shape } = seriesStyle(i);
+    const { colour, shape } = seriesStyle(seriesNumbers(series)[i] ?? i);
     return { label, style: { color: colour, shape } };
   });
   return sharesLegend ? [...rows, legend(entries, width)] : rows;
@@ -71,7 +71,7 @@ function gridOf(plot: LoadPlot, series: readonly LoadSeries[], width: number): S
 function caption(plot: LoadPlot): CaptionParts {
   return {
     subject: `${capitalize(statisticsOf(plot).map(formatStatistic).join(' and '))} against load, without a fault.`,
-    method: methodSentences(plot.curves.flat(), {}),
+    method: methodSentences(plot.curves.flat(), plot.choices),
     findings: [plateauSentence(plot)],
     notes: loadNotes(plot),
     choices: plot.choices,

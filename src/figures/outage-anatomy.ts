@@ -135,7 +135,8 @@ function caption({ outages, omitted, choices }: Anatomy): CaptionParts {
       brief: joinSentences([system, `Outage: ${trialsWordsOf(outages)}`]),
     },
     findings,
-    notes: [
+    notes: [],
+    definitions: [
       lacksRecovery ? 'A trial that did not recover is not averaged, and its bar ends with the run.' : '',
       lacksFailover ? 'Faults are as stated on import; the failover time was not measured.' : '',
       omitted.length > 0 ? `Not drawn: ${omitted.join('; ')}.` : '',

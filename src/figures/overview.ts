@@ -1,13 +1,8 @@
 import { capitalize } from '../common/capitalize.js';
 import { formatMeanTrials } from '../format/impact.js';
-import { withThreshold } from '../format/outage.js';
-import { joinWithCommas } from '../format/phrases.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
-import { worstFirst } from '../results/derived/impacts.js';
-import { bySystem } from '../results/derived/systems.js';
 import { loadCurves } from '../results/performance/load-curve.js';
 import { ROLES, roleOf } from '../results/performance/order.js';
-import { rangeAroundOutage, type Timeline, timelineOf } from '../results/runs/timeline.js';
 import { baselineOffer } from './baseline.js';
 import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
 import { faultCaption } from './parts/faults/caption.js';
@@ -15,7 +10,6 @@ import {
   type ChosenFaults,
   chooseFaults,
   comparableStatistic,
-  everyFault,
   faultsOf,
   requireFewRows,
 } from './parts/faults/choice.js';
@@ -27,8 +21,8 @@ import { roleTable } from './parts/faults/role-table.js';
 import { headingNames } from './parts/faults/role-text.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
-import { baselinePanels, hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load/plot.js';
-import { type Outage, overviewPanels } from './parts/overview-panels.js';
+import { hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load/plot.js';
+import { type Outage, overviewPanels, withOutageTexts, worstOutage } from './parts/overview-panels.js';
 import {
   type DrawnStatistic,
   formatMetric,
@@ -36,19 +30,17 @@ import {
   isUnbounded,
   requireMeasured,
 } from './parts/statistic.js';
-import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
-import { formatSharedSetup, systemLabel } from './parts/text/names.js';
+import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
+import { formatSharedSetup } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
 import { timelineTitles } from './parts/timeline/panels.js';
-import { faultHeading, timelineDetails, timelineNotes } from './parts/timeline/text.js';
 import type { Spec } from './render/spec.js';
 
 interface Overview {
   faults: ChosenFaults;
   statistics: DrawnStatistic[];
   load: LoadPlot | undefined;
-  /** Of the worst outage. */
-  timeline: Timeline | undefined;
+  outage: Outage | undefined;
 }
 
 const HEADING = 'Performance with a fault, relative to no fault';
@@ -62,7 +54,7 @@ export default figure<Overview>({
   namesDatabase: true,
   isWide: () => true,
   spec,
-  offer: ({ faults, statistics, load, timeline }) => {
+  offer: ({ faults, statistics, load, outage }) => {
     // earlier releases drew the mean, so papers may have labels for it
     const named: DrawnStatistic[] = [...statistics, 'mean_ms'];
     const offer = faultOffer(chooseFaults(faults.available, faults.choices), named);
@@ -80,14 +72,13 @@ export default figure<Overview>({
         [HEADING],
         ...titles,
         ...(load ? baselineOffer(load).labels : []),
-        ...(timeline ? timelineTitles(timeline) : []),
+        ...(outage ? timelineTitles(outage.timeline) : []),
         ['', ...headings],
       ],
     };
   },
   numbers: ({ faults, statistics }) => faultNumbers(faults, statistics),
-  caption: captionsFrom(caption).caption,
-  short: captionsFrom(shortCaption).short,
+  ...captionsFrom(caption),
 });
 
 async function query(data: Queryable, options: FigureOptions): Promise<Overview> {
@@ -107,13 +98,11 @@ async function query(data: Queryable, options: FigureOptions): Promise<Overview>
   if (statistics.length === 0) throw noBarError(all, choices);
   const faults = mostHarmful(chosen, statistics);
   requireFewRows(faults);
-  const [outage] = faults.outages.toSorted(worstFirst);
-  const timeline = outage && (await timelineOf(data, [outage], rangeAroundOutage(outage)));
   return {
     faults,
     statistics,
     load: hasCurve ? await loadPlot(data, choices) : undefined,
-    timeline: timeline?.rows.length ? timeline : undefined,
+    outage: await worstOutage(data, faults),
   };
 }
 
@@ -129,63 +118,39 @@ function latencyStatistic(faults: ChosenFaults): DrawnStatistic | undefined {
 }
 
 function caption(overview: Overview): CaptionParts {
-  const { faults, statistics, load, timeline } = overview;
+  const { faults, statistics, load } = overview;
+  const timeline = overview.outage?.timeline;
   const outage = faults.outages.length > 1 ? 'the worst outage' : 'the outage';
-  const below = [load && 'the baseline at selected loads', timeline && `${outage} over time`]
+  const below = [load && 'the baseline by load', timeline && `the median trial of ${outage}`]
     .filter(Boolean)
     .join(', and ');
   const subject = `${capitalize(statistics.map(formatStatistic).join(' and '))} relative to no fault${below && `; below, ${below}`}.`;
   const parts = faultCaption(faults, statistics, subject, '');
-  const hasTrialDots = load && baselinePanels(load)[0]?.curves.some(({ trials = [] }) => trials.length > 0);
   const isSelection = chooseFaults(faults.available, faults.choices).means.length > faults.means.length;
-  return {
-    ...parts,
-    subject: sentences(
-      parts.subject,
-      isSelection && 'Most harmful level of each fault, at one load.',
-      hasTrialDots && 'Faint dots are trials.',
-    ),
-    notes: [...parts.notes, ...outageNotes(overview)],
-    details: [...(parts.details ?? []), ...(timeline ? timelineDetails(timeline) : [])],
-  };
+  const selection = isSelection ? 'Each fault is at its most harmful level.' : '';
+  parts.details = [selection, ...(parts.details ?? []), outageLoad(overview)];
+  return overview.outage ? withOutageTexts(parts, overview.outage) : parts;
 }
 
-function outageNotes({ faults, timeline }: Overview): string[] {
-  if (!timeline) return [];
-  const { load } = formatSharedSetup(
-    timeline.rows.map(({ configuration }) => configuration),
-    faults.choices,
-  );
-  return [load && `Load in the outage: ${load}.`, ...timelineNotes(timeline)];
-}
-
-/** The caveats of four plots together would not fit. `withoutNotes` asks for them all the same. */
-function shortCaption(overview: Overview): CaptionParts {
-  const parts = caption(overview);
-  return parts.choices.withoutNotes ? parts : { ...parts, notes: [] };
+function outageLoad({ faults, outage }: Overview): string {
+  const drawn = outage?.timeline.rows.map(({ configuration }) => configuration);
+  const load = drawn && formatSharedSetup(drawn, faults.choices).load;
+  return load ? `Load in the outage: ${load}.` : '';
 }
 
 function spec(overview: Overview, widthPx = COLUMN_PX): Spec {
-  const { faults, statistics, load } = overview;
+  const { faults, statistics, load, outage } = overview;
   const width = contentWidth(widthPx);
-  const outage = drawnOutage(overview);
   // a single outage is named above its timeline, and needs no row
-  const inTable = outage && faults.outages.length === 1 ? { ...faults, outages: [] } : faults;
+  const rows = outage && faults.outages.length === 1 ? [] : faults.outages;
+  const inTable = {
+    ...faults,
+    outages: rows.map((row) => ({ ...row, text: row.text + formatMeanTrials([row]) })),
+  };
   return stackSpec(
     [...roleTable(inTable, statistics, width), ...overviewPanels(load, outage, faults.choices, width)],
     relabel(faults.choices, HEADING),
     caption(overview),
     widthPx,
   );
-}
-
-function drawnOutage({ faults, timeline }: Overview): Outage | undefined {
-  const [worst] = faults.outages.toSorted(worstFirst);
-  if (!timeline || !worst) return undefined;
-  const all = everyFault(faults);
-  const name = joinWithCommas(
-    faultHeading(worst, faults.choices),
-    bySystem(all).length > 1 && systemLabel(worst, all, faults.choices),
-  );
-  return { timeline, heading: `${name}: ${withThreshold(worst.text)}${formatMeanTrials([worst])}` };
 }

@@ -27,7 +27,7 @@ const data = await openDatasetOfLoads(afterFile, {
 test.for(['errors', 'latency-distribution'])(
   '%s shows the level that costs most, not the largest',
   async (name) => {
-    assert.match(await captionOf(data, name), /0\.05 CPU/);
+    assert.match(await captionOf(data, name, 'long'), /0\.05 CPU/);
   },
 );
 

@@ -72,7 +72,7 @@ test('trials report the range of their times at zero, with a bound if one never 
   const trials = [2, 40, 8].flatMap((outageS, i) => linesOf((s) => [i + 1, rateAt(s, outageS)]));
   const { areas, caption } = await draw(t, ['time_s,trial,throughput', ...trials]);
   assert.deepEqual(areas.map(silenceIn), [[0, 8]]);
-  assertTells(caption, '3 trials', '2 to ≥ 40 s at zero');
+  assertTells(caption, '2 to ≥ 40 s at zero', '3 trials');
 });
 
 test('missing rows are neither drawn nor quoted as a time at zero', async (t) => {

@@ -11,7 +11,7 @@ import { impacts } from '../results/derived/impacts.js';
 import { allRuns, runByName } from '../results/runs/run.js';
 import type { Timeline } from '../results/runs/timeline.js';
 import { afterFile } from '../tools/testing/after-file.js';
-import { areasIn, type Step, silenceIn } from '../tools/testing/drawn-steps.js';
+import { areasIn, bracketsIn, outcomesIn, type Step, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { captionOf, specOf } from '../tools/testing/five-plots.js';
 import { ingestLogs } from '../tools/testing/logs.js';
@@ -34,8 +34,7 @@ const areaOf = (steps: readonly Step[] = []) =>
 
 const timelineOf = async (data: Queryable) => (await timeline.query(data, {})) as Timeline;
 
-const eventsOf = ({ rows: [row] }: Timeline) =>
-  row?.milestones.map(({ type, timeS }) => `${type} ${Math.round(timeS)}`);
+const textOf = (spec: object) => JSON.stringify(spec).replace(/\s/g, ' ');
 
 const frozen = (database: string, trial: number, outageS: number): MadeUpLoad => ({
   outage: { fromS: 5, toS: 5 + outageS },
@@ -83,24 +82,66 @@ test('a run without stored requests is drawn from its time series', () =>
     assert.equal(Math.round(areaOf(steps)), stored.ok);
   }));
 
-test('systems share the time axis, and each highlights its median trial', async () => {
+test('systems share the time axis, and each shows its median trial', async () => {
   const drawn = await timelineOf(systems);
   assert.deepEqual(drawn.range, [-5, 25]);
-  assert.deepEqual(
-    drawn.rows.map(({ others }) => others.length),
-    [2, 0],
-  );
   assert.deepEqual(areasIn(timeline.spec(drawn)).map(silenceIn), [
     [0, 4],
     [0, 2],
   ]);
-  assertTells(await captionOf(systems, 'timeline'), 'down for 5.0 s (mean of 3 trials)');
+  assertTells(await captionOf(systems, 'timeline', 'long'), 'down for 5.0 s (mean of 3 trials)');
 });
 
-test('the fault, the new leader, recovery and the removal of the fault are marked', async () => {
-  const drawn = await timelineOf(systems);
-  assert.deepEqual(eventsOf(drawn), ['fault 0', 'leader 2', 'recovery 4', 'removal 10']);
-  assertTells(JSON.stringify(timeline.spec(drawn)), 'Fault removed', 'New leader', 'Recovered');
+test('the heading and the brackets are those of the drawn trial, and the other trials are listed', async () => {
+  const spec = timeline.spec(await timelineOf(systems), 672);
+  assertTells(
+    textOf(spec),
+    'no response 4.0 s',
+    'outage 4.0 s',
+    'outage of 4.0 s (other trials: 3.0, 8.0 s)',
+  );
+  assert.doesNotMatch(textOf(spec), /5\.0 s/);
+  assert.deepEqual(bracketsIn(spec), [
+    [0, 4],
+    [0, 4],
+    [0, 2],
+    [0, 2],
+  ]);
+});
+
+test('requests that waited for over a second stand where they were due', async () => {
+  const [late = []] = outcomesIn(timeline.spec(await timelineOf(systems)), 'late');
+  // 100 requests/s are answered at 4 s, so those of the first three seconds are late
+  assert.equal(late[0]?.fromS, 0);
+  assert.ok(Math.abs(areaOf(late) - 300) <= 5, String(areaOf(late)));
+});
+
+test('requests that time out after the recovery stand where they were sent', async (t) => {
+  const lines = Array.from({ length: 3000 }, (_, i) =>
+    i >= 1000 && i < 1200 ? `${i / 100},7000,timeout` : `${i / 100},5,ok`,
+  );
+  const data = await openLog(t, ['due_s,latency_ms,outcome', ...lines], { fault: 'crash', injectAt: 10 });
+  const spec = await specOf(data, 'timeline');
+  const [failed = []] = outcomesIn(spec, 'failed');
+  assert.deepEqual([failed[0]?.fromS, failed.at(-1)?.toS, Math.round(areaOf(failed))], [0, 2, 200]);
+  assert.doesNotMatch(textOf(spec), /latency/i);
+});
+
+test('a slow fault keeps its latency panel, which says that it counts successes', async (t) => {
+  const lines = Array.from({ length: 3000 }, (_, i) => `${i / 100},${i < 1000 ? 5 : 200},ok`);
+  const data = await openLog(t, ['due_s,latency_ms,outcome', ...lines], {
+    fault: 'network-delay',
+    injectAt: 10,
+  });
+  const spec = await specOf(data, 'timeline');
+  assert.match(textOf(spec), /Latency of the slowest success/);
+  assert.deepEqual(outcomesIn(spec, 'ok'), []);
+});
+
+test('a peak that is cut off has a marker and its value', async () => {
+  // 400 queued requests and the 20 of the bin itself end within 0.2 s
+  const spec = textOf(await specOf(systems, 'timeline', { run: 'median' }));
+  assertTells(spec, 'triangle-up', 'peak 2,100/s');
 });
 
 test('the shading lasts from the fault until its removal', async () => {
@@ -117,7 +158,7 @@ test('each run that is named gets a row', async () => {
     [0, 3],
     [0, 8],
   ]);
-  assertTells(JSON.stringify(spec), 'short: down for 3.0 s', 'long: down for 8.0 s');
+  assertTells(JSON.stringify(spec), 'short: outage of 3.0 s', 'long: outage of 8.0 s');
 });
 
 test('repeated faults each have their marks and their failed requests', async (t) => {
@@ -131,15 +172,11 @@ test('repeated faults each have their marks and their failed requests', async (t
     liftAt: '15,35',
   });
   const drawn = await timelineOf(data);
-  assert.deepEqual(eventsOf(drawn), [
-    'fault 0',
-    'recovery 3',
-    'removal 5',
-    'fault 20',
-    'recovery 23',
-    'removal 25',
+  assert.deepEqual(bracketsIn(timeline.spec(drawn)).slice(-2), [
+    [0, 3],
+    [20, 23],
   ]);
-  assert.equal(areaOf(areasIn(timeline.spec(drawn), 'failed')[0]), 120);
+  assert.equal(areaOf(outcomesIn(timeline.spec(drawn), 'failed')[0]), 120);
   const [run] = await allRuns(data);
   assert.deepEqual(faultWindowLayer(await runByName(data, run?.run_id ?? ''), {}).data, {
     values: [
@@ -180,14 +217,12 @@ test('a log without latencies or a fault has a timeline, and no figure states a 
   }
 });
 
-test('a few failed requests are crosses, which the legend counts', async (t) => {
-  const lines = Array.from(
-    { length: 2000 },
-    (_, i) => `${i / 100},2,${i === 500 || i === 900 ? 'fail' : 'ok'}`,
-  );
+test('a single failed request among a thousand a second stays visible', async (t) => {
+  const lines = Array.from({ length: 10_000 }, (_, i) => `${i / 1000},2,${i === 5000 ? 'fail' : 'ok'}`);
   const spec = await specOf(await openLog(t, ['due_s,latency_ms,outcome', ...lines]), 'timeline');
-  assert.deepEqual(areasIn(spec, 'failed'), []);
-  assertTells(JSON.stringify(spec), '2 failed requests');
+  const [[step, ...others] = []] = outcomesIn(spec, 'failed');
+  assert.deepEqual([step?.fromS, others], [5, []]);
+  assert.ok(step && step.value > 25, String(step?.value));
 });
 
 test('a slight zoom keeps the height of a peak', async () => {
@@ -198,8 +233,8 @@ test('a slight zoom keeps the height of a peak', async () => {
   assert.equal(await peakIn([-2, 10]), await peakIn());
 });
 
-test('the short caption explains the bins, the peak and the end of an outage', async () => {
-  assertTells(await captionOf(systems, 'timeline'), 'Bins: 0.25 s', 'backlog', 'succeed within 1 s');
+test('the long caption explains the end of an outage, the bins and the peak', async () => {
+  assertTells(await captionOf(systems, 'timeline', 'long'), 'response over 1 s', 'Bins: 0.25 s', 'backlog');
 });
 
 test('thinning does not line requests up in bands', async (t) => {
@@ -251,9 +286,9 @@ test.for([...Array(Number(process.env['CASES'] ?? 3)).keys()])(
 );
 
 test.for([
-  [1.8, 10.5, 'down for 1.8 s'],
-  [1.8, 10, 'down for 1.8 s'],
-  [1.0004, 10, 'down for 1.0 s'],
+  [1.8, 10.5, 'outage of 1.8 s'],
+  [1.8, 10, 'outage of 1.8 s'],
+  [1.0004, 10, 'outage of 1.0 s'],
 ] as const)('without latencies, %s s of silence from %s s is "%s"', async ([gapS, fromS, heading], t) => {
   const times = Array.from({ length: 3000 }, (_, i) => i / 100);
   const lines = times.map((time) => `${(time <= fromS ? time : time - 0.01 + gapS).toFixed(4)},put`);
@@ -264,4 +299,22 @@ test.for([
   const spec = JSON.stringify(await specOf(data, 'timeline'));
   assertTells(spec, heading);
   assert.doesNotMatch(spec, /no outage/);
+});
+
+test.for([
+  [
+    [-5, 3],
+    [0, 3],
+  ],
+  [
+    [2, 15],
+    [2, 4],
+  ],
+] as const)('in the range %j, the brackets cover only the time without service', async ([xRange, span]) => {
+  assert.deepEqual(bracketsIn(await specOf(systems, 'timeline', { run: 'median', xRange })), [span, span]);
+});
+
+test('of two trials, the drawn one is called the worse', async (t) => {
+  const data = await openDatasetOfLoads(t, { short: frozen('dqlite', 1, 2), long: frozen('dqlite', 2, 8) });
+  assertTells(textOf(await specOf(data, 'timeline')), 'The worse of 2 trials', 'outage 8.0 s');
 });

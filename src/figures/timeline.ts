@@ -21,18 +21,26 @@ import { type Choices, choicesIn, type Names, type Offer, relabel } from './part
 import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
-import { allNames, faultsNamed, setupSentence, systemLabel, systemNames } from './parts/text/names.js';
+import {
+  allNames,
+  faultsNamed,
+  formatSharedSetup,
+  setupSentence,
+  systemLabel,
+  systemNames,
+} from './parts/text/names.js';
 import { describeRange } from './parts/text/range.js';
 import { type RowHeading, timelineStrips } from './parts/timeline/layout.js';
-import { timelineTitles } from './parts/timeline/panels.js';
+import { metricsOf, panelNames, timelineTitles } from './parts/timeline/panels.js';
 import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/timeline/series-numbers.js';
 import {
   faultHeading,
   formatParameter,
-  latencyNames,
+  outageDefinition,
   outcomeOf,
   timelineDetails,
   timelineNotes,
+  trialOutcome,
 } from './parts/timeline/text.js';
 
 interface TimelinePlot extends Timeline {
@@ -52,7 +60,10 @@ export default figure<TimelinePlot>({
   ofRun: true,
   namesDatabase: true,
   query,
-  isWide: (plot) => bySystem(configurationsOf(plot)).length > 2 || plot.rows.length > 6,
+  isWide: (plot) =>
+    bySystem(configurationsOf(plot)).length > 2 ||
+    plot.rows.length > 6 ||
+    (plot.rows.length > 2 && metricsOf(plot).length > 2),
   spec,
   offer,
   numbers: (plot) => seriesNumbers(plot.rows.filter(isSeries), (row) => shortName(row, plot), plot.excluded),
@@ -107,10 +118,7 @@ function spec(plot: TimelinePlot, widthPx = COLUMN_PX): Spec {
   const namesFault = !fault || (!title && !choices.withoutTitle);
   const headingOf = (row: TimelineRow): RowHeading => {
     const name = labelOf(row, plot, namesFault);
-    const outcome = joinWithCommas(
-      row.series ? seriesOutcome(row.series) : outcomeOf(row.configuration),
-      failures[rows.indexOf(row)],
-    );
+    const outcome = joinWithCommas(trialOutcome(row), failures[rows.indexOf(row)]);
     return { name, outcome: name ? outcome : capitalize(outcome) };
   };
   const strips = timelineStrips(plot, headingOf, choices, contentWidth(widthPx));
@@ -145,7 +153,9 @@ function caption(plot: TimelinePlot): CaptionParts {
   const drawn = configurationsOf(plot);
   const system = bySystem(drawn).length === 1 && drawn[0] && systemLabel(drawn[0], drawn, choices);
   const trials = trialsSentence(plot);
-  const latencies = latencyNames(plot).join(' or ');
+  const briefTrials = trials.replace(/^The trial .*, of (\d+( to \d+)?)/, 'Median trial of $1');
+  const fault = commonFault(plot);
+  const panels = new Intl.ListFormat('en-GB').format(panelNames(plot));
   const findings = plot.rows
     .flatMap(({ configuration, series }) => (series ? [] : configuration))
     .filter(outcomeOf)
@@ -156,18 +166,23 @@ function caption(plot: TimelinePlot): CaptionParts {
         `${rowName(row, plot, true)}: ${outcomeOf(row)}${row.runs.length > 1 ? formatMeanTrials([row]) : ''}.`,
     );
   return {
-    subject: latencies ? `Throughput and ${latencies} (log scale) over time.` : 'Throughput over time.',
+    subject: fault ? `${fault}: ${panels} over time.` : `${capitalize(panels)} over time.`,
     method: {
       full: sentences(
         bySystem(drawn).length <= 3 && setupSentence(drawn, choices),
         trials,
         leftOutSentence(plot),
       ),
-      brief: sentences(system && `${system}.`, trials),
-      shorter: [trials],
+      trials,
+      brief: sentences(
+        system && `${joinWithCommas(system, formatSharedSetup(drawn, choices).load)}.`,
+        briefTrials,
+      ),
+      shorter: [sentences(system && `${system}.`, briefTrials), briefTrials],
     },
     findings: [...findings, ...seriesFindings(plot)],
-    notes: timelineNotes(plot),
+    definitions: [outageDefinition(plot), ...timelineNotes(plot)],
+    notes: [],
     details: timelineDetails(plot),
     choices,
   };
@@ -176,12 +191,11 @@ function caption(plot: TimelinePlot): CaptionParts {
 /** The longest time at zero comes first. */
 function seriesFindings(plot: TimelinePlot): string[] {
   const gapOf = ({ series }: TimelineRow) => series?.trials.at(-1)?.longest_gap_s ?? 0;
-  const fault = commonFault(plot);
   const rows = plot.rows.filter(isSeries).sort((a, b) => gapOf(b) - gapOf(a));
-  return rows.map((row, i) => {
-    const name = shortName(row, plot);
-    const introduction = i === 0 && fault && name !== fault && `${fault}.`;
-    return sentences(introduction, `${name}: ${seriesOutcome(row.series)}.`);
+  return rows.map((row) => {
+    const trials =
+      row.series.trials.length > 1 ? ` (rates are means of ${row.series.trials.length} trials)` : '';
+    return `${shortName(row, plot)}: ${seriesOutcome(row.series)}${trials}.`;
   });
 }
 
@@ -233,12 +247,10 @@ function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean):
 }
 
 function trialsSentence({ rows }: Timeline): string {
-  const drawn = describeRange(rows.map(({ others }) => others.length + 1));
   const measured = describeRange(rows.map(({ configuration }) => configuration.trials.length));
   const each = new Set(rows.map(({ configuration }) => configuration)).size > 1 ? ' each' : '';
-  if (measured === '1') return `One run${each}.`;
-  const averaged = new Set(rows.map(({ series }) => (series ? 'rates' : 'outages')));
-  return `${drawn === measured ? drawn : `${drawn} of ${measured}`} trials${each}; ${[...averaged].join(' and ')} are means.`;
+  if (measured === '2') return `The worse of 2 trials${each}.`;
+  return measured === '1' ? `One run${each}.` : `The trial with the median outage, of ${measured}${each}.`;
 }
 
 function leftOutSentence(plot: TimelinePlot): string {

@@ -116,7 +116,7 @@ test('a user’s tables may have the names that were added for time series and c
     assert.deepEqual(await data.query('select throughput_per_s from performance'), [
       { throughput_per_s: 50 },
     ]);
-    assert.match(await captionOf(data, 'timeline'), /3\ss\sat\szero/);
+    assert.match(await captionOf(data, 'timeline', 'long'), /3\ss\sat\szero/);
     await data.query('DROP TABLE "series"');
     assert.equal((await data.query('from series')).length, 6);
   });

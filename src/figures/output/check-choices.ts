@@ -1,6 +1,7 @@
 // Refuses choices that are misspelt, that the data cannot meet, or that would change no figure.
 
 import { closestName, UserError } from '../../common/errors.js';
+import { databasesOf } from '../../results/core/one-database.js';
 import {
   type Choices,
   givenChoices,
@@ -11,6 +12,7 @@ import {
 } from '../parts/choices.js';
 import { type Figure, type FigureOptions, MissingData, type Queryable } from '../parts/figure.js';
 import { CHOICE_OPTIONS } from '../parts/options.js';
+import { commonOffer } from '../parts/text/remaining-labels.js';
 
 /**
  * Checks that each choice changes at least one of the figures.
@@ -27,7 +29,9 @@ export async function checkChoices(
   const unmet: UserError[] = [];
   for (const figure of figures) {
     try {
-      if (figure.offer) offers.push(figure.offer(await figure.query(await open(figure), options)));
+      const data = await open(figure);
+      offers.push(commonOffer(await databasesOf(data)));
+      if (figure.offer) offers.push(figure.offer(await figure.query(data, options)));
     } catch (error) {
       if (error instanceof UnmetChoice) unmet.push(new UserError(`${figure.name}: ${error.message}`));
       else if (!(error instanceof MissingData)) throw error;
@@ -53,7 +57,7 @@ export function refuseUnused(choices: Choices, offers: readonly Offer[]): void {
   const unused = unusedOption(choices, offers);
   if (unused)
     throw new UserError(
-      `the option ${unused} changes none of the figures that are drawn\nWhere it applies: ${CHOICE_OPTIONS[unused].help}`,
+      `the option ${unused} changes none of the figures that are drawn\nIt is for the five plots and some others: ${CHOICE_OPTIONS[unused].help}`,
     );
   refuseUnknown(
     'fault',

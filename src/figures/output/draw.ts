@@ -13,7 +13,8 @@ import {
   MissingData,
   type Queryable,
 } from '../parts/figure.js';
-import { type TextOptions, withTextOptions } from '../parts/text/text-options.js';
+import type { Relabel } from '../parts/text/remaining-labels.js';
+import { relabellerOf, type TextOptions, withTextOptions } from '../parts/text/text-options.js';
 import type { Fonts } from '../render/fonts.js';
 import { type Rendered, type RenderOptions, TooNarrow } from '../render/render.js';
 import { fixTextWidths } from '../render/text-widths.js';
@@ -43,7 +44,7 @@ export interface Drawing extends FigureNotes {
   files: Record<string, string | Uint8Array>;
 }
 
-export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions, TextOptions {
+export interface DrawOptions extends Omit<RenderOptions, 'title'>, Omit<FigureOptions, 'width'>, TextOptions {
   /** Leaves out the SVG, PDF and PNG. */
   skipPictures?: boolean;
 }
@@ -140,7 +141,7 @@ export async function drawFigure(
     return {
       note: formatWarnings(figure, parts, fileStem(figure, options), width),
       captions: captionsOf(figure, result),
-      paperTexts: await paperTextsOf(figure, result, data),
+      paperTexts: await paperTextsOf(figure, result, relabellerOf(result, options), data),
       files,
     };
   } catch (error) {
@@ -167,7 +168,7 @@ function failedDrawing(error: unknown): Drawing {
 /** Only a slide gets the figure's title. In a paper, the caption does that job. */
 function slideTitle(figure: Figure, result: unknown, options: DrawOptions): string | undefined {
   if (options.width !== 'slide' || options.withoutTitle) return undefined;
-  return [figure.title, databaseToName(result)].filter(Boolean).join(': ');
+  return relabellerOf(result, options)([figure.title, databaseToName(result)].filter(Boolean).join(': '));
 }
 
 function defaultWidth(figure: Figure, result: unknown): Width {
@@ -207,12 +208,22 @@ export async function renderPictures(rendered: Rendered, title: string, fonts?: 
   return { svg, pdf, png };
 }
 
-async function paperTextsOf(figure: Figure, result: unknown, data?: Queryable): Promise<PaperTexts> {
+async function paperTextsOf(
+  figure: Figure,
+  result: unknown,
+  relabel: Relabel,
+  data?: Queryable,
+): Promise<PaperTexts> {
   const numbers = figure.numbers?.(result);
+  const table =
+    numbers &&
+    JSON.parse(JSON.stringify(numbers.table), (_, value) =>
+      value && typeof value === 'string' ? relabel(value) : value,
+    );
   return {
-    tabular: numbers && latexTabular(numbers.table),
+    tabular: table && latexTabular(table),
     values: numbers?.values,
-    setup: data && (await setupParagraph(data, numbers?.runIds)),
+    setup: data && relabel(await setupParagraph(data, numbers?.runIds)),
   };
 }
 

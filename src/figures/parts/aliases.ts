@@ -1,5 +1,6 @@
 import { MissingData } from '../../results/core/query.js';
 import type { Figure } from './figure.js';
+import { rememberDatabases } from './text/database-name.js';
 
 const COST_FIGURES = ['leader-or-follower', 'leader-throughput', 'follower-throughput'] as const;
 
@@ -76,7 +77,9 @@ function firstWithData(all: readonly Figure[]): Figure {
     async query(data, options) {
       for (const chosen of all) {
         try {
-          return { chosen, answer: await chosen.query(data, options) };
+          const result = { chosen, answer: await chosen.query(data, options) };
+          await rememberDatabases(result, data);
+          return result;
         } catch (error) {
           if (!(error instanceof MissingData) || chosen === all.at(-1)) throw error;
         }

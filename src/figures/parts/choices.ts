@@ -15,8 +15,8 @@ export function choicesIn(options: Choices): Choices {
 }
 
 /** For a figure that follows no other choice. */
-export function textChoicesIn({ withoutTitle, withoutNotes }: Choices): Choices {
-  return choicesIn({ withoutTitle, withoutNotes });
+export function textChoicesIn({ labels, withoutTitle, withoutNotes }: Choices): Choices {
+  return choicesIn({ labels, withoutTitle, withoutNotes });
 }
 
 /** The names of one thing. Errors list the first, unless it is empty. */

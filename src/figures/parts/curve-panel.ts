@@ -3,10 +3,8 @@
 import { counted } from '../../common/counted.js';
 import { joinWithCommas, round } from '../../format/phrases.js';
 import { TooNarrow } from '../render/render.js';
-import { SERIES_COLOURS } from '../render/theme.js';
-import type { Layer } from './figure.js';
-import { layersWithRows } from './layout/layers.js';
 import {
+  beside,
   boldLinesOf,
   FONT_PX,
   GAP_PX,
@@ -15,22 +13,13 @@ import {
   OWN_COLOUR,
   type Strip,
   type TextLine,
-  textLayer,
-  textPanel,
 } from './layout/layout.js';
+import { dots, fromData, margin, marks, panel } from './layout/panel.js';
 import { placeLabels } from './layout/point-labels.js';
 import { scaleEstimate } from './layout/scale-estimate.js';
-import {
-  type Axis,
-  clamp,
-  encodeAxis,
-  horizontalTicks,
-  type Interval,
-  placeOn,
-  valueAt,
-  verticalTicks,
-} from './layout/ticks.js';
+import { type Axis, clamp, type Interval, placeOn, valueAt, verticalTicks } from './layout/ticks.js';
 import { textPx } from './layout/wrap.js';
+import { seriesStyle } from './styles.js';
 
 export interface CurvePoint {
   x: Interval;
@@ -46,8 +35,6 @@ export interface Curve {
   /** Chooses its colour and marker. */
   style: number;
   points: readonly CurvePoint[];
-  /** Draws hollow markers on a dashed line. */
-  isHollow?: boolean;
   /** Single trials, as faint dots. */
   trials?: readonly CurvePoint[];
 }
@@ -62,37 +49,25 @@ export interface CurvePanel {
   marginPx?: number;
   /** Whether a panel beside or above it names the curves. */
   isUnlabelled?: boolean;
-  isScatter?: boolean;
 }
 
-const SHAPES = ['circle', 'square', 'triangle-up', 'diamond', 'triangle-down', 'cross'];
-export const MAX_CURVES = SHAPES.length;
 const CAP_PX = 2;
-const HOLLOW_LINE = { strokeDash: { expr: 'datum.isHollow ? [1.5, 2.5] : []' } };
-const HOLLOW_MARKER = {
-  fillOpacity: { expr: 'datum.isHollow ? 0 : 1' },
-  stroke: { expr: 'datum.isHollow ? datum.colour : null' },
-  strokeWidth: 0.8,
-};
+const [MARKER_SIZE, MINOR_SIZE] = [22, 6];
 
-export const seriesStyle = (index: number): Record<'colour' | 'shape', string> => ({
-  colour: SERIES_COLOURS[index % MAX_CURVES] ?? '$strong',
-  shape: SHAPES[index % MAX_CURVES] ?? 'circle',
-});
 const styleOf = ({ style }: Curve) => seriesStyle(style);
 
-export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
-  const { x, y, heading = '', height = 120 } = panel;
+export function curvePanel(given: CurvePanel, fullWidth: number): Strip {
+  const { x, y, heading = '', height = 120 } = given;
   const yTicks = verticalTicks(y, height);
   const marginPx = Math.ceil(
-    Math.max(panel.marginPx ?? GAP_PX + 1, ...yTicks.map(([, label]) => textPx(label, FONT_PX) + 7)),
+    Math.max(given.marginPx ?? GAP_PX + 1, ...yTicks.map(([, label]) => textPx(label, FONT_PX) + 7)),
   );
   const width = Math.floor(fullWidth - marginPx);
   if (width < 40) throw new TooNarrow('it needs more width: give a larger width, or a smaller font size');
   const isInside = (point: CurvePoint) =>
     clamp(x, point.x.value) === point.x.value && clamp(y, point.y.value) === point.y.value;
-  const curves = panel.curves.map((curve) => ({ ...curve, points: curve.points.filter(isInside) }));
-  const outside = panel.curves
+  const curves = given.curves.map((curve) => ({ ...curve, points: curve.points.filter(isInside) }));
+  const outside = given.curves
     .flatMap(({ points, trials = [] }) => [...points, ...trials])
     .filter((point) => !isInside(point)).length;
   const frame = { x, y, width, height };
@@ -102,7 +77,7 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
       .flatMap((point) => errorBarsOf(point, frame))
       .map((line) => ({ ...line, colour: styleOf(curve).colour })),
   );
-  const named = panel.isUnlabelled ? [] : curves.filter(({ label }) => label);
+  const named = given.isUnlabelled ? [] : curves.filter(({ label }) => label);
   const direct = labelsBeside(curves, named, errorBars, frame);
   // the lines above the panel. If a name has no room beside its curve, all names stand here
   const above: { text: string; bold?: boolean; dx?: number; key?: Curve }[] = [
@@ -121,18 +96,18 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
     ...(direct ?? labelsBeside(curves, [], errorBars, frame) ?? []),
   ];
   const keys = above.flatMap(({ key }, i) =>
-    key ? { ...styleOf(key), x: valueAt(x, 4 / width), y: valueAt(y, 1 - dyOf(i) / height) } : [],
+    key
+      ? { ...styleOf(key), size: MARKER_SIZE, x: valueAt(x, 4 / width), y: valueAt(y, 1 - dyOf(i) / height) }
+      : [],
   );
   const points = curves.flatMap((curve) =>
-    curve.points.map((point, order) => {
+    curve.points.map((point) => {
       const [across, up] = [scaleEstimate(point.x), scaleEstimate(point.y)];
       const intervals = { x_low: across.low, x_high: across.high, y_low: up.low, y_high: up.high };
       return {
         label: curve.label,
-        order,
         load: point.load,
-        isHollow: curve.isHollow,
-        isMinor: point.hidesErrorBars,
+        size: point.hidesErrorBars ? MINOR_SIZE : MARKER_SIZE,
         x: across.value,
         y: up.value,
         ...intervals,
@@ -146,46 +121,21 @@ export function curvePanel(panel: CurvePanel, fullWidth: number): Strip {
       .map((trial) => ({ x: round(trial.x.value), y: round(trial.y.value), colour: styleOf(curve).colour })),
   );
 
-  const hasHollow = curves.some(({ isHollow }) => isHollow);
   const xTitle = linesOf(x.title ?? '', width);
-  const encoding = {
-    x: { field: 'x', ...encodeAxis(x, horizontalTicks(x, width), { title: xTitle }) },
-    y: {
-      field: 'y',
-      ...encodeAxis(y, yTicks, { title: null, description: y.title, labelFlush: false, grid: true }),
-    },
-    color: OWN_COLOUR,
+  // a line through all points would zigzag with their noise
+  const joined = points.filter(({ size }) => size > MINOR_SIZE);
+  const layers = [
+    marks('circle', trialDots, { size: 7, opacity: 0.4 }),
+    marks('rule', errorBars, { strokeWidth: 0.6, opacity: 0.5 }),
+    marks('line', joined, { strokeWidth: 1.3, order: false }),
+    dots([...points, ...keys], fromData('shape', 'size')),
+  ].map((layer) => ({ ...layer, encoding: { color: OWN_COLOUR } }));
+  const axes = {
+    x: { ...x, style: { title: xTitle } },
+    y: { ...y, ticks: yTicks, style: { title: null, description: y.title } },
   };
-  const layer = layersWithRows([
-    { data: { values: trialDots }, mark: { type: 'circle', size: 7, opacity: 0.4 }, encoding },
-    {
-      data: { values: errorBars },
-      mark: { type: 'rule', strokeWidth: 0.6, opacity: 0.5 },
-      encoding: { ...encoding, x2: { field: 'x2' }, y2: { field: 'y2' } },
-    },
-    {
-      data: { values: panel.isScatter ? [] : points },
-      mark: { type: 'line', strokeWidth: 1.3, ...(hasHollow && HOLLOW_LINE) },
-      encoding: { ...encoding, order: { field: 'order' } },
-    },
-    {
-      data: { values: [...points, ...keys] },
-      mark: {
-        type: 'point',
-        filled: true,
-        opacity: 1,
-        size: { expr: 'datum.isMinor ? 8 : 22' },
-        shape: { expr: 'datum.shape' },
-        ...(hasHollow && HOLLOW_MARKER),
-      },
-      encoding,
-    },
-    textLayer(texts),
-  ] as Layer[]);
-  return {
-    panels: [textPanel([], marginPx - GAP_PX), { width, height, layer }],
-    height: height + (above.length + xTitle.length + 2) * LINE_PX,
-  };
+  const { panels } = beside(margin(marginPx), panel({ ...axes, width, height, layers, texts }));
+  return { panels, height: height + (above.length + xTitle.length + 2) * LINE_PX };
 }
 
 type Frame = Pick<CurvePanel, 'x' | 'y'> & Record<'width' | 'height', number>;
@@ -227,7 +177,12 @@ function labelsBeside(
   const at = (x: number, y: number) =>
     [width * placeOn(frame.x, x), height * (1 - placeOn(frame.y, y))] as const;
   const anchors = curves.flatMap((curve) =>
-    curve.points.map(({ x, y, text = '' }) => ({ curve, text, position: at(x.value, y.value) })),
+    curve.points.map(({ x, y, text = '', hidesErrorBars }) => ({
+      curve,
+      text,
+      hidesErrorBars,
+      position: at(x.value, y.value),
+    })),
   );
   const ends = named.flatMap((curve) => anchors.findLast((anchor) => anchor.curve === curve) ?? []);
   const isCrowded = ({ curve, position: [x, y] }: (typeof ends)[number]) =>
@@ -238,12 +193,13 @@ function labelsBeside(
         Math.abs(position[1] - y) < 20,
     );
   if (ends.length < named.length || ends.some(isCrowded)) return undefined;
+  const joined = anchors.filter(({ hidesErrorBars }) => !hidesErrorBars);
   const lines = [
-    ...anchors.flatMap(({ curve, position }, i) => {
-      const next = anchors[i + 1];
+    ...joined.flatMap(({ curve, position }, i) => {
+      const next = joined[i + 1];
       return next?.curve === curve ? { from: position, to: next.position, cost: 300 } : [];
     }),
-    ...errorBars.map((line) => ({ from: at(line.x, line.y), to: at(line.x2, line.y2), cost: 40 })),
+    ...errorBars.map((line) => ({ from: at(line.x, line.y), to: at(line.x2, line.y2), cost: 200 })),
   ];
   const trials = curves
     .flatMap((curve) => curve.trials ?? [])

@@ -8,7 +8,7 @@ import { MissingData, orEmpty, type Queryable } from '../../results/core/query.j
 import type { Spec } from '../render/spec.js';
 import type { Choices, Offer } from './choices.js';
 import type { FigureNumbers } from './numbers/numbers.js';
-import type { RUN_OPTIONS, ValuesOf } from './options.js';
+import type { RUN_OPTIONS, STYLE_OPTIONS, ValuesOf } from './options.js';
 import { databaseToName, mentionDatabase, rememberDatabases } from './text/database-name.js';
 import { withNote } from './text/notes.js';
 
@@ -60,6 +60,8 @@ export interface Figure<Result = unknown> {
   ofRun?: boolean;
   /** Whether its picture names the database. If not, a note below it does. Default: false. */
   namesDatabase?: boolean;
+  /** Whether its captions already name the database. @internal */
+  hasFinalCaptions?: boolean;
   /**
    * Queries the dataset. The other methods receive the result.
    * @throws MissingData if the dataset lacks the needed runs
@@ -74,7 +76,7 @@ export interface Figure<Result = unknown> {
    * @param widthPx the width of the picture. Default: `COLUMN_PX`
    */
   spec(result: Result, widthPx?: number): Spec;
-  /** A caption of at most 60 words in plain text, plus caveats. Default: the same as `caption`. */
+  /** A caption of at most 40 words in plain text. Default: the same as `caption`. */
   short?(result: Result): string;
   /** Says in plain text what the data shows, in whole sentences. */
   caption(result: Result): string;
@@ -85,7 +87,9 @@ export interface Figure<Result = unknown> {
 }
 
 /** What a caller may choose for a figure, besides the dataset. */
-export type FigureOptions = Choices & ValuesOf<typeof RUN_OPTIONS>;
+export type FigureOptions = Choices &
+  ValuesOf<typeof RUN_OPTIONS> &
+  Pick<ValuesOf<typeof STYLE_OPTIONS>, 'width'>;
 
 export type Layer = Extract<TopLevelSpec, { layer: unknown }>['layer'][number];
 
@@ -95,10 +99,10 @@ export type Captions = Record<'short' | 'long', string>;
 
 /** Returns both captions. They name the database, and keep each number on one line with its unit. */
 export function captionsOf<Result>(
-  { short, caption }: Pick<Figure<Result>, 'short' | 'caption'>,
+  { short, caption, hasFinalCaptions }: Pick<Figure<Result>, 'short' | 'caption' | 'hasFinalCaptions'>,
   result: Result,
 ): Captions {
-  const database = databaseToName(result);
+  const database = hasFinalCaptions ? undefined : databaseToName(result);
   const finish = (text: string) => withNoBreakSpaces(mentionDatabase(text, database));
   const long = finish(caption(result));
   return { short: short ? finish(short(result)) : long, long };

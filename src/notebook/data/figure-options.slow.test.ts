@@ -56,8 +56,8 @@ test('faults stand in the chosen order, by name or by label', async () => {
     'Memory limit, 50 MB',
     '1 CPU hog (whole host)',
     '3 CPU hogs (whole host)',
-    'Host failure',
   ]);
+  assertTells(JSON.stringify(await specOf(data, 'leader-throughput', { faults })), 'Host failure: down for');
 });
 
 test.for(['overview', 'leader-latency'])('%s accepts the options and labels of 0.5.0', async (name) => {
@@ -104,7 +104,7 @@ test('without its title and notes, a plot leaves them to the caption', async () 
     await captionOf(data, 'leader-latency', 'short', options),
     'on the leader',
     '9 workers',
-    'drifts',
+    '95% confidence',
   );
 });
 

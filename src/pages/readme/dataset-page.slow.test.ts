@@ -153,3 +153,11 @@ test('the answer of a study of outages starts with the outage', async () => {
   const made = await withDataset(packagePath('data/shipped/databases'), datasetPage);
   assert.match(made, /<!-- answer -->\nFreeze of the leader for cowsql .*: not recovered in 1 of 10 trials/);
 });
+
+test('a section that another tool has filled stays as it is', async () => {
+  const contents = '<!-- toc -->\n- [Notes](#notes)\n<!-- /toc -->';
+  const made = await withDataset(packagePath('data/shipped/example'), (data) =>
+    datasetPage(data, `${contents}\n`),
+  );
+  assert.ok(made.includes(contents));
+});

@@ -53,7 +53,8 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
       return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
     if (Object.hasOwn(FINDINGS_TABLES, name))
       return tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend);
-    if (FILLED_ELSEWHERE.includes(name)) return undefined;
+    // another tool, such as one that writes a table of contents, may have filled its own markers
+    if (FILLED_ELSEWHERE.includes(name) || !before.includes(emptyMarkers(name))) return undefined;
     throw await unknownMarker(name, data);
   });
   const page = await withStudySection(withTables, dataPackage.studies);
@@ -150,7 +151,7 @@ async function verdictsLine(data: Dataset): Promise<string> {
 async function figureSection(name: string, data: Dataset): Promise<string> {
   const figure = await findFigure(name, data);
   // a package with some of the runs keeps the page of all, and may lack these curves
-  if (!figure && name === 'severity-levels') return '';
+  if (!figure && name.endsWith('-levels')) return '';
   if (!figure) throw await unknownMarker(FIGURE_MARKER_PREFIX + name, data);
   // `npm run figures` draws the five plots beside the figures of the reference
   const isOfStudy = shippedDataOf(name) === STUDY && resolve(data.folder) === resolve(STUDY);

@@ -10,14 +10,14 @@ const HEADER = 'fault,role,throughput';
 
 test.for([
   [
-    'a CPU limit leads, although a delay costs more',
-    `${HEADER}\nnone,,100\nnetwork-delay,leader,5\ncpu-limit,leader,40\ncpu-limit,follower,99`,
-    /^CPU limit.* leader: throughput was 40% of the baseline \(one run\)\. No measured fault on a follower .* \(one run each\)\.$/,
+    'the worst fault on each role leads',
+    `${HEADER}\nnone,,100\ncpu-limit,leader,88\nmemory-limit,leader,5\ncpu-limit,follower,99`,
+    /^Memory limit on the leader, the worst of 2 results: throughput was 5\.0% of the baseline \(one run\)\. CPU limit on a follower: throughput was 99% /,
   ],
   [
-    'noise is no effect, and without a follower the baseline follows',
-    `${HEADER}\nnone,,60\nnone,,140\ncpu-limit,leader,30\ncpu-limit,leader,130`,
-    /^No measured fault on the leader caused a clear slowdown\. Throughput reached 100\/s without a fault \(mean of 2 trials\)\.$/,
+    'two noisy trials give an interval, and without a follower the baseline follows',
+    `${HEADER}\nnone,,60\nnone,,140\ncpu-limit,leader,20\ncpu-limit,leader,40`,
+    /^CPU limit on the leader: throughput was 30% \(.+\) of the baseline .* Throughput reached 100\/s without a fault \(mean of 2 trials\)\.$/,
   ],
   [
     'each number names its system',

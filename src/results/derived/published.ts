@@ -1,4 +1,3 @@
-import { groupBy } from '../../common/group.js';
 import { packagePath } from '../../common/paths.js';
 import { readTable } from '../../common/read-table.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
@@ -58,19 +57,11 @@ export function matchesPublished(configuration: Configuration, one: PublishedVal
 
 type CurvePoint = Record<'workers' | PublishedValue['measure'], number>;
 
-/** The same runs as `publishedCurve`, counted from their raw files without the phase that fills the store. It begins at two workers. */
+/** The published load curve, counted from their raw files without the phase that fills the store. It begins at two workers. */
 export function recomputedCurve(): CurvePoint[] {
   return readTable(packagePath('data/recomputed-2022.csv'), []).map(({ fields }) => ({
     workers: Number(fields['workers']),
     reads_per_s: Number(fields['reads_per_s']),
     read_mean_ms: Number(fields['read_mean_ms']),
   }));
-}
-
-export function publishedCurve(): CurvePoint[] {
-  const all = published().filter(({ figure }) => figure === LOAD_CURVE_FIGURE);
-  return [...groupBy(all, ({ workers }) => workers)].map(([workers, same]) => {
-    const value = (measure: PublishedValue['measure']) => same.find((one) => one.measure === measure)!.value;
-    return { workers, reads_per_s: value('reads_per_s'), read_mean_ms: value('read_mean_ms') };
-  });
 }

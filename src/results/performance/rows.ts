@@ -17,7 +17,7 @@ import {
 import type { MeasuredConfiguration } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import type { Measured } from './measured.js';
-import { configurationNames, sourceNames } from './names.js';
+import { configurationNames, type PlaceNames, placeNames, sourceNames } from './names.js';
 import { hasOutage, noteAppliesTo, notesOfRun, trendNote } from './notes.js';
 import type { PerformanceRow } from './table.js';
 import { type TrendFinder, trendFinder } from './trend.js';
@@ -38,6 +38,7 @@ interface TableInputs {
 export interface ConfigurationRows extends MeasuredConfiguration {
   setting: string;
   origin: string | null;
+  places?: PlaceNames;
   baseline: ConfigurationRows | null;
   rows: UnlabelledRow[];
 }
@@ -48,6 +49,7 @@ type UnlabelledRow = Omit<PerformanceRow, 'label'>;
 export async function makePerformance(data: Queryable): Promise<ConfigurationRows[]> {
   const inputs = await readInputs(data);
   const originOf = sourceNames(inputs.configurations);
+  const placesOf = placeNames(inputs.configurations);
   const withRows = new Map<MeasuredConfiguration, ConfigurationRows>();
   for (const configuration of inputs.configurations) {
     const { setting } = inputs.namesOf(configuration);
@@ -56,6 +58,7 @@ export async function makePerformance(data: Queryable): Promise<ConfigurationRow
       ...configuration,
       setting,
       origin: originOf(configuration),
+      places: placesOf(configuration),
       baseline: null,
       rows,
     });

@@ -5,10 +5,12 @@ import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
+import { bySystem } from '../derived/systems.js';
 import { type AttemptedConfiguration, attemptedConfigurations } from './attempted.js';
 import { type MatchedBaseline, matchedBaselines } from './baseline-windows.js';
 import { baselineOnSameMachine } from './configurations.js';
 import { type MeasuredRow, withMeasurements } from './measured.js';
+import { impreciseSummaries } from './precision.js';
 import { type BlockValue, divisorOf, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
 import { notesOnInjector, notesOnMeans, notesOnPairing } from './summary-notes.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
@@ -25,6 +27,10 @@ export interface ConfigurationSummary extends AttemptedConfiguration {
   ratios: Record<Statistic, RatioEstimate | null>;
   /** The notes of the rows, and what the means and ratios leave out. */
   notes: string[];
+  /** Whether figures draw its trials in place of a confidence interval. */
+  isImprecise: boolean;
+  /** The position of its system among those of the dataset, from 0. */
+  systemNumber: number;
 }
 
 /** A study tests its control four times (throughput and p99, for reads and writes), and these share 5%. */
@@ -43,6 +49,9 @@ export const configurationSummaries = cached(async (data): Promise<Configuration
     if (baseline) addRatios(summary, baseline, rowsInWindow(summary, baseline, matches));
   }
   for (const summary of summaries) summary.notes.push(...notesOnInjector(summary, summaries));
+  for (const summary of impreciseSummaries(summaries)) summary.isImprecise = true;
+  for (const [number, ofSystem] of bySystem(summaries).entries())
+    for (const summary of ofSystem) summary.systemNumber = number;
   return summaries;
 });
 
@@ -62,6 +71,8 @@ function averageTrials(configuration: AttemptedConfiguration): ConfigurationSumm
     ...configuration,
     means,
     notes: notesOnMeans(configuration, means),
+    isImprecise: false,
+    systemNumber: 0,
     baseline: null,
     baselineRows: [],
     baselineMeans: eachStatistic(() => null),

@@ -118,3 +118,8 @@ export function sumOfBins(earlier: Bin, later: Bin): Bin {
     maxMs: earlier.maxMs === null ? later.maxMs : Math.max(earlier.maxMs, later.maxMs ?? 0),
   };
 }
+
+export function usualWidthS(bins: readonly Bin[]): number {
+  const widthsS = bins.map(({ fromS, toS }) => toS - fromS);
+  return Number(quantileOf(widthsS, 0.5).toPrecision(6));
+}

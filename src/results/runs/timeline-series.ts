@@ -88,7 +88,7 @@ export async function seriesCurves(
   return curves;
 }
 
-function meanRates(trials: readonly SeriesSummaryRow[]): SeriesResult['means'] {
+export function meanRates(trials: readonly SeriesSummaryRow[]): SeriesResult['means'] {
   const complete = SERIES_RATES.filter((name) => trials.every((trial) => trial[name] !== null));
   return Object.fromEntries(
     complete.map((name) => [name, meanOf(trials.flatMap((trial) => trial[name] ?? []))]),

@@ -3,18 +3,13 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { Queryable } from '../core/query.js';
 import { faultWindows } from '../derived/fault-windows.js';
-import { type Impact, isUnrecovered, outageS } from '../derived/impacts.js';
-import type { Bin } from './bins.js';
-import { faultPeriods, type Milestone, marksByRun, milestonesOf } from './milestones.js';
+import { type Impact, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
+import { type Bin, usualWidthS } from './bins.js';
+import { faultPeriods, marksByRun } from './milestones.js';
 import { allRuns } from './run.js';
-import { type AlignedRun, type TimeRange, timeSeries } from './time-series.js';
-import {
-  type Curves,
-  type SeriesChoice,
-  type SeriesResult,
-  seriesContents,
-  seriesCurves,
-} from './timeline-series.js';
+import { type SentBin, sentRequests } from './sent-requests.js';
+import { type AlignedRun, storedSeries, type TimeRange, timeSeries } from './time-series.js';
+import { type SeriesChoice, type SeriesResult, seriesContents, seriesCurves } from './timeline-series.js';
 
 export interface Timeline {
   rows: TimelineRow[];
@@ -23,12 +18,16 @@ export interface Timeline {
   startsAtFault: boolean;
 }
 
+/** The trial with the median outage. */
 export interface TimelineRow {
   configuration: Impact;
-  /** The trial with the median outage. The milestones and the fault periods are its own. */
-  median: Bin[];
-  others: Bin[][];
-  milestones: Milestone[];
+  runId: string;
+  bins: Bin[];
+  /** Empty for a series. */
+  sent: SentBin[];
+  impact: RunImpact | undefined;
+  /** The result of each fault, if the run has one for each, and when the fault came. */
+  outages: (Partial<RunImpact> & { faultS: number })[];
   faultPeriods: TimeRange[];
   /** Only for an imported time series, which has a row for each operation type. */
   series?: SeriesResult;
@@ -53,46 +52,61 @@ export async function timelineOf(
   const wholeS = whole[1] - whole[0];
   const rangeS = range[1] - range[0];
   const imported = await seriesContents(data);
-  const counted = await timeSeries(
+  const spanS = wholeS <= MAX_ZOOM_WITH_SAME_BINS * rangeS ? wholeS : rangeS;
+  const stored = await storedSeries(data);
+  const rankings = configurations.map((configuration) => trialsByOutage(configuration, runs));
+  const medians = rankings.map((ranked) => {
+    const counted = ranked.filter(({ run }) => !imported.has(run.run_id));
+    const drawable = counted.filter(({ run }) => stored.has(run.run_id));
+    return middleOf(drawable) ?? middleOf(counted);
+  });
+  const binsByRun = await timeSeries(
     data,
-    runs.filter(({ run }) => !imported.has(run.run_id)),
+    medians.filter((median) => median !== undefined),
     range,
-    wholeS <= MAX_ZOOM_WITH_SAME_BINS * rangeS ? wholeS : rangeS,
+    spanS,
   );
+
   const rows: TimelineRow[] = [];
-  for (const configuration of configurations) {
-    const ranked = trialsByOutage(configuration, runs);
-    const trials = ranked.map((aligned) => ({ aligned, bins: counted.get(aligned.run.run_id) ?? [] }));
-    for (const curves of [{ trials }, ...(await seriesCurves(data, ranked, range, seriesChoice))]) {
-      const row = await rowOf(data, configuration, curves);
-      if (row) rows.push(row);
+  for (const [index, configuration] of configurations.entries()) {
+    const median = medians[index];
+    const bins = (median && binsByRun.get(median.run.run_id)) ?? [];
+    if (median && bins.length > 0) {
+      const sent = await sentRequests(data, median, range, usualWidthS(bins));
+      rows.push({ configuration, bins, sent, ...(await resultsOf(data, median, configuration)) });
+    }
+    for (const { trials, series } of await seriesCurves(data, rankings[index] ?? [], range, seriesChoice)) {
+      const trial = middleOf(trials.filter((candidate) => candidate.bins.length > 0));
+      if (trial)
+        rows.push({
+          configuration,
+          bins: trial.bins,
+          sent: [],
+          series,
+          ...(await resultsOf(data, trial.aligned, configuration)),
+        });
     }
   }
-  return { rows, range, startsAtFault: runs.some(({ zeroS }) => zeroS > 0) };
-}
-
-async function rowOf(
-  data: Queryable,
-  configuration: Impact,
-  { trials, series }: Curves,
-): Promise<TimelineRow | undefined> {
-  const drawn = trials.filter(({ bins }) => bins.length > 0);
-  const median = drawn[Math.floor(drawn.length / 2)];
-  if (!median) return undefined;
   return {
-    configuration,
-    median: median.bins,
-    others: drawn.filter((trial) => trial !== median).map(({ bins }) => bins),
-    ...(await eventsOf(data, median.aligned, configuration)),
-    series,
+    rows,
+    range: chosenRange ?? drawnPart(whole, rows),
+    startsAtFault: runs.some(({ zeroS }) => zeroS > 0),
   };
 }
+
+/** A trial that is not drawn may be longer than those that are. */
+function drawnPart([fromS, toS]: TimeRange, rows: readonly TimelineRow[]): TimeRange {
+  const endsS = rows.map(({ bins }) => bins.at(-1)?.toS ?? 0);
+  return [fromS, endsS.length > 0 ? Math.min(toS, Math.max(...endsS)) : toS];
+}
+
+const middleOf = <T>(ranked: readonly T[]): T | undefined => ranked[Math.floor(ranked.length / 2)];
 
 /** The time around the outages of a configuration. Undefined unless every trial had one fault under load, and recovered. */
 export function rangeAroundOutage({ runs, inject_at_s, duration_s, faults }: Impact): TimeRange | undefined {
   const recoveredS = Math.max(1, ...runs.map(({ back_s }) => back_s ?? Infinity));
   if (!inject_at_s || inject_at_s < 0 || faults || recoveredS === Infinity) return undefined;
-  return [-Math.min(inject_at_s, recoveredS / 3), Math.min(duration_s - inject_at_s, 1.8 * recoveredS)];
+  return [-Math.min(inject_at_s, recoveredS / 3), Math.min(duration_s - inject_at_s, 2.2 * recoveredS)];
 }
 
 /** Aligns the runs at their faults, if all of these began under load. A run without a fault is shifted like the first that has one. */
@@ -119,19 +133,20 @@ function trialsByOutage({ trials, runs: impacts }: Impact, all: readonly Aligned
   return [...names].flatMap((name) => all.find(({ run }) => run.run_id === name) ?? []);
 }
 
-async function eventsOf(
+async function resultsOf(
   data: Queryable,
   { run, zeroS }: AlignedRun,
   configuration: Impact,
-): Promise<Pick<TimelineRow, 'milestones' | 'faultPeriods'>> {
+): Promise<Pick<TimelineRow, 'runId' | 'impact' | 'outages' | 'faultPeriods'>> {
   const marks = (await marksByRun(data)).get(run.run_id) ?? [];
   const windows = run.faults ? (await faultWindows(data)).get(run.run_id) : undefined;
   const impact = configuration.runs.find(({ run_id }) => run_id === run.run_id);
+  const periods = faultPeriods(run, marks);
+  const outages = windows ?? [{ ...impact, inject_at_s: periods[0]?.[0] ?? 0 }];
   return {
-    milestones: milestonesOf(run, marks, impact, windows).map(({ type, timeS }) => ({
-      type,
-      timeS: timeS - zeroS,
-    })),
-    faultPeriods: faultPeriods(run, marks).map(([fromS, toS]) => [fromS - zeroS, toS - zeroS]),
+    runId: run.run_id,
+    impact,
+    outages: outages.map((outage) => ({ ...outage, faultS: outage.inject_at_s - zeroS })),
+    faultPeriods: periods.map(([fromS, toS]) => [fromS - zeroS, toS - zeroS]),
   };
 }

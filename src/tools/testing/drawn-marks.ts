@@ -9,7 +9,7 @@ interface Datum extends Record<'value' | 'low' | 'high' | 'row' | 'dy' | 'to' | 
 
 interface Encoding {
   scale: { type: string; domain: [number, number] };
-  axis: { title: string[] | null; description?: string };
+  axis: { title: string[] | string | null; description?: string };
 }
 
 interface PanelSpec {
@@ -29,7 +29,11 @@ const marksIn = ({ layer = [] }: PanelSpec, ...types: string[]) =>
 
 function axisOf({ layer }: PanelSpec, channel: 'x' | 'y') {
   const { axis, scale } = layer?.[0]?.encoding[channel] ?? {};
-  return { title: axis?.title?.join(' ') ?? axis?.description, type: scale?.type, domain: scale?.domain };
+  return {
+    title: axis?.title ? [axis.title].flat().join(' ') : axis?.description,
+    type: scale?.type,
+    domain: scale?.domain,
+  };
 }
 
 const plain = (text: string) => text.replace(/\s/g, ' ');
@@ -53,7 +57,14 @@ export function barsIn(spec: object) {
         ...(bar && { value: bar.to, low: bar.low, high: bar.high }),
       });
     }
-    return { title: panel.description, axis: axisOf(panel, 'x'), rows, rules: marksIn(panel, 'rule') };
+    const singles = marksIn(panel, 'point').map(({ to }) => to);
+    return {
+      title: panel.description,
+      axis: axisOf(panel, 'x'),
+      rows,
+      singles,
+      rules: marksIn(panel, 'rule'),
+    };
   });
 }
 

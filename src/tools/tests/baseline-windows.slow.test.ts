@@ -137,7 +137,10 @@ test('a baseline’s row has the window of most of its faults, and the others sa
       [2, 2, true],
     ],
   );
-  assert.match(await captionOf(data, 'follower-latency'), /only this fault’s window.*Network delay, 3 ms/);
+  assert.match(
+    await captionOf(data, 'follower-latency', 'long'),
+    /only this fault’s window.*Network delay, 3 ms/,
+  );
 });
 
 test('a baseline on a load curve keeps its whole run, like the other points', async (context) => {

@@ -49,7 +49,7 @@ test('the committed figures have readable numbers', async () => {
 const LEGENDS: Record<string, Record<string, string[]>> = {
   faults: {
     'every-request': ['reads', 'writes', 'failed', 'while the fault lasts'],
-    'leader-or-follower': ['On the leader', 'On a follower'],
+    'leader-or-follower': ['Leader', 'Follower'],
   },
   'leader-lost': { 'outage-anatomy': ['no leader', 'clients still wait', 'some responses'] },
   lengths: { 'danger-zone': ['Writes served within 1 s', 'On the leader, for 30 s'] },

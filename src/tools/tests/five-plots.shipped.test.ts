@@ -110,7 +110,7 @@ test('another call without a dataset says which one it takes', async (t) => {
 
 test('the caption says that the outage is of fewer runs than the bars, and what a limit is a fraction of', async () => {
   assert.match(
-    await captionOf(await openCommitted('shipped/study'), 'leader-throughput'),
+    await captionOf(await openCommitted('shipped/study'), 'leader-throughput', 'long'),
     /20 trials.*relative to the node’s fault-free usage.*mean of 3 trials, at 1,000 requests\/s/,
   );
 });
@@ -129,7 +129,7 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.doesNotMatch(stdout, /add .*scenario/);
   assert.match(
     stdout,
-    /^overview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*errors.*databases/,
+    /^overview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*databases.*errors/,
   );
   const study = await openCommitted('shipped/study');
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
@@ -207,6 +207,6 @@ test('the levels of the study of 0.5.0 still choose their bars', async (t) => {
 test('only a plot of the p99 warns that it has few requests', async () => {
   const study = await openCommitted('shipped/study');
   const warns = async (options: object) =>
-    /fewer than/.test(await captionOf(study, 'leader-latency', 'short', options));
+    /fewer than/.test(await captionOf(study, 'leader-latency', 'long', options));
   assert.deepEqual([await warns({}), await warns({ statistic: 'p99' })], [false, true]);
 });

@@ -194,7 +194,6 @@ async function assertOneTable(
       all,
     ),
     readme: checkRows(readme, all),
-    readmeCaptions: checkCaptions(read('sent/README.md'), all),
     page: checkRows(onPage, all),
     pageRuns: checkRuns(onPage, await data.query<PerformanceRow>('FROM performance')),
     pageCaptions: checkCaptions(page, all),

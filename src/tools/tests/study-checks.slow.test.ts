@@ -55,7 +55,10 @@ test('a falling rate and a p99 of few requests are flagged', () => {
 });
 
 test('a caption says whether a note is about reads or writes', async () => {
-  assert.match(await captionOf(data, 'follower-throughput'), /not reliable \(Control \(no fault\), writes\)/);
+  assert.match(
+    await captionOf(data, 'follower-throughput', 'long'),
+    /not reliable \(Control \(no fault\), writes\)/,
+  );
 });
 
 test('no note says that etcd’s followers are idle during reads', () => {

@@ -25,6 +25,7 @@ interface Box {
 }
 
 const CAP_HEIGHT_PX = 5;
+const TRIAL_MARK = { type: 'point', filled: true, size: 8, color: '$ink', opacity: 0.85 };
 
 export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number, height: number): Layer[] {
   const rounded = bars.map((placed) => ({ ...placed, bar: scaleEstimate(placed.bar) }));
@@ -33,6 +34,9 @@ export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number,
   const errorBars = rounded.flatMap((placed) => errorBar(placed, axis));
   const rectangles = axis.isLog ? shades : [...shades, ...values];
   const dots = axis.isLog ? values : [];
+  const singles = rounded.flatMap(({ bar, middle }) =>
+    (bar.singles ?? []).map((to) => ({ to: clamp(axis, to), row: middle })),
+  );
 
   const title = axis.title ? linesOf(axis.title, width) : null;
   const x = { field: 'to', ...encodeAxis(axis, horizontalTicks(axis, width), { title }) };
@@ -43,6 +47,7 @@ export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number,
     { data: { values: rectangles }, mark: { type: 'rect' }, encoding: boxEncoding },
     { data: { values: errorBars }, mark: { type: 'rule', strokeWidth: 0.7 }, encoding: boxEncoding },
     { data: { values: dots }, mark: dotMark, encoding: { x, y, color: OWN_COLOUR } },
+    { data: { values: singles }, mark: TRIAL_MARK, encoding: { x, y } },
   ] as Layer[]);
 }
 

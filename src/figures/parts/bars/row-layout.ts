@@ -86,9 +86,10 @@ function textOnlyCell(text: string, width: number): CellLayout {
 
 /** Places a text left of the error bar, or else right of it. Returns undefined if neither has room. */
 function findTextOffset(text: string, bar: Interval, axis: Axis, width: number): number | undefined {
+  const { singles = [] } = bar;
   const marginPx = axis.isLog ? DOT_MARGIN_PX : 0;
-  const errorBarStart = width * placeOn(axis, bar.low ?? bar.value) - marginPx;
-  const errorBarEnd = width * placeOn(axis, bar.high ?? bar.value) + marginPx;
+  const errorBarStart = width * placeOn(axis, Math.min(bar.low ?? bar.value, ...singles)) - marginPx;
+  const errorBarEnd = width * placeOn(axis, Math.max(bar.high ?? bar.value, ...singles)) + marginPx;
   const neededPx = textPx(text, FONT_PX) + TEXT_GAP_PX;
 
   const fitsLeft = errorBarStart >= neededPx + TEXT_INSET_PX;

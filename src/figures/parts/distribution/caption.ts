@@ -21,7 +21,7 @@ import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { withBaselines } from '../faults/choice.js';
 import { rowLabels } from '../faults/labels.js';
 import { type CaptionParts, caveats, sentences } from '../text/captions.js';
-import { setupSentence, systemLabel } from '../text/names.js';
+import { formatSharedSetup, setupSentence, systemLabel } from '../text/names.js';
 import { joinSentences } from '../text/notes.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { onlySystem, trialCount } from '../text/system-note.js';
@@ -47,26 +47,37 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
     );
   const hasTrials = drawn.some((distribution) => distribution.trials.length > 1);
   const trials = hasTrials ? `Geometric means of ${trialCount(drawn)}.` : 'One trial each.';
+  const explainedTrials = trials.replace('Geometric means', 'Each quantile is the geometric mean');
+  const allCaveats = (isComplete: boolean) =>
+    caveats(drawn, nameOf, isComplete, ['p50_ms', 'p99_ms']).filter((caveat) => !ABOUT_RATIOS.test(caveat));
   const hasWindows = drawn.some(coversPartOfRun);
   const wholeRuns = hasWindows ? 'No fault: whole runs.' : '';
   const system = onlySystem(means, choices);
   const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
   return {
-    subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', for the fault levels that raise p99 most' : ''}.`,
+    subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', for each fault’s most harmful level' : ''}.`,
     method: {
       full: sentences(
         setupSentence(drawn, choices),
-        trials,
+        explainedTrials,
         fillsStore && 'The phase that fills the store counts too.',
       ),
-      brief: sentences(joinSentences([system, trials]), wholeRuns),
-      shorter: hasWindows ? [joinSentences([system, wholeRuns])] : [],
+      trials: sentences(explainedTrials, wholeRuns),
+      brief: sentences(
+        joinSentences([joinWithCommas(system, formatSharedSetup(drawn, choices).load), trials]),
+        wholeRuns,
+      ),
+      shorter: [
+        sentences(joinSentences([system, trials]), wholeRuns),
+        joinSentences([system, wholeRuns]),
+        trials,
+      ],
     },
     findings: ROLES.map((role) => findingOn(role, plot, nameOf)),
-    notes: [],
+    notes: allCaveats(false),
     details: [
       hasWindows ? OTHER_SECONDS : '',
-      ...caveats(drawn, nameOf, true, ['p50_ms', 'p99_ms']).filter((caveat) => !ABOUT_RATIOS.test(caveat)),
+      ...allCaveats(true),
       'A tail ends where a trial has too few requests.',
       ...omissions(plot, systemOf),
     ],

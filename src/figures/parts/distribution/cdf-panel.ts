@@ -4,7 +4,8 @@ import { round } from '../../../format/phrases.js';
 import type { Distribution } from '../../../results/performance/latency-distributions.js';
 import { powersOfTen } from '../layout/axis.js';
 import { FONT_PX, LINE_PX, linesOf, OWN_COLOUR } from '../layout/layout.js';
-import { type Axis, clamp, encodeAxis, horizontalTicks, placeOn, verticalTicks } from '../layout/ticks.js';
+import { marks, panel } from '../layout/panel.js';
+import { type Axis, clamp, horizontalTicks, placeOn } from '../layout/ticks.js';
 import { textPx } from '../layout/wrap.js';
 
 export interface LineStyle {
@@ -47,7 +48,7 @@ export function cdfPanel(lines: readonly CdfLine[], frame: CdfFrame): object {
   const values = lines.map((line) => {
     // beyond p99, the curve is flat
     const points = line.distribution.cdf.filter(({ share }, i, all) => share <= 0.99 || i === all.length - 1);
-    return rowOf(line, points, (share) => share);
+    return positionsOf(line, points, (share) => share);
   });
   return linePanel(values, frame, CDF_AXIS, { labels: false, title: null });
 }
@@ -59,51 +60,44 @@ export function tailPanel(lines: readonly CdfLine[], frame: CdfFrame): object {
     isLog: true,
     ticks: fractions.map((value) => [value, String(value)]),
   };
-  const values = lines.map((line) => rowOf(line, line.distribution.tail, (share) => 1 - share));
+  const values = lines.map((line) => positionsOf(line, line.distribution.tail, (share) => 1 - share));
   return linePanel(values, frame, y, { title: frame.x.title });
 }
 
-function rowOf(
+function positionsOf(
   { label, style }: CdfLine,
   points: Distribution['cdf'],
   fractionOf: (share: number) => number,
-): object {
-  return {
-    label,
-    colour: style.color,
-    dash: style.strokeDash,
-    ms: points.map(({ ms }) => round(ms.value, 4)),
-    fraction: points.map(({ share }) => round(fractionOf(share), 4)),
-  };
+) {
+  const [x, y] = [
+    points.map(({ ms }) => round(ms.value, 4)),
+    points.map(({ share }) => round(fractionOf(share), 4)),
+  ];
+  return { label, colour: style.color, dash: style.strokeDash, x, y };
 }
 
 /** All lines are one mark, because each layer takes time to compile. */
 function linePanel(
-  values: readonly object[],
+  lines: readonly object[],
   { x, width, yTitle }: CdfFrame,
   y: Axis,
   xStyle: object,
 ): object {
-  const yStyle = {
-    title: yTitle === undefined ? null : linesOf(yTitle, CDF_PANEL_PX + LINE_PX),
-    labels: yTitle !== undefined,
-    grid: true,
-    labelFlush: false,
-  };
-  return {
-    width,
-    height: CDF_PANEL_PX,
-    data: { values },
-    transform: [{ flatten: ['ms', 'fraction'] }],
-    mark: { type: 'line', strokeWidth: 1.3, strokeJoin: 'round', order: false },
+  const title = yTitle === undefined ? null : linesOf(yTitle, CDF_PANEL_PX + LINE_PX);
+  const curves = {
+    ...marks('line', lines, { strokeWidth: 1.3, strokeJoin: 'round', order: false }),
+    hasLists: true,
     encoding: {
-      x: { field: 'ms', ...encodeAxis(x, latencyTicks(x, width), xStyle) },
-      y: { field: 'fraction', ...encodeAxis(y, verticalTicks(y), yStyle) },
       detail: { field: 'label' },
       color: OWN_COLOUR,
       strokeDash: { field: 'dash', type: 'nominal', scale: null },
     },
   };
+  const axes = {
+    x: { ...x, ticks: latencyTicks(x, width), style: xStyle },
+    y: { ...y, hidesLabels: !title, style: { title } },
+  };
+  return panel({ ...axes, width, height: CDF_PANEL_PX, layers: [curves] }).panels[0] ?? {};
 }
 
 /** Prefers powers of ten, even if their labels stand close, because they show that the axis is logarithmic. */

@@ -32,8 +32,8 @@ const MAX_FAULTS = 5;
 export const CLEAR_TAIL_RATIO = 2;
 
 export function chooseDistributions(all: readonly Distribution[], options: Choices): DistributionPlot {
-  const { faults, kind, labels } = options;
-  const choices = { faults, kind, labels, ...textChoicesIn(options) };
+  const { faults, kind } = options;
+  const choices = { faults, kind, ...textChoicesIn(options) };
   requireMeasured(all, choices);
   const chosen = chooseFaults({ means: all, outages: [] }, choices);
   const wanted = all.filter((fault) => chosen.means.includes(fault));

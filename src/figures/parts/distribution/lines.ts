@@ -10,23 +10,13 @@ import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { type Choices, relabel } from '../choices.js';
 import { rowLabels } from '../faults/labels.js';
 import type { LegendEntry } from '../layout/legend.js';
+import { faultLineStyle } from '../styles.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import type { CdfLine, LineStyle } from './cdf-panel.js';
 import { type DistributionPlot, faultLevelKey } from './choice.js';
 
 const BASELINE_STYLE: LineStyle = { color: '$ink', strokeDash: [] };
-/** Without those of the leader and the follower. */
-const COLOURS = ['$third', '$published', '$muted', '$unknown', '$heathigh'];
-/** One more than there are colours, which makes 30 styles. Only the baseline is solid. */
-const DASHES = [
-  [9, 3],
-  [4, 2],
-  [2, 4],
-  [1.5, 1.5],
-  [6, 2, 1.5, 2],
-  [5, 1.5, 1.5, 1.5, 1.5, 1.5],
-];
 /** With more failures, the p99 of all requests is not on the curve. */
 const MAX_ERROR_RATE = 0.01;
 
@@ -40,11 +30,7 @@ export function lineMaker(plot: DistributionPlot): (distribution: Distribution) 
   return (distribution) => {
     if (distribution.fault === NO_FAULT)
       return { distribution, label: relabel(plot.choices, ...NO_FAULT_NAMES), style: BASELINE_STYLE };
-    const index = keys.indexOf(keyOf(distribution));
-    const style = {
-      color: COLOURS[index % COLOURS.length] ?? '$paper',
-      strokeDash: DASHES[index % DASHES.length] ?? [],
-    };
+    const style = faultLineStyle(keys.indexOf(keyOf(distribution)));
     return { distribution, label: labelOf(distribution), style };
   };
 }

@@ -76,8 +76,8 @@ export function faultCaption(
     choices,
     method: withOutageTrials(method, faults),
     findings,
+    definitions: [fractionsNote(means)],
     notes: [
-      fractionsNote(means),
       loss ? `Outages: ${trialsWordsOf(outages)}${ownLoadWords(outages, drawn)}.` : '',
       ...caveats(drawn, nameOf, false, statistics).filter((note) => !note.startsWith(BELOW_LIMIT)),
     ],
@@ -133,9 +133,10 @@ function effectSentence(
     return ratio && ratio.low !== null ? { mean, ratio } : [];
   });
   const direction = statistic === THROUGHPUT ? 1 : -1;
-  const [worst] = tested
+  const effects = tested
     .filter(({ mean }) => roleOf(mean) !== 'control' && exceedsControl(mean, statistic, available.means))
     .sort((a, b) => direction * (a.ratio.value - b.ratio.value));
+  const [worst] = effects;
   if (!worst) {
     const results = means.filter((mean) => isMeasured(mean) || formatSystemFailures(mean));
     if (tested.length < results.length) return '';
@@ -143,12 +144,17 @@ function effectSentence(
       ? `No ${formatStatistic(statistic)} differs significantly from its baseline.`
       : `No change in ${formatStatistic(statistic)} is clearly larger than the control’s.`;
   }
-  const amount = formatRatioValue(worst.ratio, ratioUnitOf(statistic)).replace('%', '% of');
-  return `${nameOf(worst.mean)}: ${formatMetric(statistic, worst.mean.kind)} is ${amount} the baseline.`;
+  // what a delay costs a fixed number of workers follows from the setup, so another fault comes first
+  const leading = effects.find(({ mean }) => mean.fault !== 'network-delay') ?? worst;
+  const named = [leading, worst].map(({ mean, ratio }) => {
+    const amount = formatRatioValue(ratio, ratioUnitOf(statistic)).replace('%', '% of');
+    return `${nameOf(mean)}: ${formatMetric(statistic, mean.kind)} is ${amount} the baseline.`;
+  });
+  return sentences(...named);
 }
 
 /** A study crashes its leader under another load than that of the bars. */
-function ownLoadWords(
+export function ownLoadWords(
   outages: readonly Pick<ConfigurationSummary, 'offered_per_s'>[],
   bars: readonly ConfigurationSummary[],
 ): string {

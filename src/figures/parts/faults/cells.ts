@@ -11,8 +11,8 @@ import { roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import type { BarCell, BarRow } from '../bars/types.js';
 import { type Choices, relabel } from '../choices.js';
-import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
-import { type Axis, scaleFor } from '../layout/ticks.js';
+import { drawnEstimate, scaleEstimate } from '../layout/scale-estimate.js';
+import { type Axis, type Interval, scaleFor } from '../layout/ticks.js';
 import { absenceText, amountText, axisNames, type DrawnStatistic, THROUGHPUT } from '../statistic.js';
 import { type FaultItem, isRemark } from './choice.js';
 import type { FaultRow } from './rows.js';
@@ -51,7 +51,8 @@ function cellOf(row: FaultRow, column: ColumnContent): BarCell {
   const mean = item.means[column.statistic];
   if (!mean) return { text: absenceText(item, column.statistic) };
 
-  const cell = row.isBaseline ? baselineCell(mean, column) : faultCell(item, mean, column);
+  const drawn = drawnEstimate(item, column.statistic) ?? mean;
+  const cell = row.isBaseline ? baselineCell(drawn, column) : faultCell(item, drawn, column);
   const colour = BAR_COLOURS[row.isBaseline ? 'control' : roleOf(item)];
   return { ...cell, colour, warning: formatWarning(item, mean) };
 }
@@ -60,15 +61,19 @@ function belongsInColumn(item: FaultItem, column: ColumnContent): boolean {
   return systemKey(item) === column.system && (isRemark(item) || item.kind === column.kind);
 }
 
-function baselineCell(mean: Estimate, { statistic, isRelative }: BarMetric): BarCell {
-  const bar = isRelative ? exactly(relativeBaseline(statistic)) : mean;
+function baselineCell(mean: Interval, { statistic, isRelative }: BarMetric): BarCell {
+  const relative = scaleEstimate(
+    { ...mean, low: null, high: null },
+    relativeBaseline(statistic) / (mean.value || 1),
+  );
+  const bar = isRelative ? relative : mean;
   return { text: amountText(statistic, mean.value), bar };
 }
 
 /** The error bar is the confidence interval of what the axis shows: the ratio, or the mean. */
 function faultCell(
   summary: ConfigurationSummary,
-  mean: Estimate,
+  mean: Interval,
   { statistic, isRelative }: BarMetric,
 ): BarCell {
   const ratio = summary.ratios[statistic];
@@ -79,7 +84,7 @@ function faultCell(
   if (!isRelative) return { text, bar: mean, reference: summary.baselineMeans[statistic] ?? undefined };
 
   const reference = relativeBaseline(statistic);
-  return { text, bar: scaleEstimate(ratio, reference), reference };
+  return { text, bar: scaleEstimate(drawnEstimate(summary, statistic, true) ?? ratio, reference), reference };
 }
 
 /** The baseline's value on a relative axis: 100% for throughput, and 1× for latency. */

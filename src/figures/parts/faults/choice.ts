@@ -40,7 +40,8 @@ export interface FaultPlot extends ChosenFaults {
 }
 
 /** A configuration that is shown as a text instead of a bar. */
-export type Remark = Configuration & Pick<ConfigurationSummary, 'origin'> & { text: string };
+export type Remark = Configuration &
+  Pick<ConfigurationSummary, 'origin'> & { text: string; failures?: string };
 
 /** What a cell of a figure shows. */
 export type FaultItem = ConfigurationSummary | Remark;
@@ -83,7 +84,7 @@ function outageRemarks(
   const byOrigin = groupBy(matching, ({ origin }) => origin);
   return [...byOrigin].map(([origin, [summary]]) => {
     const failures = summary && formatSystemFailures(summary);
-    return { ...outage, origin, text: joinWithCommas(text, failures) };
+    return { ...outage, origin, text: joinWithCommas(text, failures), failures };
   });
 }
 

@@ -1,15 +1,17 @@
 // Lays out a plot of faults: curves for those measured at several loads, and bars for the rest.
 
 import { capitalize } from '../../../common/capitalize.js';
+import { formatMeanTrials } from '../../../format/impact.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { barTable, labelWidth } from '../bar-table.js';
 import type { BarColumn, BarRow } from '../bars/types.js';
-import type { Strip } from '../layout/layout.js';
+import { paragraphs, type Strip } from '../layout/layout.js';
 import type { LoadSeries } from '../load/panels.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
+import { ownLoadWords } from './caption.js';
 import { barAxis, barRow } from './cells.js';
 import { everyFault, type FaultItem, type FaultPlot } from './choice.js';
 import { rowLabels } from './labels.js';
@@ -20,7 +22,7 @@ export function faultStrips(plot: FaultPlot, width: number): Strip[] {
   const curves = faultCurves(plot);
   const bars = barsOutside(curves, plot);
   const barStrips = drawSections(sectionsOf(bars), bars, width);
-  return [...loadCurveStrips(curves, plot, width), ...barStrips];
+  return [...loadCurveStrips(curves, plot, width), ...barStrips, ...paragraphs(outageLines(bars), width)];
 }
 
 /** The part of a plot that is drawn as bars. */
@@ -56,7 +58,7 @@ function barsOutside(curves: readonly LoadSeries[], plot: FaultPlot): BarPlot {
   };
 }
 
-/** Returns a section for each operation type, with reads above writes. The last one also has the outages. */
+/** Returns a section for each operation type, with reads above writes. The last one also has the outages of several systems. */
 function sectionsOf(plot: BarPlot): Section[] {
   const sections = plot.kinds.map((kind) => {
     const summaries = plot.means.filter((summary) => summary.kind === kind);
@@ -65,8 +67,8 @@ function sectionsOf(plot: BarPlot): Section[] {
   });
 
   const last = sections.at(-1);
-  if (last) last.rows.push(...outageRows(plot, last.kind), ...otherSystemRows(plot));
-  return sections;
+  if (last) last.rows.push(...outageRows(plot, last.kind));
+  return sections.filter(({ rows }) => rows.length > 0);
 }
 
 function outageRows(plot: BarPlot, kind: Kind): BarRow[] {
@@ -74,20 +76,21 @@ function outageRows(plot: BarPlot, kind: Kind): BarRow[] {
   return rowsUnderHeading('All requests', { ...plot, means: [], outages }, kind);
 }
 
-/** A system that has outages but no bar would waste a column, so it is listed below the others. */
-function otherSystemRows(plot: BarPlot): BarRow[] {
-  const outages = plot.outages.filter((outage) => !hasColumn(outage, plot));
-  if (outages.length === 0) return [];
-  const rows = outages.map((outage) => ({
-    label: joinWithCommas(plot.labelOf(outage), systemLabel(outage, everyFault(plot), plot.choices)),
-    cells: [],
-    remark: outage.text,
-  }));
-  return [{ label: 'Other systems' }, ...rows];
+/** An outage has no place on the axis of the bars, so it stands below. */
+function outageLines(plot: BarPlot): string[] {
+  const all = everyFault(plot);
+  return plot.outages
+    .filter((outage) => !hasColumn(outage, plot))
+    .map((outage) => {
+      const system = bySystem(all).length > 1 && systemLabel(outage, all, plot.choices);
+      const name = joinWithCommas(plot.labelOf(outage), system) + ownLoadWords([outage], plot.means);
+      return `${name}: ${outage.text}${formatMeanTrials([outage])}.`;
+    });
 }
 
+/** Several systems compare their outages in a row. One that has no bar would waste a column. */
 function hasColumn(item: FaultItem, { systems }: BarPlot): boolean {
-  return systems.some((system) => systemKey(system) === systemKey(item));
+  return systems.length > 1 && systems.some((system) => systemKey(system) === systemKey(item));
 }
 
 /** The heading is left out if the data does not distinguish reads from writes. */

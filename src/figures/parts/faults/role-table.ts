@@ -1,4 +1,4 @@
-// The faults on all roles in one table of bars, as `overview` and `leader-or-follower` show them.
+// The faults on all roles in one table of bars, as `overview` shows them.
 
 import { capitalize, uncapitalize } from '../../../common/capitalize.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
@@ -58,7 +58,7 @@ function withSystemName(row: FaultRow, systemName: string): FaultRow {
   return { ...row, label: `${systemName}: ${uncapitalize(row.label)}` };
 }
 
-function barsOrRemark(row: FaultRow, metrics: readonly BarMetric[], system: string): BarRow {
+export function barsOrRemark(row: FaultRow, metrics: readonly BarMetric[], system: string): BarRow {
   const [item] = row.items;
   if (item && isRemark(item)) return { label: row.label, cells: [], remark: item.text };
   const columns = metrics.map((metric) => ({ ...metric, system }));

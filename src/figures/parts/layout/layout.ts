@@ -69,6 +69,14 @@ export function textPanel(texts: readonly TextLine[], width: number, height = 1)
   return { width, height, ...textLayer(texts) };
 }
 
+/** Each text begins a line. Empty without any. */
+export function paragraphs(texts: readonly string[], width: number): Strip[] {
+  const lines = texts.flatMap((text) => linesOf(text, width));
+  return lines.length > 0
+    ? [{ panels: [textPanel(textLines(lines, 0), width)], height: lines.length * LINE_PX }]
+    : [];
+}
+
 export const contentWidth = (widthPx: number): number => Math.floor(widthPx - MARGIN_PX);
 
 export function beside(...strips: readonly Strip[]): Strip {
@@ -76,6 +84,16 @@ export function beside(...strips: readonly Strip[]): Strip {
     panels: strips.flatMap(({ panels }) => panels),
     height: Math.max(...strips.map(({ height }) => height)),
   };
+}
+
+/** Unlike `beside`, it aligns the tops of the texts above the panels, and not the panels. */
+export function sideBySide(...strips: readonly Strip[]): Strip {
+  const columns = strips.map(({ panels }) => ({
+    // Vega only makes room for the texts above a panel from the second row on
+    spacing: 0,
+    vconcat: [textPanel([], 1), { bounds: 'flush', spacing: GAP_PX, hconcat: panels }],
+  }));
+  return { ...beside(...strips), panels: [{ spacing: GAP_PX, hconcat: columns }] };
 }
 
 export function chunks<T>(all: readonly T[], maxLength: number): T[][] {

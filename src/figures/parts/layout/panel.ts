@@ -8,6 +8,8 @@ export interface PanelAxis extends Axis {
   isHidden?: boolean;
   /** For an axis whose labels stand at a neighbouring panel. */
   hidesLabels?: boolean;
+  /** Further properties of the axis in Vega-Lite. */
+  style?: object;
 }
 
 /** In the units of the axes. Null breaks a line. */
@@ -20,6 +22,10 @@ export interface Marks {
   mark: object;
   /** Stores the positions as CSV, which keeps a spec with thousands of them small. */
   isCompact?: boolean;
+  /** Whether `x` and `y` of each position are the lists of a whole line. */
+  hasLists?: boolean;
+  /** Further channels, such as a colour for each position. */
+  encoding?: object;
 }
 
 export interface Panel {
@@ -35,6 +41,11 @@ const TICK_PX = 6;
 
 export function marks(type: string, positions: readonly Position[], style: object = {}): Marks {
   return { positions, mark: { type, ...style } };
+}
+
+/** Takes these properties of a mark from each position. */
+export function fromData(...properties: string[]): object {
+  return Object.fromEntries(properties.map((name) => [name, { expr: `datum.${name}` }]));
 }
 
 export function dots(positions: readonly Position[], style: object = {}): Marks {
@@ -63,17 +74,22 @@ export function panel({ x, y, width, height, layers, texts = [] }: Panel): Strip
     x2: { field: 'x2' },
     y2: { field: 'y2' },
   });
-  const markLayers = layers.flatMap(({ positions, mark, isCompact }) => {
+  const markLayers = layers.flatMap(({ positions, mark, isCompact, hasLists, encoding: more }) => {
     const [first] = positions;
     if (!first) return [];
     const encoding = Object.fromEntries(channels.filter(([name]) => name in first));
-    return { data: isCompact ? csvData(positions) : { values: positions }, mark, encoding };
+    return {
+      data: isCompact ? csvData(positions) : { values: positions },
+      ...(hasLists && { transform: [{ flatten: ['x', 'y'] }] }),
+      mark,
+      encoding: { ...encoding, ...more },
+    };
   });
   const abovePx = Math.max(0, ...texts.map(({ dy = 0 }) => LINE_PX / 2 - dy));
   const linesBelow = Number(!x.hidesLabels) + Number(Boolean(x.title));
   const belowPx = x.isHidden ? 0 : TICK_PX + linesBelow * LINE_PX;
   return {
-    panels: [{ width, height, layer: [...markLayers, textLayer(texts)] }],
+    panels: [{ width, height, layer: texts.length > 0 ? [...markLayers, textLayer(texts)] : markLayers }],
     height: abovePx + height + belowPx,
   };
 }
@@ -87,7 +103,7 @@ function csvData(positions: readonly Position[]): object {
 
 function encodePosition(field: 'x' | 'y', axis: PanelAxis, width: number): object {
   if (axis.isHidden) return { field, ...encodeAxis(axis, [], {}), axis: null };
-  const style = { title: axis.title || null, labels: !axis.hidesLabels };
+  const style = { title: axis.title || null, labels: !axis.hidesLabels, ...axis.style };
   if (field === 'x') return { field, ...encodeAxis(axis, horizontalTicks(axis, width), style) };
   return { field, ...encodeAxis(axis, verticalTicks(axis), { ...style, grid: true, labelFlush: false }) };
 }

@@ -19,7 +19,10 @@ export interface Axis extends Scale {
   ticks?: readonly (readonly [number, string])[];
 }
 
-export type Interval = Omit<Estimate, 'trials'>;
+export interface Interval extends Omit<Estimate, 'trials'> {
+  /** The value of each trial, to draw in place of an error bar. */
+  singles?: readonly number[];
+}
 
 /** For error bars, an axis extends to at most this many times the largest value. */
 const MAX_STRETCH = 1.3;
@@ -31,10 +34,12 @@ const FLUSH_PX = 6;
 const LABEL_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 6 });
 
 export function scaleFor(estimates: readonly Interval[], wantsLog = false, range?: Scale['domain']): Scale {
-  const values = estimates.map(({ value }) => value).filter((value) => value > 0);
+  const values = estimates
+    .flatMap(({ value, singles = [] }) => [value, ...singles])
+    .filter((value) => value > 0);
   if (range) return { domain: range, isLog: wantsLog && range[0] > 0 };
   if (values.length === 0) return { domain: [0, 1], isLog: false };
-  const highest = Math.max(...estimates.map(({ value, high }) => high ?? value));
+  const highest = Math.max(...values, ...estimates.map(({ value, high }) => high ?? value));
   const end = (wantsLog ? 1.3 : 1.04) * Math.min(MAX_STRETCH * Math.max(...values), highest);
   const start = wantsLog ? Math.min(Math.min(...values) / 1.5, end / MIN_LOG_RATIO) : 0;
   return { domain: [round(start), round(end)], isLog: wantsLog };

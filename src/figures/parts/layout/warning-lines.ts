@@ -1,7 +1,7 @@
 import { formatNoTrials, formatRowWarnings } from '../../../format/failed-runs.js';
 import { configurationLabel } from '../../../format/labels.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
-import { LINE_PX, linesOf, type Strip, textLines, textPanel } from './layout.js';
+import { paragraphs, type Strip } from './layout.js';
 
 const MAX_WARNINGS = 4;
 
@@ -11,9 +11,7 @@ export function warningLines(means: readonly ConfigurationSummary[], width: numb
     const warning = isMeasured(mean) ? formatRowWarnings(mean) : formatNoTrials(mean);
     return warning ? `${configurationLabel(mean)}, ${mean.kind}s: ${warning}` : [];
   });
-  if (warnings.length === 0) return [];
   const shown = warnings.slice(0, MAX_WARNINGS);
   if (shown.length < warnings.length) shown.push(`and ${warnings.length - shown.length} more`);
-  const lines = shown.flatMap((warning) => linesOf(warning, width));
-  return [{ panels: [textPanel(textLines(lines, 0), width)], height: lines.length * LINE_PX }];
+  return paragraphs(shown, width);
 }

@@ -1,7 +1,6 @@
 // Lays out rows of panels with curves against the levels of a number, and their legend.
 
 import { TooNarrow } from '../../render/render.js';
-import { MAX_CURVES, seriesStyle } from '../curve-panel.js';
 import {
   beside,
   boldLinesOf,
@@ -17,6 +16,7 @@ import { type LegendEntry, legend } from '../layout/legend.js';
 import { margin, panel } from '../layout/panel.js';
 import { type Axis, verticalTicks } from '../layout/ticks.js';
 import { textPx } from '../layout/wrap.js';
+import { MAX_CURVES, ROLE_STYLES, seriesStyle, styleNumbers } from '../styles.js';
 import { type Levels, levelAxis } from './axis.js';
 import {
   fitToAxis,
@@ -51,10 +51,6 @@ const MIN_PANEL_PX = 105;
 const [MIN_HEIGHT_PX, MAX_HEIGHT_PX] = [70, 100];
 const MAX_CURVES_OF_COLOUR = 3;
 const TICK_LABELS_PX = 18;
-const ROLE_STYLES: Record<string, Omit<SeriesStyle, 'label'>> = {
-  leader: { colour: '$second', shape: 'circle' },
-  follower: { colour: '$strong', shape: 'square' },
-};
 
 type Sizes = Record<'marginPx' | 'fullWidth' | 'width' | 'height', number>;
 
@@ -99,14 +95,16 @@ function withCurves({ y, panels }: LevelRow, labels: readonly string[]): LevelRo
 
 /** Roles have their colours, unless many curves all have the same role. */
 function stylesOf(labels: readonly string[], points: readonly LevelPoint[]): SeriesStyle[] {
-  const roles = labels.map((label) => points.find((point) => point.label === label)?.role ?? '');
+  const firsts = labels.map((label) => points.find((point) => point.label === label));
+  const roles = firsts.map((point) => point?.role ?? '');
+  const numbers = styleNumbers(firsts.map((point) => point?.systemNumber ?? 0));
   const roleCount = new Set(roles).size;
   const hasOnlyRoles = roleCount === labels.length && roles.every((role) => role in ROLE_STYLES);
   return labels.map((label, i) => {
     const ofRole = ROLE_STYLES[roles[i] ?? ''];
     if (ofRole && hasOnlyRoles) return { label, ...ofRole };
     if (roleCount === 1 && (!ofRole || labels.length > MAX_CURVES_OF_COLOUR))
-      return { label, ...seriesStyle(i) };
+      return { label, ...seriesStyle(numbers[i] ?? i) };
     return { label, shape: seriesStyle(i).shape, colour: ofRole?.colour ?? '$third' };
   });
 }

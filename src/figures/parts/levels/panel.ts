@@ -2,9 +2,10 @@
 
 import { groupBy } from '../../../common/group.js';
 import type { TextLine } from '../layout/layout.js';
-import { dots, type Marks, marks } from '../layout/panel.js';
+import { dots, fromData, type Marks, marks } from '../layout/panel.js';
 import { placeLabels } from '../layout/point-labels.js';
 import { type Axis, clamp, type Interval, placeOn, valueAt } from '../layout/ticks.js';
+import type { CurveStyle } from '../styles.js';
 import type { LevelAxis } from './axis.js';
 import { WARNINGS, type Warning } from './warnings.js';
 
@@ -13,6 +14,7 @@ export interface LevelPoint {
   label: string;
   /** The target of its fault, which chooses the colour. */
   role?: string;
+  systemNumber: number;
   level: number;
   /** Null interrupts the curve. */
   y: Interval | null;
@@ -21,11 +23,7 @@ export interface LevelPoint {
   warnings: readonly Warning[];
 }
 
-export interface SeriesStyle {
-  label: string;
-  colour: string;
-  shape: string;
-}
+export type SeriesStyle = CurveStyle & { label: string };
 
 export interface LevelFrame {
   x: LevelAxis;
@@ -44,9 +42,6 @@ const RING_SIZE = 110;
 const CAP_PX = 4.5;
 const RING_RADIUS_PX = 6;
 const MIN_PX_PER_LABEL = 30;
-
-const fromData = (...properties: string[]) =>
-  Object.fromEntries(properties.map((name) => [name, { expr: `datum.${name}` }]));
 
 /** One layer has all lines, and one all markers, because each layer takes time to compile. */
 export function levelMarks(
@@ -174,7 +169,14 @@ function valueMarkers(
   const size = shape === 'circle' ? 20 : 30;
   const marker = { ...place, label, y_low: y.low, y_high: y.high, shape, size, fill: colour };
   const ring = { ...place, warning: 'newLeader', shape: 'circle', size: RING_SIZE, stroke: colour };
-  return warnings.includes('newLeader') ? [marker, ring] : [marker];
+  const singles = (y.singles ?? []).map((single) => ({
+    ...place,
+    y: clamp(frame.y, single),
+    shape: 'circle',
+    size: 6,
+    fill: colour,
+  }));
+  return [...singles, marker, ...(warnings.includes('newLeader') ? [ring] : [])];
 }
 
 function warningMarkers(point: LevelPoint, { colour }: SeriesStyle, lane: number, frame: LevelFrame) {

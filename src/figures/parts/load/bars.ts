@@ -10,6 +10,7 @@ import { barTable } from '../bar-table.js';
 import type { BarCell, BarColumn, BarRow } from '../bars/types.js';
 import { barAxis } from '../faults/cells.js';
 import type { Strip } from '../layout/layout.js';
+import { drawnEstimate } from '../layout/scale-estimate.js';
 import { absenceText, amountText, type DrawnStatistic, formatMetric } from '../statistic.js';
 import { kindsIn } from '../text/operation-types.js';
 import { loadText } from './panels.js';
@@ -45,7 +46,7 @@ function rowsOf(plot: LoadPlot, summaries: readonly ConfigurationSummary[], kind
 }
 
 function cellOf(summary: ConfigurationSummary, statistic: DrawnStatistic): BarCell {
-  const mean = summary.means[statistic];
+  const mean = drawnEstimate(summary, statistic);
   if (!mean) return { text: absenceText(summary, statistic) };
   return { bar: mean, text: joinWithCommas(amountText(statistic, mean.value), formatRowWarnings(summary)) };
 }

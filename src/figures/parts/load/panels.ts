@@ -9,20 +9,19 @@ import { KINDS } from '../../../results/derived/find-service-levels.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { type Choices, relabel } from '../choices.js';
-import { type CurvePanel, type CurvePoint, MAX_CURVES } from '../curve-panel.js';
+import type { CurvePanel, CurvePoint } from '../curve-panel.js';
 import { chunks } from '../layout/layout.js';
-import { exactly } from '../layout/scale-estimate.js';
+import { drawnEstimate, exactly } from '../layout/scale-estimate.js';
 import { scaleFor } from '../layout/ticks.js';
 import { valueScale } from '../layout/value-axis.js';
 import { axisNames, type DrawnStatistic, type THROUGHPUT } from '../statistic.js';
+import { MAX_CURVES, styleNumbers } from '../styles.js';
 import { kindsIn } from '../text/operation-types.js';
 
 /** A system, a variant or a fault at each of its loads. */
 export interface LoadSeries {
   label: string;
   points: readonly ConfigurationSummary[];
-  /** Draws each trial in place of error bars. */
-  showsTrials?: boolean;
 }
 
 /** On a longer curve, only the first, second, fourth, eighth … and the last point get a label and error bars, which would bury it. */
@@ -34,6 +33,12 @@ export const loadText = (mean: ConfigurationSummary): string =>
 export const variantOf = ({ variant }: ConfigurationSummary): string =>
   variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
 
+/** The number of the style of each distinct label. */
+export function seriesNumbers(all: readonly LoadSeries[]): number[] {
+  const byLabel = [...groupBy(all, ({ label }) => label).values()];
+  return styleNumbers(byLabel.map(([series]) => series?.points[0]?.systemNumber ?? 0));
+}
+
 /** A panel for each operation type. More curves than there are markers continue in another panel with the same axes. */
 export function loadPanels(
   all: readonly LoadSeries[],
@@ -42,6 +47,7 @@ export function loadPanels(
   choices: Choices,
 ): CurvePanel[] {
   const labels = [...new Set(all.map(({ label }) => label))];
+  const numbers = seriesNumbers(all);
   const means = all
     .flatMap(({ points }) => points)
     .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
@@ -50,11 +56,14 @@ export function loadPanels(
     `${kind} ${x === 'load' && arrivals === 'open'}`;
   return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
     const curves = all
-      .map(({ label, points, showsTrials }) => {
+      .map(({ label, points }) => {
         const own = points.filter((mean) => panelKey(mean) === key);
+        const trials = trialPoints(own, x, y);
+        // the means between the marked loads would be lost among the trials
         return {
           label,
-          ...(showsTrials ? withTrials(own, x, y) : { points: curvePoints(own, x, y), trials: [] }),
+          trials,
+          points: curvePoints(own, x, y).filter((point) => trials.length === 0 || !point.hidesErrorBars),
         };
       })
       .filter(({ points }) => points.length > 0);
@@ -89,7 +98,7 @@ export function loadPanels(
       curves: group.map(({ label, points, trials }, i) => ({
         label,
         trials,
-        style: keepsStyles ? labels.indexOf(label) : i,
+        style: keepsStyles ? (numbers[labels.indexOf(label)] ?? i) : i,
         points: group.length > 1 ? withFewTexts(points, highestLoad) : points,
       })),
     }));
@@ -102,22 +111,19 @@ function withFewTexts(points: readonly CurvePoint[], highestLoad: number): Curve
   return points.map((point) => (keepsText(point) ? point : { ...point, text: '' }));
 }
 
-/** A line through all noisy means would zigzag, so it joins only the marked loads. */
-function withTrials(
+function trialPoints(
   means: readonly ConfigurationSummary[],
   xName: 'load' | typeof THROUGHPUT,
   yName: DrawnStatistic,
-): Record<'points' | 'trials', CurvePoint[]> {
-  const points = curvePoints(means, xName, yName)
-    .filter(({ hidesErrorBars }) => !hidesErrorBars)
-    .map((point) => ({ ...point, x: exactly(point.x.value), y: exactly(point.y.value) }));
-  const trials = means.flatMap((mean) =>
-    mean.rows.flatMap((row) => {
-      const [x, y] = [xName === 'load' ? loadOf(mean) : row[xName], row[yName]];
-      return x === null || y === null ? [] : { x: exactly(x), y: exactly(y) };
-    }),
-  );
-  return { points, trials };
+): CurvePoint[] {
+  return means
+    .filter(({ isImprecise }) => isImprecise)
+    .flatMap((mean) =>
+      mean.rows.flatMap((row) => {
+        const [x, y] = [xName === 'load' ? loadOf(mean) : row[xName], row[yName]];
+        return x === null || y === null ? [] : { x: exactly(x), y: exactly(y) };
+      }),
+    );
 }
 
 function curvePoints(
@@ -128,7 +134,10 @@ function curvePoints(
   return means
     .toSorted((a, b) => loadOf(a) - loadOf(b))
     .flatMap((mean, i) => {
-      const [x, y] = [xName === 'load' ? exactly(loadOf(mean)) : mean.means[xName], mean.means[yName]];
+      const [x, y] = [
+        xName === 'load' ? exactly(loadOf(mean)) : drawnEstimate(mean, xName),
+        drawnEstimate(mean, yName),
+      ];
       const isLast = i === means.length - 1;
       const isMarked = means.length <= MAX_MARKED_POINTS || isLast || Number.isInteger(Math.log2(i + 1));
       const hasText = isMarked && xName !== 'load' && loadOf(mean) > 0;

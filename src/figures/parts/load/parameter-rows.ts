@@ -8,7 +8,7 @@ import { bySystem } from '../../../results/derived/systems.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { type Choices, type Names, relabel } from '../choices.js';
-import { scaleEstimate } from '../layout/scale-estimate.js';
+import { drawnEstimate, scaleEstimate } from '../layout/scale-estimate.js';
 import { valueAxis } from '../layout/value-axis.js';
 import { type LevelRow, MIN_LEVELS } from '../levels/grid.js';
 import { warningsOf } from '../levels/warnings.js';
@@ -66,9 +66,15 @@ export function parameterRows(
       const points = sweep.points
         .filter(({ mean }) => mean.kind === kind)
         .map(({ mean, level, label }) => {
-          const estimate = mean.means[statistic];
+          const estimate = drawnEstimate(mean, statistic);
           const warnings = warningsOf(mean, [], statistic);
-          return { label: relabel(choices, label), level, y: estimate && scaleEstimate(estimate), warnings };
+          return {
+            label: relabel(choices, label),
+            systemNumber: mean.systemNumber,
+            level,
+            y: estimate && scaleEstimate(estimate),
+            warnings,
+          };
         });
       const values = points.flatMap(({ y }) => y ?? []);
       return {

@@ -5,7 +5,7 @@ import { number } from '../../../common/quantities.js';
 import { meansCsv } from '../../../compat/estimates/figure-csv.js';
 import { formatNoTrials } from '../../../format/failed-runs.js';
 import { configurationLabel } from '../../../format/labels.js';
-import { joinWithCommas } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas } from '../../../format/phrases.js';
 import { MissingData, type Queryable } from '../../../results/core/query.js';
 import { campaignAdvice } from '../../../results/core/run-filters.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
@@ -24,7 +24,7 @@ import { seriesByRun } from '../../../results/runs/series-summary.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { type Choices, relabel } from '../choices.js';
 import type { CurvePanel } from '../curve-panel.js';
-import { type DrawnStatistic, requireMeasured, statisticsFor, THROUGHPUT } from '../statistic.js';
+import { amountText, type DrawnStatistic, requireMeasured, statisticsFor, THROUGHPUT } from '../statistic.js';
 import { caveats } from '../text/captions.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn, withoutRareWrites } from '../text/operation-types.js';
@@ -85,8 +85,34 @@ export async function loadPlot(
 export const hasSeveralLoads = ({ curves }: Pick<LoadPlot, 'curves'>): boolean =>
   curves.some((points) => points.length > kindsIn(points).length);
 
-export const hasCurve = ({ curves }: LoadPlot, kind: Kind): boolean =>
-  curves.some((points) => points.filter((mean) => mean.kind === kind).length > 1);
+const mostPoints = ({ curves }: LoadPlot, kind: Kind): number =>
+  Math.max(0, ...curves.map((points) => points.filter((mean) => mean.kind === kind).length));
+
+export const hasCurve = (plot: LoadPlot, kind: Kind): boolean => mostPoints(plot, kind) > 1;
+
+/** A line through two points gets no panel beside a real curve. */
+export function isOnlyQuoted(plot: LoadPlot, kind: Kind): boolean {
+  return (
+    mostPoints(plot, kind) === 2 && kindsIn(plot.curves.flat()).some((other) => mostPoints(plot, other) > 2)
+  );
+}
+
+/** Returns `Writes: 354/s and 2.8 ms at 1 worker; 356/s and 26 ms at 9 workers.` for each such line. */
+export function quotedPoints(plot: LoadPlot): string[] {
+  return seriesOf(plot).flatMap(({ label, points }) =>
+    kindsIn(points.filter(({ kind }) => isOnlyQuoted(plot, kind))).map((kind) => {
+      const texts = points
+        .filter((mean) => mean.kind === kind)
+        .map((mean) => {
+          const amounts = statisticsOf(plot).flatMap((name) =>
+            mean.means[name] ? amountText(name, mean.means[name].value) : [],
+          );
+          return `${amounts.join(' and ')} at ${loadText(mean)}`;
+        });
+      return `${joinWithCommas(`${capitalize(kind)}s`, label)}: ${texts.join('; ')}.`;
+    }),
+  );
+}
 
 export const statisticsOf = ({ curves, latency }: LoadPlot): DrawnStatistic[] =>
   [THROUGHPUT as DrawnStatistic, latency].filter((name) => curves.flat().some(({ means }) => means[name]));
@@ -113,12 +139,11 @@ function seriesOrder(a: LoadSeries, b: LoadSeries): number {
 }
 
 /** Latency against throughput. If only one of them was measured, it is plotted against the load. */
-export function baselinePanels(plot: LoadPlot, showsTrials = false): CurvePanel[] {
+export function baselinePanels(plot: LoadPlot): CurvePanel[] {
   const [first = THROUGHPUT, second] = statisticsOf(plot);
   const series = seriesOf(plot).map(({ label, points }) => ({
     label,
-    showsTrials,
-    points: points.filter(({ kind }) => hasCurve(plot, kind)),
+    points: points.filter(({ kind }) => hasCurve(plot, kind) && !isOnlyQuoted(plot, kind)),
   }));
   return loadPanels(series, second ? THROUGHPUT : 'load', second ?? first, plot.choices);
 }

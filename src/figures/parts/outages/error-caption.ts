@@ -43,7 +43,8 @@ export function errorCaption({
       shorter: [trials],
     },
     findings: [...groupBy(rows, ({ unit }) => unit).values()].map(worstFaultSentence),
-    notes: [otherSystemsNote(otherSystems)],
+    notes: [],
+    definitions: [otherSystemsNote(otherSystems)],
     details: [details],
     choices,
   };

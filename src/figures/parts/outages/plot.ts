@@ -10,6 +10,7 @@ import type { Spec } from '../figure.js';
 import { contentWidth, stackSpec } from '../layout/layout.js';
 import { type LegendEntry, legend } from '../layout/legend.js';
 import type { CaptionParts } from '../text/captions.js';
+import type { Relabel } from '../text/remaining-labels.js';
 import { outageBar, outageLegend } from './bars.js';
 import { remarkCell, seriesIn, type TrialCell, withRoomForTrials } from './trial-cell.js';
 import { type TrialRow, type TrialTable, trialTable } from './trial-table.js';
@@ -44,14 +45,26 @@ const MAX_TABLE_PX = PAGE_HEIGHT_PX - 110;
 const MIN_PX_PER_FAULT = 120;
 const MAX_STACKED_ROWS = 12;
 
-export function outageSpec(plot: OutagePlot, caption: CaptionParts, widthPx: number): Spec {
+export function outageSpec(
+  given: OutagePlot,
+  caption: CaptionParts,
+  widthPx: number,
+  relabel: Relabel,
+): Spec {
+  // a name cannot be replaced once it is wrapped
+  const rows = given.rows.map((row) => ({
+    ...row,
+    system: relabel(row.system),
+    client: relabel(row.client),
+  }));
+  const plot = { ...given, rows, faults: given.faults.map(relabel) };
   const width = contentWidth(widthPx);
   const table = tableOf(plot, width);
   let strips = trialTable(table, width);
   // the caption names the clients too
   if (sumOf(strips.map(({ height }) => height)) > MAX_TABLE_PX)
     strips = trialTable(
-      tableOf({ ...plot, rows: plot.rows.map((row) => ({ ...row, client: '' })) }, width),
+      tableOf({ ...plot, rows: rows.map((row) => ({ ...row, client: '' })) }, width),
       width,
     );
   const cells = table.rows.flatMap((row) => row.cells);

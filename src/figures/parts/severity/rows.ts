@@ -8,7 +8,7 @@ import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { faultDurationS } from '../../../results/derived/trials.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
-import { faultName } from '../../../results/performance/names.js';
+import { faultName, withPlaceNames } from '../../../results/performance/names.js';
 import { ROLES, roleOf } from '../../../results/performance/order.js';
 import {
   type ConfigurationSummary,
@@ -16,7 +16,7 @@ import {
   meanOverTrials,
 } from '../../../results/performance/summaries.js';
 import { type Choices, labelFor } from '../choices.js';
-import { exactly, scaleEstimate } from '../layout/scale-estimate.js';
+import { drawnEstimate, exactly, scaleEstimate } from '../layout/scale-estimate.js';
 import type { Interval } from '../layout/ticks.js';
 import { valueAxis } from '../layout/value-axis.js';
 import { type LevelPanel, type LevelRow, MIN_LEVELS } from '../levels/grid.js';
@@ -125,11 +125,13 @@ function pointMaker(
     isRelative ? formatRatioValue(estimate, ratioUnitOf(statistic)) : amountText(statistic, estimate.value);
   return (mean) => {
     const estimate = isRelative ? mean.ratios[statistic] : mean.means[statistic];
+    const drawn = drawnEstimate(mean, statistic, isRelative);
     return {
       label: joinWithCommas(hasRoles && capitalize(onRole(mean.target_role)), detailsOf(mean)),
       role: mean.target_role,
       level: severityLevel(mean) ?? 0,
-      y: estimate && scaleEstimate(estimate, isRelative ? noChange(statistic) : 1),
+      systemNumber: mean.systemNumber,
+      y: drawn && scaleEstimate(drawn, isRelative ? noChange(statistic) : 1),
       text: estimate ? textOf(estimate) : '',
       warnings: warningsOf(mean, failovers, statistic),
     };
@@ -139,7 +141,7 @@ function pointMaker(
 /** Returns a function that names what else differs within a panel, such as the load or the duration of the fault. */
 function detailLabels(means: readonly ConfigurationSummary[]): (mean: ConfigurationSummary) => string {
   const partsOf = (mean: ConfigurationSummary) =>
-    mean.setting
+    withPlaceNames(mean.setting, mean)
       .replace(faultName(mean), '')
       .replace(/lift_at_s=[\d.]+/, `for ${number(faultDurationS(mean) ?? 0)} s`)
       .replace('variant=', '')

@@ -71,6 +71,7 @@ function curveOf(sweep: Sweep, kind: Kind, { sweeps, means, failovers }: SweepPl
     return {
       label,
       role: sweep.target_role,
+      systemNumber: attempted[0]?.systemNumber ?? 0,
       level: severityLevel({ ...sweep, severity }) ?? 0,
       y: lost ? scaleEstimate(complement(lost), 100) : null,
       warnings: [...new Set(warnings)],

@@ -57,3 +57,40 @@ test('each caption has a caveat once: the short one counts its configurations, a
   assert.equal(short(), 'Throughput. The load generator was the bottleneck (3 configurations).');
   assert.equal(caption(), 'Throughput. The load generator was the bottleneck (a; b; c).');
 });
+
+test('a short caption gives up the setup and the reasons before it gives up a serious caveat', () => {
+  const means = [NOTES.queued, NOTES.outage, NOTES.disturbed].map(
+    (note, i) => ({ setting: `Fault ${i}`, notes: [note] }) as ConfigurationSummary,
+  );
+  const trials = 'Means of 20 trials; error bars: 95% confidence intervals.';
+  const { short } = captionsFrom<void>(() => ({
+    subject: 'Mean latency with a fault on the leader, compared with no fault.',
+    method: { full: `System: dqlite 1.18.1; load: 9 workers. ${trials}`, trials, brief: '20 trials.' },
+    findings: ['Fault 1: mean latency is 2× the baseline.'],
+    notes: caveats(means, ({ setting }) => setting),
+    choices: {},
+  }));
+  assert.equal(
+    short(),
+    `Mean latency with a fault on the leader, compared with no fault. ${trials} Write latency is mostly queueing in the client. The mean includes an outage (Fault 1).`,
+  );
+});
+
+test.for([
+  [NOTES.otherMachine, true],
+  [NOTES.baselineFailed, true],
+  [NOTES.behind, true],
+  [NOTES.withdrawn, true],
+  [NOTES.disturbed, false],
+  [NOTES.idle, false],
+] as const)('the caveat “%s” is in the short caption: %s', ([note, isShown]) => {
+  const notes = caveats([{ notes: [note], rows: [] } as unknown as ConfigurationSummary], () => 'Scan', true);
+  const { short } = captionsFrom<void>(() => ({
+    subject: 'Throughput.',
+    method: { full: '', brief: '' },
+    findings: [],
+    notes,
+    choices: {},
+  }));
+  assert.equal(short() !== 'Throughput.', isShown);
+});

@@ -10,10 +10,11 @@ import { NOTES } from '../../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import type { Choices } from '../choices.js';
 import type { DrawnStatistic } from '../statistic.js';
-import { concernsAny, formatCaveat, hasOtherDivisor } from './caveats.js';
+import { concernsAny, formatCaveat, hasOtherDivisor, invalidatesValue } from './caveats.js';
+import { databaseToName, mentionDatabase } from './database-name.js';
 import { formatSharedSetup, setupSentence, systemLabel } from './names.js';
 
-const MAX_SHORT_WORDS = 60;
+const MAX_SHORT_WORDS = 40;
 const MAX_NAMED = 2;
 const COUNTED_PLACES = /\d+ configurations\)\.$/;
 
@@ -26,6 +27,8 @@ export function sentences(...all: (string | false | undefined)[]): string {
 export interface Method {
   /** For the caption. */
   full: string;
+  /** The part of `full` that the short caption needs. Default: all of it. */
+  trials?: string;
   /** For the line below the picture. */
   brief: string;
   /** If `brief` is too wide, the first of these that fits replaces it. */
@@ -38,33 +41,49 @@ export interface CaptionParts {
   findings: readonly string[];
   /** Caveats on what is drawn. */
   notes: readonly string[];
+  /** Say how to read the picture. The short caption has them if there is room. */
+  definitions?: readonly string[];
   /** Only for the long caption. */
   details?: readonly string[];
   choices: Choices;
 }
 
-/** Both captions have the notes. The short one has as many findings as fit, and the notes never displace the first. */
 export function captionsFrom<A>(
   partsOf: (answer: A) => CaptionParts,
 ): Record<'short' | 'caption', (answer: A) => string> {
   return {
-    short(answer) {
-      const { subject, method, findings, notes } = partsOf(answer);
-      const found = findings.filter(Boolean);
-      const upTo = (count: number) => sentences(subject, method.full, ...found.slice(0, count));
-      const fits = (...texts: string[]) => sentences(...texts).split(/\s/).length <= MAX_SHORT_WORDS;
-      const fitting = found.filter((_, i) => (i === 0 ? fits(upTo(1)) : fits(upTo(i + 1), ...notes)));
-      return sentences(upTo(fitting.length), ...notes);
-    },
+    short: (answer) => shortCaption(partsOf(answer), databaseToName(answer)),
     caption(answer) {
-      const { subject, method, findings, notes, details = [] } = partsOf(answer);
+      const { subject, method, findings, notes, definitions = [], details = [] } = partsOf(answer);
       const isDetailed = (note: string) =>
         COUNTED_PLACES.test(note) &&
         details.some((detail) => detail.startsWith(note.replace(COUNTED_PLACES, '')));
       const otherNotes = notes.filter((note) => !isDetailed(note));
-      return sentences(subject, method.full, ...findings, ...otherNotes, ...details);
+      return sentences(subject, method.full, ...findings, ...definitions, ...otherNotes, ...details);
     },
   };
+}
+
+/** Says what is plotted, the trials, the error bars, and the caveats that invalidate a value. The system and the load need room. */
+function shortCaption({ subject, method, notes, definitions = [] }: CaptionParts, database?: string): string {
+  const serious = notes.filter(invalidatesValue);
+  const withoutReasons = serious.map((note) => note.replace(/, (which|so) .*?(?= \(|\.$)/, ''));
+  const withoutPlaces = withoutReasons.map((note) => note.replace(/ \(.*\)\.$/, ' (in some cases).'));
+  const trials = method.trials ?? method.full;
+  const briefTrials = method.shorter?.at(-1) ?? method.brief;
+  const candidates = [
+    [method.full, ...definitions, ...serious],
+    [trials, ...definitions, ...withoutReasons],
+    [trials, definitions.find(Boolean), ...withoutReasons],
+    [method.full, ...withoutReasons],
+    [trials, ...withoutReasons],
+    [trials, ...withoutPlaces],
+    [briefTrials, ...withoutPlaces],
+    [briefTrials, withoutPlaces[0], 'Other caveats apply.'],
+    [briefTrials, 'Caveats apply.'],
+  ].map((parts) => sentences(subject, ...parts));
+  const fits = (text: string) => mentionDatabase(text, database).split(/\s/).length <= MAX_SHORT_WORDS;
+  return candidates.find(fits) ?? subject;
 }
 
 /**
@@ -79,17 +98,26 @@ export function methodSentences(
 ): Method {
   const means = all.filter(isMeasured);
   const range = trialRange(means, statistic);
+  const withSpread = means.filter(({ rows }) => rows.length > 1);
+  const hasDots = withSpread.some(({ isImprecise }) => isImprecise);
+  const hasErrorBars = !hasDots || withSpread.some(({ isImprecise }) => !isImprecise);
+  const marks = [
+    hasErrorBars && `error bars: 95% confidence intervals${scope}`,
+    hasDots && 'small dots: single trials',
+  ];
   const trials =
     range === '1'
       ? 'One trial each, so no error bars.'
-      : `Means of ${range} trials${trialsBySystem(means, choices, statistic)}; error bars: 95% confidence intervals${scope}.`;
-  const briefTrials = range === '1' ? 'One trial each.' : `${range} trials, 95% CIs.`;
+      : `Means of ${range} trials${trialsBySystem(means, choices, statistic)}; ${marks.filter(Boolean).join('; ')}.`;
+  const briefMarks = joinWithCommas(hasDots ? 'trials (small dots)' : 'trials', hasErrorBars && '95% CIs');
+  const briefTrials = range === '1' ? 'One trial each.' : `${range} ${briefMarks}.`;
   const lineWith = (names: string) => sentences(names && `${names}.`, briefTrials);
   const { systems, load } = formatSharedSetup(means, choices);
   // several systems are named at their marks
   const essential = bySystem(means).length > 1 ? capitalize(load) : systems;
   return {
     full: sentences(setupSentence(means, choices), trials),
+    trials,
     brief: lineWith(joinWithCommas(systems, load)),
     shorter: [lineWith(essential), briefTrials],
   };

@@ -52,3 +52,24 @@ const CAPTION_WORDS = new Map<string, string>([
 ]);
 
 export const formatCaveat = (note: string): string => CAPTION_WORDS.get(note) ?? note;
+
+/** With one of these, a value is not what its axis says. Other notes only add noise or context. */
+const INVALIDATING = [
+  NOTES.outage,
+  NOTES.late,
+  NOTES.withdrawn,
+  NOTES.behind,
+  NOTES.loadIsLimit,
+  NOTES.generatorWaits,
+  NOTES.noWindow,
+  NOTES.otherMachine,
+  NOTES.baselineFailed,
+  NOTES.queued,
+  NOTES.longRequests,
+  NOTES.missingRows,
+  NOTES.controlDiffers,
+].map(formatCaveat);
+
+export function invalidatesValue(sentence: string): boolean {
+  return INVALIDATING.some((words) => sentence.includes(words.slice(1)));
+}

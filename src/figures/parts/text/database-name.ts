@@ -9,9 +9,13 @@ import { NOT_KNOWN } from '../../../vocabulary/not-known.js';
 /** For each query result, all databases of the dataset that it comes from. */
 const datasetDatabases = new WeakMap<object, readonly OfDatabase[]>();
 
+export function databasesBehind(result: unknown): readonly OfDatabase[] {
+  return datasetDatabases.get(result as object) ?? [];
+}
+
 /** Names the database if the result has exactly one. dqlite is only named if the dataset has others. */
 export function databaseToName(result: unknown): string | undefined {
-  const inDataset = datasetDatabases.get(result as object) ?? [];
+  const inDataset = databasesBehind(result);
   const [shown, ...others] = databasesIn(result, inDataset);
   if (!shown || others.length > 0) return undefined;
 
@@ -27,7 +31,7 @@ export async function rememberDatabases(result: unknown, data: Queryable): Promi
 
 /** Adds the name in parentheses at the end, or inside the parentheses that the caption ends with. */
 export function mentionDatabase(caption: string, database: string | undefined): string {
-  if (!database || caption.includes(database)) return caption;
+  if (!database || database.split(', ').every((part) => caption.includes(part))) return caption;
   const sentence = caption.replace(/\.$/, '');
   if (sentence.endsWith(')')) return `${sentence.slice(0, -1)}; ${database}).`;
   return `${sentence} (${database}).`;

@@ -1,6 +1,6 @@
 // The names by which the options `faults` and `labels` find a fault or a system.
 
-import { formerStudyLevels } from '../../../compat/figure-labels.js';
+import { formerStudyLevels, formerSystemLabel } from '../../../compat/figure-labels.js';
 import { formatSystemAndLoad, systemAndLoadNames, systemLabels } from '../../../format/labels.js';
 import {
   faultLabel,
@@ -52,7 +52,8 @@ export function systemNames(all: readonly Configuration[]): (one: Configuration)
   return (one) => {
     const label = labelOf(one);
     const isAlone = all.every((other) => other.database !== one.database || labelOf(other) === label);
-    return [label, `${label}, imported`, ...(isAlone && one.database ? [one.database] : [])];
+    const former = formerSystemLabel(label, 'machine' in one ? String(one.machine) : '');
+    return [label, `${label}, imported`, former, ...(isAlone && one.database ? [one.database] : [])];
   };
 }
 

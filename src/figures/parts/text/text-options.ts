@@ -1,15 +1,44 @@
-// Applies `withoutTitle`, `withoutNotes` and the name of the dataset to any figure. What the picture then lacks goes into the captions.
+// Applies `labels`, `withoutTitle`, `withoutNotes` and the name of the dataset to any figure. What the picture then lacks goes into the captions.
 
+import { escapeLatex } from '../../../common/latex.js';
 import type { Choices } from '../choices.js';
-import { COLUMN_PX, type Figure, type Spec } from '../figure.js';
+import { COLUMN_PX, captionsOf, type Figure, type Spec } from '../figure.js';
+import { databasesBehind } from './database-name.js';
 import { joinSentences, textsOf, withNote, withTexts } from './notes.js';
+import { type Relabel, relabeller, relabelSpec } from './remaining-labels.js';
 
-export interface TextOptions extends Pick<Choices, 'withoutTitle' | 'withoutNotes'> {
+export interface TextOptions extends Pick<Choices, 'labels' | 'withoutTitle' | 'withoutNotes'> {
   /** The picture names this dataset. */
   datasetNote?: string;
 }
 
+/** Applies `labels` to what the figure of a query's result says, and to `\figsetup`. */
+export function relabellerOf(result: unknown, { labels }: TextOptions): Relabel {
+  return labels ? relabeller({ labels }, databasesBehind(result)) : (text) => text;
+}
+
+function withLabels(figure: Figure, options: TextOptions): Figure {
+  if (!options.labels) return figure;
+  return {
+    ...figure,
+    hasFinalCaptions: true,
+    spec: (answer, widthPx) => relabelSpec(figure.spec(answer, widthPx), relabellerOf(answer, options)),
+    tables(answer) {
+      const tables = figure.tables?.(answer) ?? {};
+      const escaped = Object.entries(options.labels ?? {}).map(([name, text]) => [name, escapeLatex(text)]);
+      const relabelTex = relabellerOf(answer, { labels: Object.fromEntries(escaped) });
+      return tables['tex'] ? { ...tables, tex: relabelTex(tables['tex']) } : tables;
+    },
+    short: (answer) => relabellerOf(answer, options)(captionsOf(figure, answer).short),
+    caption: (answer) => relabellerOf(answer, options)(captionsOf(figure, answer).long),
+  };
+}
+
 export function withTextOptions(figure: Figure, options: TextOptions): Figure {
+  return withLabels(withoutTexts(figure, options), options);
+}
+
+function withoutTexts(figure: Figure, options: TextOptions): Figure {
   const { withoutTitle, withoutNotes, datasetNote } = options;
   if (!withoutTitle && !withoutNotes && !datasetNote) return figure;
   const source = datasetNote ? `Dataset: ${datasetNote}` : '';

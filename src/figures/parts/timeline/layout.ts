@@ -33,10 +33,11 @@ interface Layout {
 }
 
 const MIN_WIDE_PX = 500;
+const MIN_PANEL_PX = 130;
 const MAX_STACKED_ROWS = 2;
 const MAX_ROWS_BELOW_HEADINGS = 6;
 const HEIGHTS_PX = [64, 56, 48, 40, 34, 30];
-const SINGLE_ROW_PX = 90;
+const SINGLE_ROW_PX = 72;
 const SPACING_PX = 8;
 /** What the title and the notes leave of a page. */
 const ROOM_PX = PAGE_HEIGHT_PX - 70;
@@ -50,9 +51,11 @@ export function timelineStrips(
 ): Strip[] {
   const rowCount = timeline.rows.length;
   const isWide = width >= MIN_WIDE_PX;
-  const isPaired = metricsOf(timeline).length > 1 && rowCount > (isWide ? 1 : MAX_STACKED_ROWS);
+  const { length: panelCount } = metricsOf(timeline);
+  const hasRoom = width / panelCount >= MIN_PANEL_PX;
+  const isPaired = panelCount > 1 && hasRoom && rowCount > (isWide ? 0 : MAX_STACKED_ROWS);
   const headingPx = isWide && rowCount > MAX_ROWS_BELOW_HEADINGS ? Math.round(0.26 * width) : 0;
-  const panelPx = isPaired ? (width - headingPx - GAP_PX) / 2 : width - headingPx;
+  const panelPx = isPaired ? (width - headingPx + GAP_PX) / panelCount - GAP_PX : width - headingPx;
   const stripsAt = (height: number, repeatsTitles: boolean) => {
     const frame = frameOf(timeline, choices, panelPx, height);
     const layout = { frame, headingOf, width, headingPx, isPaired };
@@ -81,7 +84,6 @@ function rowStrips(row: TimelineRow, layout: Layout, repeatsTitles: boolean): St
       heading: i === 0 ? boldLinesOf(text, width - frame.marginPx) : [],
       hasTitle: repeatsTitles || isStacked || latencyNames(frame.timeline).length > 1 || row === rows[0],
       hasTimeLabels: (repeatsTitles || row === rows.at(-1)) && (isPaired || metric === metrics.at(-1)),
-      namesEvents: i === 0,
     }),
   );
   if (headingPx > 0) return [beside(sideHeading({ name, outcome }, headingPx - GAP_PX), ...panels)];
@@ -95,6 +97,6 @@ function sideHeading({ name, outcome }: RowHeading, width: number): Strip {
 }
 
 function legendStrips({ frame, width }: Layout): Strip[] {
-  const entries = timelineLegend(frame);
+  const entries = timelineLegend(frame.timeline);
   return entries.length > 0 ? [beside(margin(frame.marginPx), legend(entries, width - frame.marginPx))] : [];
 }

@@ -2,24 +2,23 @@
 
 import { capitalize, round } from '../../../format/phrases.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
+import { faultDescription } from '../../../vocabulary/faults.js';
 import { TooNarrow } from '../../render/render.js';
 import { type Choices, type Names, relabel } from '../choices.js';
-import {
-  beside,
-  FONT_PX,
-  GAP_PX,
-  LINE_PX,
-  linesOf,
-  type Strip,
-  type TextLine,
-  textLines,
-} from '../layout/layout.js';
+import { beside, FONT_PX, GAP_PX, LINE_PX, linesOf, type Strip, type TextLine } from '../layout/layout.js';
 import type { LegendEntry } from '../layout/legend.js';
 import { type Marks, margin, marks, panel, textAbove } from '../layout/panel.js';
-import { type Axis, clamp, horizontalTicks, placeOn, type Scale, valueAt } from '../layout/ticks.js';
+import { type Axis, clamp, horizontalTicks, placeOn } from '../layout/ticks.js';
 import { textPx } from '../layout/wrap.js';
-import { canBeLabelled, eventLabels, eventLegend, eventLines, eventsWithin } from './events.js';
-import { binsOf, type Curves, curveLegend, latenciesOf, latencyCurves, throughputCurves } from './marks.js';
+import { bracketsOf, drawBrackets } from './brackets.js';
+import {
+  type Curves,
+  curveLegend,
+  latenciesOf,
+  latencyCurves,
+  outcomeCurves,
+  throughputCurves,
+} from './marks.js';
 import { seriesLegend } from './series-marks.js';
 import { throughputTitle } from './series-numbers.js';
 import { latencyNames } from './text.js';
@@ -43,21 +42,20 @@ export interface Frame {
 interface PanelTexts {
   hasTitle: boolean;
   hasTimeLabels: boolean;
-  namesEvents: boolean;
   /** Lines above the title. */
   heading: readonly string[];
 }
 
-const THROUGHPUT: TimelineMetric = {
+export const THROUGHPUT_PANEL: TimelineMetric = {
   titleOf: (_, { rows }) => throughputTitle(rows),
   curvesOf: throughputCurves,
 };
 const LATENCY: TimelineMetric = { titleOf: latencyTitle, curvesOf: latencyCurves };
+const OUTCOMES: TimelineMetric = { titleOf: () => 'Requests/s, by start time', curvesOf: outcomeCurves };
+const FAULT_SHADE = { color: '$window', opacity: 0.7 };
 const HOUR_S = 3600;
 const MAX_AXIS_IN_SECONDS = 3 * HOUR_S;
 const MIN_WIDTH_PX = 40;
-/** In a lower panel, a second line of a warning would cross the curve. */
-const MIN_TWO_LINE_HEIGHT_PX = 64;
 
 export function timelinePanel(
   row: TimelineRow,
@@ -66,29 +64,29 @@ export function timelinePanel(
   shown: PanelTexts,
 ): Strip {
   const { timeline, choices, time, marginPx, width, height } = frame;
-  const { y, layers, warning = '', highTimesS = [] } = metric.curvesOf(row, timeline, height);
-  const labels = shown.namesEvents ? directLabels(frame) : [];
-  const labelLines = Math.min(1, labels.length);
-  const inset = warningLines(warning, [...highTimesS, ...row.milestones.map(({ timeS }) => timeS)], frame);
-  const warnsAbove = inset.length === 0;
-  const title = [
-    shown.hasTitle ? relabel(choices, metric.titleOf(row, timeline)) : '',
-    warnsAbove ? warning : '',
-  ].flatMap((text) => linesOf(text, width));
+  const { y, layers, remark } = metric.curvesOf(row, timeline, height);
+  const brackets = drawBrackets(metric === THROUGHPUT_PANEL ? bracketsOf(row) : [], {
+    time,
+    y,
+    width,
+    height,
+  });
+  const title = shown.hasTitle
+    ? linesOf(
+        relabel(choices, metric.titleOf(row, timeline), metric === LATENCY ? 'Maximum latency' : ''),
+        width,
+      )
+    : [];
   const above = [...shown.heading, ...title].reverse();
   const texts = [
-    ...labels,
-    ...above.map((text, i) => textAbove(text, labelLines + i, i >= title.length)),
-    ...inset,
+    ...brackets.texts,
+    ...above.map((text, i) => textAbove(text, brackets.abovePx / LINE_PX + i, i >= title.length)),
+    ...remarkText(remark, frame),
     ...endLabel(row, frame),
   ];
-  const lineTop = valueAt(y, 1 + (labelLines * LINE_PX) / height);
-  const events = eventLines(eventsWithin(row.milestones, time), y.domain[0], y.domain[1], lineTop);
   const x = shown.hasTimeLabels ? time : { ...time, title: '', hidesLabels: true };
-  return beside(
-    margin(marginPx),
-    panel({ x, y, width, height, layers: [faultShade(row, time, y), ...layers, ...events], texts }),
-  );
+  const all = [faultMarks(row, frame, y), ...layers, ...brackets.layers];
+  return beside(margin(marginPx), panel({ x, y, width, height, layers: all, texts }));
 }
 
 /** @param fullWidth of one panel, with the labels of its y axis */
@@ -122,16 +120,36 @@ function latencyTitle(row: TimelineRow, timeline: Timeline): string {
   return /^p\d/.test(name) ? name : capitalize(name);
 }
 
+/** If a node was lost and requests were late or failed, these say more than the latency of the others. */
 export function metricsOf({ rows }: Timeline): TimelineMetric[] {
-  return rows.some((row) => latenciesOf(row).length > 0) ? [THROUGHPUT, LATENCY] : [THROUGHPUT];
+  const hasTrouble = ({ sent }: TimelineRow) => sent.some(({ late, failed }) => late + failed > 0);
+  const needsLatency = (row: TimelineRow) =>
+    latenciesOf(row).length > 0 &&
+    !(hasTrouble(row) && faultDescription(row.configuration.fault)?.unavailable);
+  return [
+    THROUGHPUT_PANEL,
+    ...(rows.some(hasTrouble) ? [OUTCOMES] : []),
+    ...(rows.some(needsLatency) ? [LATENCY] : []),
+  ];
 }
 
-/** The curves, and the events unless they are named at their lines. */
-export function timelineLegend(frame: Frame): LegendEntry[] {
-  const events = frame.timeline.rows.flatMap(({ milestones }) => eventsWithin(milestones, frame.time));
-  const unlabelled =
-    directLabels(frame).length > 0 ? events.filter((event) => !canBeLabelled(event)) : events;
-  return [...curveLegend(frame.timeline), ...seriesLegend(frame.timeline), ...eventLegend(unlabelled)];
+export function timelineLegend(timeline: Timeline): LegendEntry[] {
+  const shade = { label: 'Fault', style: { ...FAULT_SHADE, shape: 'square', size: 60 } };
+  return [
+    ...curveLegend(timeline),
+    ...seriesLegend(timeline),
+    ...(timeline.rows.some(needsShade(timeline)) ? [shade] : []),
+  ];
+}
+
+/** Names the panels for a caption. */
+export function panelNames(timeline: Timeline): string[] {
+  const metrics = metricsOf(timeline);
+  return [
+    'throughput',
+    ...(metrics.includes(OUTCOMES) ? ['request outcomes'] : []),
+    ...(metrics.includes(LATENCY) ? [`${latencyNames(timeline).join(' or ')} (log scale)`] : []),
+  ];
 }
 
 /** The titles that the option `labels` can replace. */
@@ -139,7 +157,8 @@ export function timelineTitles(timeline: Timeline): Names[] {
   const titles = metricsOf(timeline).flatMap(({ titleOf }) =>
     timeline.rows.map((row) => titleOf(row, timeline)),
   );
-  return [timeTitles(timeline), ...titles.map((title): Names => [title])];
+  // earlier releases always had this title
+  return [timeTitles(timeline), ['', 'Maximum latency'], ...titles.map((title): Names => [title])];
 }
 
 function timeTitles(timeline: Timeline): [full: string, short: string] {
@@ -149,49 +168,34 @@ function timeTitles(timeline: Timeline): [full: string, short: string] {
   return [`Time${timeline.startsAtFault ? since : ''} (${unit})`, `Time (${unit})`];
 }
 
-/** Stands at the top of the panel, as far right as it is free of lines. Empty if there is no such place. */
-function warningLines(
-  warning: string,
-  busyTimesS: readonly number[],
-  { time, width, height }: Frame,
-): TextLine[] {
-  if (!warning) return [];
-  const busyPx = busyTimesS.map((timeS) => width * placeOn(time, clamp(time, timeS)));
-  const ends = [width, ...busyPx.map((px) => px - 3)].sort((a, b) => b - a);
-  const wrappings = height < MIN_TWO_LINE_HEIGHT_PX ? [[warning]] : [[warning], warning.split(/(?<=:) /)];
-  for (const lines of wrappings) {
-    const neededPx = Math.max(...lines.map((line) => textPx(line, FONT_PX))) + 2;
-    const isFree = (endPx: number) => busyPx.every((px) => px <= endPx - neededPx || px >= endPx + 2);
-    const dx = ends.find((endPx) => endPx >= neededPx && isFree(endPx));
-    if (dx !== undefined) return textLines(lines, 0, { dx, align: 'right', colour: '$muted' });
-  }
-  return [];
+function remarkText(remark: Curves['remark'], { time, width }: Frame): TextLine[] {
+  if (!remark) return [];
+  const { text, timeS } = remark;
+  const dx = width * placeOn(time, timeS) + 5;
+  const place =
+    dx + textPx(text, FONT_PX) <= width
+      ? { dx }
+      : { dx: Math.max(dx - 14, textPx(text, FONT_PX)), align: 'right' as const };
+  return [{ text, ...place, dy: LINE_PX / 2 + 3, colour: '$muted' }];
 }
 
 /** Without it, the end of a shorter run could be taken for an outage. */
 function endLabel(row: TimelineRow, { time, width, height }: Frame): TextLine[] {
-  const endS = binsOf(row).reduce((latest, { toS }) => Math.max(latest, toS), -Infinity);
+  const endS = row.bins.at(-1)?.toS ?? Infinity;
   const dx = width * placeOn(time, endS) + 4;
   const text = ['end of run', 'end'].find((words) => dx + textPx(words, FONT_PX) <= width);
   return text ? [{ text, dx, dy: height - LINE_PX / 2, colour: '$muted' }] : [];
 }
 
-function directLabels({ timeline, time, width }: Frame) {
-  const [row, second] = timeline.rows;
-  return row && !second
-    ? eventLabels(eventsWithin(row.milestones, time).filter(canBeLabelled), time, width)
-    : [];
+/** A single fault that stays begins at 0 on an axis that says so. */
+function needsShade({ startsAtFault }: Timeline): (row: TimelineRow) => boolean {
+  return ({ faultPeriods, configuration }) =>
+    faultPeriods.length > 1 || configuration.lifted || (!startsAtFault && (faultPeriods[0]?.[0] ?? 0) > 0);
 }
 
-/** A fault that stays needs no shade. */
-function faultShade(
-  { faultPeriods, milestones }: TimelineRow,
-  time: Scale,
-  { domain: [y, y2] }: Scale,
-): Marks {
-  const periods = milestones.some(({ type }) => type === 'removal') ? faultPeriods : [];
-  const positions = periods
+function faultMarks(row: TimelineRow, { timeline, time }: Frame, { domain: [y, y2] }: Axis): Marks {
+  const positions = (needsShade(timeline)(row) ? row.faultPeriods : [])
     .map(([fromS, toS]) => ({ x: round(clamp(time, fromS)), x2: round(clamp(time, toS)), y, y2 }))
     .filter(({ x, x2 }) => x < x2);
-  return marks('rect', positions, { color: '$line', opacity: 0.2 });
+  return marks('rect', positions, FAULT_SHADE);
 }

@@ -29,10 +29,10 @@ export function seriesLegend(timeline: Timeline): LegendEntry[] {
 }
 
 /** A blank alone would look like an outage. */
-function gapsIn({ series, median }: TimelineRow): Position[] {
+function gapsIn({ series, bins }: TimelineRow): Position[] {
   if (!series) return [];
-  return median.flatMap((bin, i) => {
-    const next = median[i + 1];
+  return bins.flatMap((bin, i) => {
+    const next = bins[i + 1];
     if (!next || areAdjacent(bin, next)) return [];
     return {
       x: round(bin.toS, 7),
@@ -43,13 +43,10 @@ function gapsIn({ series, median }: TimelineRow): Position[] {
   });
 }
 
-function shortDrops({ series, median, others }: TimelineRow, { range: [fromS, toS] }: Timeline): Position[] {
-  if (!series) return [];
-  return [median, ...others].flatMap((bins) => {
-    const short = dropsIn(bins).filter((drop) => drop.toS - drop.fromS < SHORT_FRACTION * (toS - fromS));
-    if (short.length > MAX_MARKED_DROPS) return [];
-    return short.map((drop) => ({ x: round((drop.fromS + drop.toS) / 2, 7), y: round(drop.lowest) }));
-  });
+function shortDrops({ series, bins }: TimelineRow, { range: [fromS, toS] }: Timeline): Position[] {
+  const short = dropsIn(bins).filter((drop) => drop.toS - drop.fromS < SHORT_FRACTION * (toS - fromS));
+  if (!series || short.length > MAX_MARKED_DROPS) return [];
+  return short.map((drop) => ({ x: round((drop.fromS + drop.toS) / 2, 7), y: round(drop.lowest) }));
 }
 
 type Drop = Record<'fromS' | 'toS' | 'lowest', number>;

@@ -137,7 +137,7 @@ function valuesOf(
 }
 
 /** Returns `6`, or `2 to ≥ 8` for trials. Empty if it is not known. */
-function gapRange({ trials }: SeriesResult): string {
+export function gapRange({ trials }: Pick<SeriesResult, 'trials'>): string {
   const known = trials.filter(({ longest_gap_s }) => longest_gap_s !== null);
   const [shortest, longest] = [known[0], known.at(-1)];
   // if any trial may have been longer, so may the longest

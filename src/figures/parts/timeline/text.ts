@@ -5,16 +5,19 @@ import {
   formatMeanOutage,
   formatSickness,
   formatStall,
+  NO_LONG_OUTAGE,
   NO_OUTAGE,
   NOT_RECOVERED,
   withThreshold,
 } from '../../../format/outage.js';
 import { faultOnRole, joinWithCommas, onRole } from '../../../format/phrases.js';
+import { bareText, runReading } from '../../../format/readings.js';
 import { isOwnLoad, isStated } from '../../../results/core/run-filters.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
 import { type Impact, isUnrecovered } from '../../../results/derived/impacts.js';
-import { quantileOf } from '../../../results/runs/bins.js';
+import { usualWidthS } from '../../../results/runs/bins.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
+import { meanRates } from '../../../results/runs/timeline-series.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../../../vocabulary/recovery.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
@@ -22,7 +25,7 @@ import { type Choices, labelFor } from '../choices.js';
 import { allNames } from '../text/names.js';
 import { describeRange } from '../text/range.js';
 import { hasBacklogPeak, latenciesOf } from './marks.js';
-import { isSeries, precisionSentence, type SeriesRow } from './series-numbers.js';
+import { gapRange, isSeries, precisionSentence, type SeriesRow, seriesOutcome } from './series-numbers.js';
 
 const LATENCY_NAMES = {
   mean_ms: 'mean latency',
@@ -30,12 +33,13 @@ const LATENCY_NAMES = {
   p95_ms: 'p95 latency',
   p99_ms: 'p99 latency',
   max_ms: 'maximum latency',
+  ofRequests: 'latency of the slowest success',
 };
 
 /** The statistics of latency that these rows show. */
 export function latencyNames({ rows }: Pick<Timeline, 'rows'>): string[] {
   const measured = rows.filter((row) => latenciesOf(row).length > 0);
-  return [...new Set(measured.map(({ series }) => LATENCY_NAMES[series?.statistic ?? 'max_ms']))];
+  return [...new Set(measured.map(({ series }) => LATENCY_NAMES[series?.statistic ?? 'ofRequests']))];
 }
 
 /** Returns `Crash of the leader, as stated`. */
@@ -81,9 +85,46 @@ export function outcomeOf(configuration: Impact): string {
   );
 }
 
+/** More trials than this are given as a range. */
+const MAX_LISTED_TRIALS = 5;
+
+/** Returns `outage of 6.0 s (other trials: 5.9, 7.9 s)`. */
+export function trialOutcome({ configuration, runId, impact, series }: TimelineRow): string {
+  if (series) {
+    const [own = [], others = []] = [true, false].map((isDrawn) =>
+      series.trials.filter(({ run_id }) => (run_id === runId) === isDrawn),
+    );
+    const listed = others.length > MAX_LISTED_TRIALS ? [others] : others.map((trial) => [trial]);
+    const hasGaps = series.trials.some(({ longest_gap_s }) => longest_gap_s);
+    const gaps = hasGaps && joinWithCommas(...listed.map((trials) => gapRange({ trials })));
+    const outcome = seriesOutcome({ ...series, trials: own, means: meanRates(own) });
+    return gaps ? `${outcome} (other trials: ${gaps} s)` : outcome;
+  }
+  // above a curve that shows responses before the outage ends, “down” would look like a contradiction
+  const outcome = outcomeOf({ ...configuration, runs: impact ? [impact] : [] }).replace(
+    /(^|[,:] )down for/,
+    '$1outage of',
+  );
+  const others = configuration.runs.filter((run) => run !== impact);
+  const measure =
+    impact?.disruption_s || others.some((run) => run.disruption_s) ? 'disruption_s' : 'longest_gap_s';
+  const readings = others.flatMap((run) => runReading(run, measure) ?? []).sort((a, b) => a.value - b.value);
+  const lengths = readings.map(bareText);
+  const list = lengths.length > MAX_LISTED_TRIALS ? `${lengths[0]} to ${lengths.at(-1)}` : lengths.join(', ');
+  const isOfOutage = measure === 'disruption_s' || /\d/.test(outcome.replace(NO_LONG_OUTAGE, ''));
+  const ofOthers = joinWithCommas(isOfOutage && list && `${list} s`, formatSomeLost(others, false));
+  return ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome;
+}
+
 /** What a reader needs to understand the numbers in the picture. */
 export function timelineNotes({ rows }: Timeline): string[] {
   return [...requestNotes(rows.filter((row) => !isSeries(row))), ...seriesNotes(rows.filter(isSeries))];
+}
+
+/** Responses may resume before the outage ends. Empty if no drawn trial has one that ends. */
+export function outageDefinition({ rows }: Timeline): string {
+  const hasEnd = rows.some(({ outages }) => outages.some(({ back_s }) => back_s));
+  return hasEnd ? `An outage ends with the last failure or response over ${LATE_AFTER_S} s.` : '';
 }
 
 function seriesNotes(rows: SeriesRow[]): string[] {
@@ -100,37 +141,26 @@ function seriesNotes(rows: SeriesRow[]): string[] {
 
 function requestNotes(rows: readonly TimelineRow[]): string[] {
   if (rows.length === 0) return [];
-  const usualWidthsS = rows
-    .flatMap(({ median, others }) => [median, ...others])
-    .map((bins) =>
-      quantileOf(
-        bins.map(({ fromS, toS }) => toS - fromS),
-        0.5,
-      ),
-    );
-  const hasRecovery = rows.some(({ configuration }) => configuration.runs.some(({ back_s }) => back_s));
+  const usualWidthsS = rows.map(({ bins }) => usualWidthS(bins));
   return [
-    `Bins: ${describeRange(usualWidthsS)} s${rows.some(hasBacklogPeak) ? '; the peak is the backlog draining' : ''}.`,
-    hasRecovery ? `An outage ends when requests succeed within ${LATE_AFTER_S} s again.` : '',
+    `Bins: ${describeRange(usualWidthsS)} s${rows.some(hasBacklogPeak) ? '; the cut-off peak is the backlog draining' : ''}.`,
   ];
 }
 
 /** How to read the marks. */
 export function timelineDetails({ rows }: Timeline): string[] {
-  const types = rows.flatMap(({ milestones }) => milestones.map(({ type }) => type));
   return [
     rows.some(({ series }) => series?.trials.some(({ missing_s }) => missing_s > 0)) &&
       'Intervals without data are not counted as zero.',
     rows.some(({ series }) => series?.means.during_per_s !== undefined) &&
-      !types.includes('removal') &&
+      !rows.some(({ configuration }) => configuration.lifted) &&
       '“During” is from the fault to the end of the run.',
-    !rows.every(isSeries) && 'Requests count when they end; those without a response count at their start.',
+    !rows.every(isSeries) && 'Throughput counts successes when they end.',
+    rows.some(({ sent }) => sent.some(({ late, failed }) => late + failed > 0)) &&
+      'Requests start when they are due, even if they have to queue in the client.',
     rows.some(({ configuration }) => configuration.runs.some(isUnrecovered)) &&
       `“${NOT_RECOVERED}” means that the run ended before service had recovered for ${BACK_FOR_S} s.`,
-    rows.some(({ others }) => others.length > 0) &&
-      'The highlighted trial has the median outage, and marked events are its own.',
     rows.some(({ configuration }) => configuration.workload === FILLING_WORKLOAD) &&
       'The workload first fills the store, and writes that find it locked fail.',
-    types.includes('removal') && 'The time of a fault that was removed is shaded.',
   ].flatMap((sentence) => sentence || []);
 }

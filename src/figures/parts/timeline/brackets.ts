@@ -1,0 +1,107 @@
+// The bars above a timeline's throughput, which show how long the drawn trial was without service.
+
+import { round } from '../../../format/phrases.js';
+import { runReading, valueText } from '../../../format/readings.js';
+import { isUnrecovered } from '../../../results/derived/impacts.js';
+import { areAdjacent, type Bin, usualWidthS } from '../../../results/runs/bins.js';
+import type { TimelineRow } from '../../../results/runs/timeline.js';
+import { FONT_PX, LINE_PX, type TextLine } from '../layout/layout.js';
+import { type Marks, marks } from '../layout/panel.js';
+import { type Axis, clamp, placeOn, valueAt } from '../layout/ticks.js';
+import { textPx } from '../layout/wrap.js';
+
+export interface Bracket {
+  spans: { fromS: number; toS: number; isDashed?: boolean }[];
+  text: string;
+}
+
+/** A shorter time without a response also occurs in healthy runs. */
+const MIN_SILENCE_S = 0.25;
+/** An outage that ends later than its length would suggest began late, or was interrupted. */
+const MAX_DELAY_S = 0.3;
+const MIN_BRACKET_PX = 1.5;
+const TEXT_GAP_PX = 4;
+
+/** From top to bottom. */
+export function bracketsOf(row: TimelineRow): Bracket[] {
+  return [outageBracket(row), silenceBracket(row)].filter((bracket) => bracket !== undefined);
+}
+
+/** A span is dashed if the outage only lies somewhere within it, or has no known end. */
+function outageBracket({ outages, bins }: TimelineRow): Bracket | undefined {
+  const endS = bins.at(-1)?.toS ?? 0;
+  const parts = outages.flatMap((outage) => {
+    const length = runReading(outage, 'disruption_s');
+    if (!length?.value) return [];
+    const toS = outage.back_s ? outage.faultS + outage.back_s : endS;
+    const isDashed = !outage.back_s || Math.abs(outage.back_s - length.value) > MAX_DELAY_S;
+    return { fromS: outage.faultS, toS, isDashed, length: valueText(length) };
+  });
+  if (parts.length === 0) return undefined;
+  const lengths = parts.map(({ length }) => length).join(', ');
+  const isInterrupted = parts.some(({ isDashed, toS }) => isDashed && toS !== endS);
+  return { spans: parts, text: `outage ${lengths}${isInterrupted ? ' within this time' : ''}` };
+}
+
+/** The result has only the length of the longest gap, so the empty bins place it. */
+function silenceBracket({ impact, bins, outages }: TimelineRow): Bracket | undefined {
+  const gap = runReading(impact, 'longest_gap_s');
+  const silence = longestSilence(bins.filter(({ toS }) => toS > (outages[0]?.faultS ?? -Infinity)));
+  if (!gap || !silence || gap.value < MIN_SILENCE_S) return undefined;
+  // two lower bounds of the same time would only differ in their rounding
+  if (impact && isUnrecovered(impact) && gap.value >= (impact.disruption_s || Infinity)) return undefined;
+  const text = `no response ${valueText(gap)}`;
+  const isCutByRange = silence.fromS === bins[0]?.fromS || silence.toS === bins.at(-1)?.toS;
+  if (isCutByRange) return { spans: [silence], text };
+  if (silence.toS - silence.fromS + 2 * usualWidthS(bins) < gap.value) return undefined;
+  const centredS = (silence.fromS + silence.toS - gap.value) / 2;
+  const fromS = Math.max(centredS, Math.min(outages[0]?.faultS ?? centredS, silence.fromS));
+  return { spans: [{ fromS, toS: fromS + gap.value }], text };
+}
+
+function longestSilence(bins: readonly Bin[]): Bin | undefined {
+  const silences: Bin[] = [];
+  for (const bin of bins.filter(({ ok }) => ok === 0)) {
+    const last = silences.at(-1);
+    if (last && areAdjacent(last, bin)) last.toS = bin.toS;
+    else silences.push({ ...bin });
+  }
+  return silences.sort((a, b) => b.toS - b.fromS - (a.toS - a.fromS))[0];
+}
+
+interface Frame extends Record<'width' | 'height', number> {
+  time: Axis;
+  y: Axis;
+}
+
+/** Stacks the brackets above the panel. A text follows its bracket, or stands above it if there is no room. */
+export function drawBrackets(brackets: readonly Bracket[], { time, y, width, height }: Frame) {
+  const layers: Marks[] = [];
+  const texts: TextLine[] = [];
+  // leaves room for the marker of a peak
+  let abovePx = brackets.length > 0 ? 4 : 0;
+  for (const { spans, text } of brackets.toReversed()) {
+    const visible = spans.filter(({ fromS, toS }) => clamp(time, fromS) < clamp(time, toS));
+    if (visible.length === 0) continue;
+    const middlePx = abovePx + LINE_PX / 2 + 1;
+    const level = valueAt(y, 1 + middlePx / height);
+    for (const { fromS, toS, isDashed } of visible) {
+      const end = Math.max(clamp(time, toS), valueAt(time, placeOn(time, fromS) + MIN_BRACKET_PX / width));
+      const style = { color: '$fail', strokeWidth: 2.2, strokeDash: isDashed ? [2, 1.5] : [] };
+      const ends = [clamp(time, fromS), end].map((timeS) => ({ x: round(timeS), y: level }));
+      layers.push(marks('line', ends, style));
+    }
+    const endPx = width * placeOn(time, visible.at(-1)?.toS ?? 0);
+    const fitsRight = endPx + TEXT_GAP_PX + textPx(text, FONT_PX) <= width;
+    if (fitsRight) texts.push({ text, dx: endPx + TEXT_GAP_PX, dy: -middlePx });
+    else
+      texts.push({
+        text,
+        dx: Math.max(endPx, textPx(text, FONT_PX)),
+        dy: -middlePx - LINE_PX + 3,
+        align: 'right',
+      });
+    abovePx += fitsRight ? LINE_PX : 2 * LINE_PX - 3;
+  }
+  return { layers, texts, abovePx };
+}
