@@ -40,9 +40,9 @@ test('texts in the notebooks contain no numbers from the data', async () => {
   const typed: string[] = [];
   for (const path of chooseNotebooks([])) {
     for (const cell of readNotebook(path).cells.filter((one) => one.cell_type === 'markdown')) {
-      // 2022, p99 and 95% are no results, and backquotes contain code
+      // 2022, p99 and 95% are no results, backquotes contain code, and a link's target is not shown
       const text = sourceOf(cell)
-        .replace(/`[^`]*`/g, '')
+        .replace(/`[^`]*`|\]\([^)]*\)/g, '')
         .replace(/2022|p99|95% confidence/g, '');
       typed.push(...(text.match(/.*\d.*/g) ?? []));
     }
