@@ -99,7 +99,11 @@ export type Captions = Record<'short' | 'long', string>;
 
 /** Returns both captions. They name the database, and keep each number on one line with its unit. */
 export function captionsOf<Result>(
-  { short, caption, hasFinalCaptions }: Pick<Figure<Result>, 'short' | 'caption' | 'hasFinalCaptions'>,
+  {
+    short,
+    caption,
+    hasFinalCaptions,
+  }: Pick<Figure<Result>, 'short' | 'caption'> & { hasFinalCaptions?: boolean },
   result: Result,
 ): Captions {
   const database = hasFinalCaptions ? undefined : databaseToName(result);

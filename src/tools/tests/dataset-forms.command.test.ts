@@ -222,8 +222,12 @@ describe.for([
       ({ kind, metric }) => kind === 'write' && metric === 'throughput_per_s',
     );
     assert.deepEqual(
-      rows.map(({ ratio, mean }) => near(ratio || mean)),
-      [...halves, ...baselines],
+      rows.flatMap(({ ratio }) => (ratio ? near(ratio) : [])),
+      halves,
+    );
+    assert.deepEqual(
+      rows.flatMap(({ ratio, mean }) => (ratio ? [] : near(mean))),
+      baselines,
     );
   });
 });
