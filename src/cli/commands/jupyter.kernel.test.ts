@@ -30,7 +30,7 @@ test('Jupyter opens on the user’s plots, and serves the project’s kernel and
   const startPage = await fetch(`http://127.0.0.1:${port}/?token=test`, { redirect: 'manual' });
   assert.match(startPage.headers.get('location') ?? '', /notebooks\/results\.plots\.ipynb/);
   const opened = readFileSync(join(cwd, 'notebooks/results.plots.ipynb'), 'utf8');
-  assert.match(opened, /Dataset results.*image\/png.*25% of the baseline/s);
+  assert.match(opened, /Dataset results.*CPU limit\W+text\W+25%.*image\/png/s);
 
   const notebook = readFileSync(join(cwd, 'notebooks/01-tour.ipynb'), 'utf8');
   const [, link] = /\[data dictionary\]\(([^)#]+)/.exec(notebook) ?? [];

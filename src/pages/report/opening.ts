@@ -23,7 +23,7 @@ const INSTEAD_OF_OVERVIEW = [
 
 /** The top of a performance study's page: its answer, overview, main table and five plots. Without an overview, the plots come first. */
 export async function studyOpening(data: Dataset, summary: Html, options: OpeningOptions): Promise<Html> {
-  const answer = html`<p id="answer">${await answerOf(data)}</p>`;
+  const answer = html`<p id="main-result">${await answerOf(data)}</p>`;
   const overview = await staticFigure(data, ['overview'], options.onBroken);
   const table = staticTable(await tableSection(data, await mainTableId(data)));
   const plots = html`<section id="figures"></section>`;

@@ -43,7 +43,7 @@ test('the page of a study of speed has its main table and the five plots above i
   ]);
 });
 
-test('without JavaScript, a desktop and a phone start with the overview, and have the main table', async () => {
+test('without JavaScript, a desktop and a phone start with the result and the overview, and have the main table', async () => {
   const pictures = new Set<string>();
   for (const viewport of [DESK, PHONE]) {
     const plain = await page.context().browser()?.newPage({ javaScriptEnabled: false, viewport });
@@ -51,7 +51,12 @@ test('without JavaScript, a desktop and a phone start with the overview, and hav
     await plain.goto(page.url());
     const overview = plain.getByAltText(/^Throughput and latency, without a fault and with one/);
     const box = await overview.boundingBox();
-    assert.ok(box && box.y < 120 && box.height > 200 && box.width <= viewport.width, JSON.stringify(box));
+    const result = await plain.locator('#main-result').boundingBox();
+    assert.ok(result && result.y < 120, JSON.stringify(result));
+    assert.ok(
+      box && box.y < result.y + result.height + 40 && box.height > 200 && box.width <= viewport.width,
+      JSON.stringify(box),
+    );
     pictures.add(await overview.evaluate((image: HTMLImageElement) => image.currentSrc));
     assert.deepEqual(
       await plain.locator('#faults td:visible').allTextContents(),

@@ -3,8 +3,8 @@ export const PAGE_STYLE = `
 :root { --read: light-dark(#0b5c94, #6db0fb); --write: light-dark(#d9822b, #e8a04f); --down: light-dark(#b34710, #e87b3c); --window: light-dark(#fbeccb, #4d4120); --leaderless: light-dark(#f0cdb8, #6b3a1d); --leader: light-dark(#dbe9f5, #1d3a55); --next-leader: light-dark(#d5ecdf, #1f4635); }
 body { max-width: 78rem; }
 h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
-#page-error:empty, #found:empty, #answer:empty { display: none; }
-#found, #answer { font-size: 1.15rem; font-weight: 600; }
+#page-error:empty, #found:empty, #main-result:empty { display: none; }
+#found, #main-result { font-size: 1.15rem; font-weight: 600; }
 #viewer:has(#view:empty) > h2, body:has(#view:empty) .hint { display: none; }
 .static { max-width: 56rem; }
 .static img { display: block; width: 100%; }
