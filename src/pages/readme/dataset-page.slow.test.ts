@@ -5,10 +5,8 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { markdownTable } from '../../format/tables/markdown.js';
-import { ingest } from '../../ingest/ingest.js';
 import { withDataset } from '../../open/dataset.js';
 import { afterFile } from '../../tools/testing/after-file.js';
-import { writeFiles } from '../../tools/testing/logs.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
@@ -135,18 +133,6 @@ test('a figure that only some datasets have is found', async () => {
   const attachments = new Map();
   const packed = await packedPage(packagePath('data/shipped/severity'), attachments);
   assert.match(packed, /<img src="figure-severity-levels\.png"/);
-});
-
-test('a new page starts with its answer, also in a package', async (context) => {
-  const folder = writeFiles(context, {
-    'runs.csv': 'fault,role,throughput\nnone,,100\ncpu-limit,leader,40\ncpu-limit,follower,80\n',
-  });
-  const out = join(folder, 'data');
-  await ingest({ paths: [join(folder, 'runs.csv')], out });
-  const answer =
-    /<!-- \/title -->\n\n<!-- answer -->\n.* leader: throughput was 40% .* follower: throughput was 80% /;
-  assert.match((await pageFromData(out)).after, answer);
-  assert.match(await packedPage(out), answer);
 });
 
 test('the answer of a study of outages starts with the outage', async () => {

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { ingest } from '../../ingest/ingest.js';
-import { withDataset } from '../../open/dataset.js';
-import { writeFiles } from '../../tools/testing/logs.js';
-import { answerOf } from './answer.js';
+import { ingest } from '../ingest/ingest.js';
+import { withDataset } from '../open/dataset.js';
+import { pageFromData } from '../pages/readme/dataset-page.js';
+import { packedPage } from '../pages/readme/packed-page.js';
+import { answerOf } from '../pages/report/answer.js';
+import { writeFiles } from '../tools/testing/logs.js';
 
 const HEADER = 'fault,role,throughput';
 
@@ -33,4 +35,16 @@ test.for([
   const folder = writeFiles(context, { 'runs.csv': `${table}\n` });
   await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
   assert.match(await withDataset(join(folder, 'data'), answerOf), expected);
+});
+
+test('a new page starts with its answer, also in a package', async (context) => {
+  const folder = writeFiles(context, {
+    'runs.csv': 'fault,role,throughput\nnone,,100\ncpu-limit,leader,40\ncpu-limit,follower,80\n',
+  });
+  const out = join(folder, 'data');
+  await ingest({ paths: [join(folder, 'runs.csv')], out });
+  const answer =
+    /<!-- \/title -->\n\n<!-- answer -->\n.* leader: throughput was 40% .* follower: throughput was 80% /;
+  assert.match((await pageFromData(out)).after, answer);
+  assert.match(await packedPage(out), answer);
 });
