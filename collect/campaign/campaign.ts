@@ -9,6 +9,7 @@ import { DEFAULT_RELEASE, nextRelease } from '../../src/vocabulary/releases.js';
 import { LEGACY_NODE_ADDRESS } from '../../src/vocabulary/runtimes.js';
 import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { OwnBuild, Runtime } from '../model/runtime.js';
+import type { OfSystem } from '../model/system.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Study } from '../study/configurations.js';
@@ -27,8 +28,10 @@ export interface Campaign {
   part?: Part;
   /** Set if --until may end the campaign early. `runs` then has the runs of all blocks up to --max-trials. */
   until?: Until;
-  /** Set if the systems of `runs` are also measured under steady faults. */
+  /** Set if the systems are also measured under steady faults. */
   study?: Study;
+  /** The systems of a study, which may have no `runs`. Read them with `systemsOf`. */
+  systems?: readonly OfSystem[];
   runs: PlannedRun[];
 }
 
@@ -37,10 +40,9 @@ export function nameOnHost({ name, part }: Campaign): string {
   return part ? `${name}-${part.number}of${part.of}` : name;
 }
 
-/** Returns one run for each system of the campaign. */
-export function systemsOf({ runs }: Campaign): PlannedRun[] {
+export function systemsOf({ systems, runs }: Pick<Campaign, 'systems' | 'runs'>): readonly OfSystem[] {
   const runByRelease = new Map(runs.map((run) => [run.release, run]));
-  return [...runByRelease.values()];
+  return systems ?? [...runByRelease.values()];
 }
 
 export const campaignPaths = (folder: string) => ({
@@ -65,12 +67,17 @@ export interface CampaignNeeds {
   hasStacks?: boolean;
 }
 
-export function needsOf({ runtime, runs, stacks }: Campaign): CampaignNeeds {
+/** A study needs the programs of this workload. */
+export const STUDY_WORKLOAD = 'registers';
+
+export function needsOf({ runtime, runs, stacks, study, systems = [] }: Campaign): CampaignNeeds {
   const releases = runs.flatMap(({ release, client, faults }) => {
     const hasUpgrade = faults.some(({ kind }) => kind === 'upgrade');
     return [release, client?.release ?? release, (hasUpgrade && nextRelease(release)) || release];
   });
   const workloads = new Set(runs.map(({ workload }) => workload));
+  for (const { release } of systems) releases.push(release, study?.design?.client.release ?? release);
+  if (study) workloads.add(STUDY_WORKLOAD);
   return { runtime, releases: [...new Set(releases)], workloads, hasStacks: stacks !== undefined };
 }
 
@@ -85,12 +92,12 @@ export function withDebianReleases(needs: CampaignNeeds, own: object = {}): Camp
 }
 
 /** The version of campaign.json, which is in its field `format`. A file without this field is older than version 1. */
-const FORMAT = 2;
+const FORMAT = 3;
 
 export async function writeCampaign(campaign: Campaign, folder: string): Promise<void> {
   const { plan } = campaignPaths(folder);
-  // a release without study files would continue such a study with its own design
-  const format = campaign.study?.design ? FORMAT : 1;
+  // an earlier release would continue a study with another design, and measure a partly stored trial again
+  const format = campaign.study ? FORMAT : 1;
   await writeFileWhole(plan, `${JSON.stringify({ format, ...campaign }, null, 2)}\n`);
 }
 

@@ -15,7 +15,7 @@ import { everyFaultScenarios, variantsOf } from '../planning/variants.js';
 import { loadScenario, scenarioWarnings } from '../reading/read-scenario.js';
 import type { Scenario } from '../reading/scenario.js';
 import { RUNTIME_KINDS } from '../runtimes/index.js';
-import type { Design } from '../study/design.js';
+import type { Study } from '../study/configurations.js';
 import { type Campaign, withDebianReleases } from './campaign.js';
 import { readEarlierRuns } from './earlier-runs.js';
 import type { CollectOptions } from './options.js';
@@ -62,10 +62,11 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     names = [...new Set([...names, ...scenarios])];
   }
   const stackNodes = [...new Set(descriptions.flatMap(({ nodes }) => nodes))];
-  const scenarios = names.map((one) =>
+  const studies = options.study?.combinations ?? [options.study];
+  const scenarios = names.flatMap((one) =>
     running
       ? ownScenario(one)
-      : withDesign(loadScenario(one, options.client, stackNodes), options.study?.design),
+      : studies.map((study) => withDesign(loadScenario(one, options.client, stackNodes), study)),
   );
   for (const warning of scenarios.flatMap(scenarioWarnings)) say(`Note: ${warning}`);
   const hardest = options.hardest || options.everyFault;
@@ -94,7 +95,8 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
   });
   if (until) requireComparison(allRuns);
   const runs = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));
-  possibleRuns(faultsOfStudy({ study: options.study, runs }), false);
+  const systems = releases.map((release) => ({ release, stack: stacks[release]?.description }));
+  possibleRuns(faultsOfStudy({ study: options.study, systems, runs }), false);
   return {
     name,
     seed,
@@ -103,18 +105,20 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     ...(Object.keys(builds).length > 0 && { builds }),
     ...(descriptions.length > 0 && { stacks: await recordStacks(stacks) }),
     ...(until && { until }),
-    ...(options.study && { study: options.study }),
+    ...(options.study && { study: options.study, systems }),
     ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
   };
 }
 
 /** The scenario of a study is its leader crash. */
-function withDesign(scenario: Scenario, design: Design | undefined): Scenario {
-  if (!design) return scenario;
+function withDesign(scenario: Scenario, study: Study | undefined): Scenario {
+  const design = study?.design;
+  if (!design?.crash) return scenario;
   const { trials, workers, client } = design.crash;
   return {
     ...scenario,
     nodes: design.nodes && { ...design.nodes },
+    combination: study?.combination,
     per_block: trials,
     workers: [workers],
     client: scenarioClientSchema.parse(client),

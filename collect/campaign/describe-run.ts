@@ -6,6 +6,7 @@ import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { ownFaultOf, type PlannedFault, type PlannedRun } from '../model/planned-run.js';
 import { systemOf } from '../model/system.js';
 import type { Findings } from '../run/findings.js';
+import type { MeasuredRun } from '../study/measure-clusters.js';
 
 /** Says in a few words what happened in a run: `leader raft1 killed, confirmed`. A run that needs a closer look is named. */
 export function describeRun(run: PlannedRun, findings: Findings): string {
@@ -22,8 +23,24 @@ export function describeRun(run: PlannedRun, findings: Findings): string {
   return `${what}, NOT CONFIRMED in ${run.run_id}: ${status_reason ?? 'no measurement shows that it took effect'}`;
 }
 
+/** Gives the throughput of a study's run: `no-fault, 9 workers: about 5,100 reads/s`. It includes the warm-up, unlike the dataset. */
+export function describeRates({ configuration, slices, failure }: MeasuredRun): string {
+  const subject = `${configuration.name}, ${counted(configuration.workers, 'worker')}`;
+  if (failure) return `FAILED ${subject}: ${failure.reason}`;
+  const rates = Array.from(
+    groupBy(slices, ({ kind }) => kind),
+    ([kind, ofKind]) => {
+      const succeeded = ofKind.reduce((sum, { report }) => sum + report.ok, 0);
+      const seconds = ofKind.reduce((sum, { report }) => sum + report.end_ns - report.start_ns, 0) / 1e9;
+      const perS = (succeeded / seconds).toLocaleString('en-US', { maximumSignificantDigits: 2 });
+      return `${perS} ${kind === 'mixed' ? 'request' : kind}s/s`;
+    },
+  );
+  return `${subject}: about ${rates.join(' and ')}`;
+}
+
 function prefixOf(run: PlannedRun): string {
-  if (run.release === DEFAULT_RELEASE) return '';
+  if (run.release === DEFAULT_RELEASE && !run.combination) return '';
   const { label, debian } = systemOf(run);
   return `${label}${debian === null || debian === DEFAULT_RELEASE ? '' : ` (${debian})`}: `;
 }

@@ -14,6 +14,7 @@ import { readHosts } from '../runtimes/hosts/hosts-file.js';
 import { OVERLAY_CAPABILITIES } from '../runtimes/hosts.js';
 import type { Campaign } from './campaign.js';
 import { hostFacts } from './host-facts.js';
+import { subjectsOf } from './subjects.js';
 
 type LocalFacts = ReturnType<typeof hostFacts>;
 type MachineColumns = Pick<Row<'runs'>, keyof LocalFacts> & { machines?: string };
@@ -85,14 +86,18 @@ export function needsOverlay({ study, runs }: Pick<Campaign, 'study' | 'runs'>):
 }
 
 /** @throws UserError unless the file has a host for each node, and one for the client */
-export function requireEnoughHosts({ runs }: Pick<Campaign, 'runs'>, file: string): void {
+export function requireEnoughHosts(
+  campaign: Pick<Campaign, 'study' | 'systems' | 'runs'>,
+  file: string,
+): void {
+  const { study, runs } = campaign;
   const { hosts } = readHosts(file);
   const nodeHosts = hosts.filter(({ role }) => role === 'node').length;
-  const nodeCount = Math.max(...runs.map((run) => systemOf(run).nodes.length));
+  const nodeCount = Math.max(...[...runs, ...subjectsOf(campaign)].map((run) => systemOf(run).nodes.length));
   if (nodeHosts < nodeCount)
     throw new UserError(
       `${file}: expected a host for each of ${nodeCount} nodes, found ${nodeHosts}. Add hosts, or lower nodes in the study file`,
     );
-  if (nodeHosts === hosts.length && runs.some(({ client }) => client))
+  if (nodeHosts === hosts.length && (study || runs.some(({ client }) => client)))
     throw new UserError(`${file}: expected a host for the load generator. Add one with “role: client”`);
 }

@@ -16,6 +16,8 @@ const RESTART_S = 15;
 const RETURN_S = 15;
 /** A log only gets the stages of runs that are expected to take so long. */
 const MIN_LONG_RUN_S = 20;
+/** A log gets the status of a study at most this often. */
+const STATUS_PERIOD_MS = 30_000;
 
 /** Estimates how long runs take in total. Besides its workload, a run needs 1 s if it can reuse nodes, or 5 s if it must start new ones. */
 export function expectedDurationS(runs: readonly PlannedRun[]): number {
@@ -36,6 +38,7 @@ export function expectedDurationS(runs: readonly PlannedRun[]): number {
 export function createProgressReporter(stream: Stream) {
   let runs: readonly PlannedRun[] = [];
   let lastSubject = '';
+  let lastNoteAt = 0;
   let finished = 0;
   let startedAt = 0;
   /** The runs that have begun together, and are not done yet. */
@@ -46,6 +49,7 @@ export function createProgressReporter(stream: Stream) {
   let showStage: (stage: string) => void = () => {};
 
   const note = (text: string): void => {
+    lastNoteAt = Date.now();
     stream.write(stream.isTTY ? `\r\x1b[K${text}\n` : `${text}\n`);
   };
   const timeLeft = (elapsedMs: number) => {
@@ -112,11 +116,11 @@ export function createProgressReporter(stream: Stream) {
     skip() {
       finished += 1;
     },
-    /** A terminal has one line that is rewritten. A log gets a line for each new `subject`. */
+    /** A terminal has one line that is rewritten. A log gets a line for each new `subject`, and after a silence. */
     status(subject: string, detail: string) {
       const line = `${subject}: ${detail}`;
       if (stream.isTTY) stream.write(`\r\x1b[K${line.slice(0, (stream.columns ?? 80) - 1)}`);
-      else if (subject !== lastSubject) note(line);
+      else if (subject !== lastSubject || Date.now() - lastNoteAt > STATUS_PERIOD_MS) note(line);
       lastSubject = subject;
     },
     note,
@@ -124,5 +128,7 @@ export function createProgressReporter(stream: Stream) {
   };
 }
 
-export const formatDuration = (seconds: number) =>
-  seconds < 90 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;
+export function formatDuration(seconds: number): string {
+  if (seconds < 90) return `${Math.round(seconds)} s`;
+  return seconds < 5 * 3600 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+}

@@ -1,7 +1,7 @@
 import { counted } from '../../src/common/counted.js';
 import { partName } from '../planning/part.js';
 import { loadScenario } from '../reading/read-scenario.js';
-import type { Campaign } from './campaign.js';
+import { type Campaign, systemsOf } from './campaign.js';
 import type { CollectOptions } from './options.js';
 
 /** Returns how the options of --resume contradict the plan of the campaign in `folder`; undefined if they agree with it. */
@@ -21,12 +21,14 @@ export function whyNotResumable(
   );
   if (newScenario !== undefined)
     return `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out, or with “npm run reproduce -- --fresh”`;
-  const newRelease = options.releases?.find((name) => !campaign.runs.some((run) => run.release === name));
+  const newRelease = options.releases?.find(
+    (name) => !systemsOf(campaign).some((run) => run.release === name),
+  );
   if (newRelease !== undefined)
     return `the campaign in ${folder} was planned without the release ${newRelease}: start a new campaign with another --out`;
   // --trials is compared with the number of blocks, because per_block and --after can make trial numbers higher than that
   const plannedBlocks = new Set(campaign.runs.map(({ block }) => block)).size;
-  if (!campaign.part && trials > plannedBlocks)
+  if (!campaign.part && plannedBlocks > 0 && trials > plannedBlocks)
     return `--trials ${trials}: the campaign in ${folder} was planned with ${counted(plannedBlocks, 'trial')}, and cannot be extended in that folder. Choose another --out. To add new trials to the old ones, use “npm run collect” with --after ${folder} instead of --resume`;
   if (until && (until.reach !== campaign.until?.reach || until.most !== campaign.until?.most))
     return `--until: the campaign in ${folder} was planned with another --until or --max-trials: leave out --until and --max-trials, or choose another --out`;

@@ -23,7 +23,7 @@ import { runStudy } from './run-study.js';
 import { runWithRetries } from './run-with-retries.js';
 import { faultsOfStudy } from './study-columns.js';
 
-/** Describes the runs of a campaign's scenarios, without the trials of its study. */
+/** The counts and failures include the runs of a study. The other lists have only runs of scenarios. */
 export interface CampaignSummary {
   made: number;
   /** How many runs already had a capture. */
@@ -70,9 +70,14 @@ export async function runCampaign(
     remoteMachines,
     provenanceOf,
   };
-  if (campaign.study) await runStudy(campaign, campaign.study, folder, context);
-  // without `await`, the clusters would be disposed of before the runs end
-  return await runScenarios(context);
+  const ofStudy = await runStudy(campaign, folder, context);
+  const summary = await runScenarios(context);
+  return {
+    ...summary,
+    made: summary.made + ofStudy.made.length,
+    skipped: summary.skipped + ofStudy.skipped,
+    failed: [...ofStudy.made.filter((run) => run.failure), ...summary.failed],
+  };
 }
 
 async function runScenarios(context: CampaignContext): Promise<CampaignSummary> {

@@ -37,7 +37,7 @@ export interface CampaignContext extends CampaignRunOptions {
   readonly clusters: KeptClusters;
   /** Empty if the nodes run on this machine. */
   readonly remoteMachines: readonly MachineFacts[];
-  provenanceOf(run: PlannedRun): RuntimeProvenance;
+  provenanceOf(run: Pick<PlannedRun, 'release' | 'workload'>): RuntimeProvenance;
 }
 
 /** The folder exists only once the capture is complete. */

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough, Transform } from 'node:stream';
 import { test } from 'vitest';
+import { UserError } from '../../src/common/errors.js';
 import { fakeMachine } from '../../src/tools/testing/fake-machine.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { type ClusterSpec, LimitRemoved } from '../model/cluster.js';
@@ -97,6 +98,7 @@ function studyIn(
     limitsCpu = false,
     removesLimit = false,
     isUnstable = false,
+    failingCluster = 0,
     hostLoss = undefined as string | undefined,
     remoteMachines = [] as MachineFacts[],
     design = designOf({}),
@@ -135,6 +137,7 @@ function studyIn(
     removeLeftovers: async () => [],
     async up(spec: ClusterSpec) {
       const number = jobs.push(spec.job);
+      if (number === failingCluster) throw new UserError('no room');
       events.push('up');
       let totalNs = 0;
       const hostCpu = async () => {
@@ -161,7 +164,8 @@ function studyIn(
         return () => {};
       };
       const down = async () => events.push('down');
-      return { ...cluster, limitCpu, signal, hostCpu, watchLeader, down, whyHostLost: () => hostLoss };
+      const pin = async ({ name }: Node, cpu: number) => events.push(`pin ${name} to ${cpu}`);
+      return { ...cluster, pin, limitCpu, signal, hostCpu, watchLeader, down, whyHostLost: () => hostLoss };
     },
   };
   mkdirSync(join(folder, 'captures'));
@@ -182,7 +186,7 @@ function studyIn(
     clusters,
     run(trials: number, changes: Partial<Study> = {}) {
       const changed = { ...study, trials, ...changes };
-      return runStudy({ ...campaign, study: changed } as never, changed, folder, options as never);
+      return runStudy({ ...campaign, study: changed } as never, folder, options as never);
     },
   };
 }
@@ -198,6 +202,72 @@ test('a finished trial is not run again', async (context) => {
   await run(1);
   await run(1);
   assert.equal(jobs.length, 2);
+});
+
+test('a study continues at the run where it stopped', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, jobs, notes } = studyIn(folder, { hasWrites: true, limitsCpu: true, failingCluster: 2 });
+  await assert.rejects(run(1), /no room/);
+  assert.equal(readdirSync(join(folder, 'captures/turns-memory-t1.partial')).length, 1);
+
+  const { made, skipped } = await run(1);
+  assert.deepEqual([made.length, skipped, jobs.length], [1, 1, 3]);
+  assert.equal(
+    notes.filter((note) => note.includes('run 1 of 2')).length,
+    2,
+    'shown before and after the keys',
+  );
+  assert.deepEqual(readdirSync(join(folder, 'captures')), ['turns-memory-t1']);
+  assert.deepEqual(readdirSync(join(folder, 'captures/turns-memory-t1')), [
+    'cpu-limit-node-0.5-writes-w09-memory-t1',
+    'no-fault-writes-w09-memory-t1',
+  ]);
+});
+
+test('interleaved runs are kept if a later run fails', async (context) => {
+  const { run, jobs } = studyIn(temporaryFolder(context), { failingCluster: 2 });
+  const settings = [withoutFault(9)];
+  await assert.rejects(run(1, { settings }), /no room/);
+  const { made, skipped } = await run(1, { settings });
+  assert.deepEqual([made[0]?.run_id, skipped, jobs.length], ['no-fault-writes-w09-memory-t1', 1, 3]);
+});
+
+test('each run prints its rate', async (context) => {
+  const { run, notes } = studyIn(temporaryFolder(context), { hasWrites: true, limitsCpu: true });
+  await run(1);
+  assert.match(
+    notes.join('\n'),
+    /^Memory, trial 1 of 1: no-fault-writes, 9 workers: about [\d,]+ writes\/s/m,
+  );
+});
+
+test('each combination has its own settings, label and baseline', async (context) => {
+  const folder = temporaryFolder(context);
+  const combinations = [10, 2000].map((value_bytes) => ({
+    trials: 1,
+    seconds: { read: 0, write: 0 },
+    unbroken: ['write'] as const,
+    without: [],
+    usual: { memory: {} },
+    settings: [{ ...withoutFault(9), turns: { read: 0, write: 1 } }],
+    design: { ...designOf({}), client: { keys: 5, value_bytes } },
+    combination: { name: `bytes${value_bytes}`, label: `${value_bytes} B` },
+  }));
+  const { made } = await studyIn(folder).run(1, { combinations });
+  assert.deepEqual(
+    made.map((run) => [run.run_id, run.database_label, JSON.parse(run.client_settings ?? '').value_bytes]),
+    [
+      ['no-fault-writes-bytes10-w09-memory-t1', 'Memory, 10 B', 10],
+      ['no-fault-writes-bytes2000-w09-memory-t1', 'Memory, 2000 B', 2000],
+    ],
+  );
+});
+
+test('the node that pinned hogs will hit is pinned in the baseline too', async (context) => {
+  const design = { ...designOf({}), pinned: { node: 1 } };
+  const { run, events } = studyIn(temporaryFolder(context), { design });
+  await run(1, { settings: [{ ...withoutFault(9), turns: { read: 1, write: 0 } }] });
+  assert.deepEqual(events, ['up', 'pin a to 1', 'down']);
 });
 
 test('a read that finds no value fails its run', async (context) => {
@@ -309,7 +379,7 @@ test('a runtime that allows only one cluster at a time is named', async (context
   const signal = AbortSignal.abort();
   const runtime = { name: 'process', up: async () => signal.throwIfAborted() };
   const options = { runtime, machine: fakeMachine(), signal, progress: progressInto(notes) };
-  await assert.rejects(runStudy(campaign as never, study, folder, options as never));
+  await assert.rejects(runStudy({ ...campaign, study } as never, folder, options as never));
   assert.match(notes[0]!, /only 1 of its 5 clusters at a time, because of the runtime process/);
 });
 
@@ -358,7 +428,7 @@ test('a trial during which a host is lost is not stored', async (context) => {
 
 test('the error about a lost host says how to resume', async (context) => {
   const { run } = studyIn(temporaryFolder(context), { hostLoss: HOST_LOSS });
-  await assert.rejects(run(1), /host b was lost\n.*finished trials are kept.*run your command again/);
+  await assert.rejects(run(1), /host b was lost\n.*finished runs are kept.*run your command again/);
 });
 
 test('a lost host is reported instead of the failure that it caused', async (context) => {

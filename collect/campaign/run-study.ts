@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { counted } from '../../src/common/counted.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
 import { writeFileWhole } from '../../src/common/files.js';
 import { createRandom } from '../../src/common/random.js';
+import type { CapturedRun } from '../capture/format.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts, Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
@@ -13,15 +14,25 @@ import { localResources, type Resources } from '../observe/resources.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';
 import { writeCaptures } from '../study/capture.js';
 import { ClusterSlots } from '../study/clusters.js';
-import { configurationsOf, countClusters, type Study } from '../study/configurations.js';
+import { configurationsOf, countClusters } from '../study/configurations.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
-import { findNormalUsage, interleavedConfigurations, makeTrial, type TrialOptions } from '../study/trial.js';
-import { type Campaign, campaignPaths, RESUME_ADVICE, systemsOf, writeCampaign } from './campaign.js';
+import {
+  findNormalUsage,
+  interleavedConfigurations,
+  makeTrial,
+  type TrialOptions,
+  type TrialStep,
+} from '../study/trial.js';
+import { type Campaign, campaignPaths, RESUME_ADVICE, STUDY_WORKLOAD, writeCampaign } from './campaign.js';
+import { lowerCrashRate } from './crash-rate.js';
+import { describeRates } from './describe-run.js';
 import { requireFreeSpace } from './free-space.js';
 import { expectedDurationS, formatDuration, type Progress } from './progress.js';
-import { faultsOfStudy, studyColumns } from './study-columns.js';
+import { StoredTrial } from './stored-trial.js';
+import { faultsOfStudy, runIdOf, studyColumns } from './study-columns.js';
 import { clustersThatFit, TimeLeft } from './study-size.js';
+import { type Subject, subjectsOf } from './subjects.js';
 
 /** Assumed for a study of 0.5.0, which did not record the memory that a cluster uses. */
 const UNKNOWN_CLUSTER_MB = 1500;
@@ -35,45 +46,47 @@ interface StudyRunOptions {
   readonly retries: number;
   readonly progress: Pick<Progress, 'note' | 'status'>;
   readonly signal: AbortSignal;
-  provenanceOf(run: PlannedRun): RuntimeProvenance;
+  provenanceOf(run: Pick<PlannedRun, 'release' | 'workload'>): RuntimeProvenance;
 }
 
 interface StudyContext extends StudyRunOptions {
   readonly machine: Resources;
   readonly remoteMachines: readonly MachineFacts[];
   readonly campaign: Campaign;
-  readonly study: Study;
   readonly folder: string;
   readonly slots: ClusterSlots;
-  /** How many clusters run at a time, by release. It is chosen once, in the release's first trial. */
-  readonly maxClusters: Map<string, number>;
+  /** How many clusters run at a time. It is chosen once, in a subject's first trial. */
+  readonly maxClusters: Map<Subject, number>;
+  readonly madeRuns: CapturedRun[];
   /** Estimates the time until the whole campaign ends. */
   secondsLeft(): number;
 }
 
 interface PlannedTrial {
-  /** Identifies the system: any of the campaign's scenario runs on it. */
-  readonly systemRun: PlannedRun;
+  readonly subject: Subject;
   /** Counts from 1. */
   readonly number: number;
-  /** Holds the trial's captures. It exists only once they are all complete. */
-  readonly folder: string;
+  /** Such as `dqlite, trial 1 of 3`. */
+  readonly label: string;
+  readonly stored: StoredTrial;
   readonly logFolder: string;
-  /** Shared by all trials of the system. */
+  /** Shared by all trials of the subject. */
   readonly timeLeft: TimeLeft;
 }
 
-/** Runs the trials that a campaign's study still lacks, for each of its systems. */
+/** Makes the runs that a campaign's study still lacks. `skipped` counts those that were stored before. */
 export async function runStudy(
   campaign: Campaign,
-  study: Study,
   folder: string,
   options: StudyRunOptions,
-): Promise<void> {
+): Promise<{ made: CapturedRun[]; skipped: number }> {
+  const { study } = campaign;
+  if (!study) return { made: [], skipped: 0 };
   const { runtime, machine = localResources, remoteMachines = [] } = options;
   const capturesFolder = campaignPaths(folder).captures;
-  const trials = systemsOf(campaign).flatMap((systemRun) => missingTrials(systemRun, study, folder));
-  trials.sort((a, b) => a.number - b.number);
+  const allTrials = subjectsOf(campaign).flatMap((subject) => planTrials(subject, study.trials, folder));
+  const skipped = allTrials.flatMap(({ stored }) => stored.runIds).length;
+  const trials = allTrials.filter(({ stored }) => !stored.isComplete).sort((a, b) => a.number - b.number);
   if (trials.length > 0) requireSwap(campaign, remoteMachines);
   if (study.file) await writeFileWhole(join(capturesFolder, 'study.yml'), study.file);
 
@@ -82,10 +95,10 @@ export async function runStudy(
     machine,
     remoteMachines,
     campaign,
-    study,
     folder,
     slots: new ClusterSlots(runtime),
     maxClusters: new Map(),
+    madeRuns: [],
     secondsLeft: createTimeEstimate(trials, campaign, capturesFolder),
   };
   try {
@@ -93,18 +106,21 @@ export async function runStudy(
   } finally {
     await context.slots.end();
   }
+  return { made: context.madeRuns, skipped };
 }
 
-function missingTrials(systemRun: PlannedRun, study: Study, campaignFolder: string): PlannedTrial[] {
+function planTrials(subject: Subject, count: number, campaignFolder: string): PlannedTrial[] {
   const { captures, logs } = campaignPaths(campaignFolder);
-  const missing: Pick<PlannedTrial, 'number' | 'folder'>[] = [];
-  for (let number = 1; number <= study.trials; number++) {
-    const folder = join(captures, `turns-${systemRun.release}-t${number}`);
-    if (!existsSync(folder)) missing.push({ number, folder });
-  }
-  const logFolder = join(logs, systemRun.release);
-  const timeLeft = new TimeLeft(systemRun, study, missing.length);
-  return missing.map(({ number, folder }) => ({ systemRun, number, folder, logFolder, timeLeft }));
+  const storedTrials = Array.from({ length: count }, (_, i) => new StoredTrial(captures, subject, i + 1));
+  const timeLeft = new TimeLeft(
+    subject,
+    storedTrials.filter((stored) => !stored.isComplete),
+  );
+  const logFolder = join(logs, subject.release);
+  return storedTrials.map((stored, i) => {
+    const label = `${systemOf(subject).label}, trial ${i + 1} of ${count}`;
+    return { subject, number: i + 1, label, stored, logFolder, timeLeft };
+  });
 }
 
 /**
@@ -134,99 +150,120 @@ async function runTrialWithRetries(trial: PlannedTrial, context: StudyContext): 
   for (let attempt = 1; ; attempt++) {
     await requireFreeSpace(folder, machine);
     try {
-      await measureAndStore(trial, context);
-      trial.timeLeft.endTrial(true);
-      return;
+      return await measureTrial(trial, context);
     } catch (error) {
-      trial.timeLeft.endTrial(false);
       signal.throwIfAborted();
       const cause = rethrowBugs(error);
       if (attempt > retries) throw trialFailedError(trial, attempt, cause);
       progress.note(`trying trial ${trial.number} again: ${cause.message}`);
       await cleanUpBeforeRetry(context);
+    } finally {
+      await rm(trial.stored.scratchFolder, { recursive: true, force: true });
     }
   }
 }
 
-/** Stores all captures of the trial, or none. */
-async function measureAndStore(trial: PlannedTrial, context: StudyContext): Promise<void> {
-  const { campaign, remoteMachines, progress } = context;
-  const { systemRun } = trial;
-  const temporaryFolder = `${trial.folder}.tmp`;
-  const clustersFolder = join(temporaryFolder, 'clusters');
-  await mkdir(temporaryFolder);
-  try {
-    const runs = await measureTrial(trial, clustersFolder, context);
-    const provenance = context.provenanceOf(systemRun);
-    const rows = await writeCaptures(runs, temporaryFolder, (run) =>
-      studyColumns(run, { ...systemRun, trial: trial.number }, campaign, provenance, remoteMachines),
-    );
-    await rm(clustersFolder, { recursive: true });
-    await writeCampaign(campaign, context.folder); // its study now has the normal usage
-    await rename(temporaryFolder, trial.folder);
-    for (const row of rows) {
-      if (row.failure) progress.note(`  FAILED ${row.run_id}: ${row.status_reason}`);
-    }
-  } finally {
-    await rm(temporaryFolder, { recursive: true, force: true });
-  }
-}
-
-async function measureTrial(
-  trial: PlannedTrial,
-  clustersFolder: string,
-  context: StudyContext,
-): Promise<MeasuredRun[]> {
-  const { study } = context;
-  const { release } = trial.systemRun;
-  const options = trialOptionsOf(trial, clustersFolder, context);
-
+async function measureTrial(trial: PlannedTrial, context: StudyContext): Promise<void> {
+  const { subject, number, stored, timeLeft } = trial;
+  const options = trialOptionsOf(trial, context);
   // Limits can be fractions of the normal usage. It is measured once, so all trials have the same limits.
-  const normalUsage = study.usual?.[release] ?? (await findNormalUsage(options));
-  study.usual = { ...study.usual, [release]: normalUsage };
+  if (!subject.study.usual?.[subject.release]) await storeNormalUsage(trial, options, context);
 
-  const maxClusters = context.maxClusters.get(release) ?? chooseMaxClusters(trial.systemRun, context);
-  context.maxClusters.set(release, maxClusters);
+  const maxClusters = context.maxClusters.get(subject) ?? chooseMaxClusters(subject, context);
+  context.maxClusters.set(subject, maxClusters);
 
   let stepStartMs = Date.now();
-  return makeTrial(maxClusters, options, (step) => {
-    trial.timeLeft.record(step, (Date.now() - stepStartMs) / 1000);
-    stepStartMs = Date.now();
+  await makeTrial(maxClusters, options, {
+    hasInterleavedRuns: stored.hasInterleavedRuns,
+    hasRun: (configuration) => stored.runIds.includes(runIdOf(configuration, subject, number)),
+    async add(step: TrialStep, runs: readonly MeasuredRun[]) {
+      await storeRuns(runs, trial, context);
+      timeLeft.record(step, (Date.now() - stepStartMs) / 1000);
+      stepStartMs = Date.now();
+      for (const run of runs)
+        context.progress.note(`${trial.label}: ${describeRates(run)} ${timeLeftText(context)}`);
+    },
   });
+  await stored.complete();
 }
 
-function trialOptionsOf(trial: PlannedTrial, clustersFolder: string, context: StudyContext): TrialOptions {
-  const { campaign, study, slots, signal, progress } = context;
-  const system = systemOf(trial.systemRun);
+async function storeNormalUsage(
+  { subject, timeLeft }: PlannedTrial,
+  options: TrialOptions,
+  { campaign, folder, progress }: StudyContext,
+): Promise<void> {
+  const { study, release } = subject;
+  const startMs = Date.now();
+  const normalUsage = await findNormalUsage(options);
+  timeLeft.record('usage', (Date.now() - startMs) / 1000);
+  study.usual = { ...study.usual, [release]: normalUsage };
+  const rateNote = lowerCrashRate(campaign, subject, normalUsage);
+  if (rateNote) progress.note(`Note: ${options.system.label}: ${rateNote}`);
+  await writeCampaign(campaign, folder);
+}
+
+async function storeRuns(
+  runs: readonly MeasuredRun[],
+  { subject, number, stored }: PlannedTrial,
+  context: StudyContext,
+): Promise<void> {
+  const { campaign, remoteMachines } = context;
+  const provenance = context.provenanceOf({ release: subject.release, workload: STUDY_WORKLOAD });
+  const stepFolder = join(stored.scratchFolder, 'captures');
+  await mkdir(stepFolder, { recursive: true });
+  const rows = await writeCaptures(runs, stepFolder, (run) =>
+    studyColumns(run, subject, number, campaign, provenance, remoteMachines),
+  );
+  await writeCampaign(campaign, context.folder); // the step may have isolated the faults
+  await stored.add(stepFolder);
+  await rm(stored.scratchFolder, { recursive: true });
+  context.madeRuns.push(...rows);
+}
+
+const timeLeftText = (context: StudyContext): string => `(${formatDuration(context.secondsLeft())} left)`;
+
+function trialOptionsOf(trial: PlannedTrial, context: StudyContext): TrialOptions {
+  const { campaign, slots, signal, progress } = context;
+  const { subject, label } = trial;
   const seed = campaign.seed + trial.number;
-  const label = `${system.label}, trial ${trial.number} of ${study.trials}`;
+  let currentStage = '';
+  const showStatus = (text: string) => progress.status(label, `${text} ${timeLeftText(context)}`);
   return {
-    study,
-    system,
-    release: trial.systemRun.release,
+    study: subject.study,
+    system: systemOf(subject),
+    release: subject.release,
     slots,
     seed,
     random: createRandom(seed),
     signal,
-    folder: clustersFolder,
+    folder: join(trial.stored.scratchFolder, 'clusters'),
     logFolder: trial.logFolder,
-    onStage: (stage) => progress.status(label, `${stage} (${formatDuration(context.secondsLeft())} left)`),
+    onStage(stage) {
+      currentStage = stage;
+      showStatus(stage);
+    },
+    onStoring(storing) {
+      if (!storing) return showStatus(currentStage);
+      const [stored, keys] = [storing.stored, storing.keys].map((count) => count.toLocaleString('en-US'));
+      showStatus(`storing keys, ${stored} of ${keys}`);
+    },
     repeatIfDisturbed: repeatingIfDisturbed((note) => progress.note(`trial ${trial.number}: ${note}`)),
   };
 }
 
 /** Returns how many clusters can run at a time. Prints a note if the study has more. */
-function chooseMaxClusters(systemRun: PlannedRun, context: StudyContext): number {
-  const { study, runtime, machine, progress } = context;
-  const system = systemOf(systemRun);
-  const allowsParallel = runtime.allowsJobs?.(systemRun.release);
-  const clusterMB = study.usual?.[systemRun.release]?.clusterMB ?? UNKNOWN_CLUSTER_MB;
+function chooseMaxClusters(subject: Subject, context: StudyContext): number {
+  const { runtime, machine, progress } = context;
+  const { study, release } = subject;
+  const system = systemOf(subject);
+  const allowsParallel = runtime.allowsJobs?.(release);
+  const clusterMB = study.usual?.[release]?.clusterMB ?? UNKNOWN_CLUSTER_MB;
   const maxClusters = allowsParallel ? clustersThatFit(clusterMB, machine.freeMemoryBytes()) : 1;
 
   const configurations = configurationsOf(system, study, maxClusters);
   const neededClusters = countClusters(interleavedConfigurations(configurations, study));
   if (maxClusters < neededClusters) {
-    const whyNotParallel = systemRun.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
+    const whyNotParallel = subject.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
     const reason = allowsParallel ? 'the free memory' : whyNotParallel;
     progress.note(
       `Note: ${system.label} can run only ${maxClusters} of its ${neededClusters} clusters at a time, ` +
@@ -242,13 +279,13 @@ async function cleanUpBeforeRetry({ slots, runtime }: StudyContext): Promise<voi
     await runtime.removeLeftovers();
   } catch (cause) {
     const { message } = rethrowBugs(cause);
-    throw new UserError(`${message}\nAll finished trials are kept. ${RESUME_ADVICE}`, { cause });
+    throw new UserError(`${message}\nAll finished runs are kept. ${RESUME_ADVICE}`, { cause });
   }
 }
 
 function trialFailedError(trial: PlannedTrial, attempts: number, cause: Error): UserError {
-  const { label } = systemOf(trial.systemRun);
+  const { label } = systemOf(trial.subject);
   const problem = `${label}: trial ${trial.number} failed ${counted(attempts, 'time')}: ${cause.message}`;
   const logHint = existsSync(trial.logFolder) ? `Its logs are in ${trial.logFolder}. ` : '';
-  return new UserError(`${problem}\n${logHint}All finished trials are kept. ${RESUME_ADVICE}`, { cause });
+  return new UserError(`${problem}\n${logHint}All finished runs are kept. ${RESUME_ADVICE}`, { cause });
 }

@@ -8,7 +8,7 @@ import type { StackFile } from '../model/stack.js';
 import { systemOf } from '../model/system.js';
 import { readCompose } from '../stacks/compose/read.js';
 import { describeStack, describeStacks, fingerprintOf } from '../stacks/describe.js';
-import type { Campaign } from './campaign.js';
+import { type Campaign, systemsOf } from './campaign.js';
 import type { CollectOptions } from './options.js';
 
 /** The stacks of a campaign, by release. */
@@ -78,7 +78,10 @@ export async function findPlannedStacks(campaign: Campaign, folder: string, file
       throw new UserError(
         `the campaign in ${folder} needs the stack ${path}, which is gone: if it has moved, give its new path with --stack`,
       );
-    stacks[release] = { path, description: campaign.runs.find((run) => run.release === release)!.stack! };
+    stacks[release] = {
+      path,
+      description: systemsOf(campaign).find((run) => run.release === release)!.stack!,
+    };
     if ((await fingerprintOf(stacks[release])) !== fingerprint)
       throw new UserError(
         `${path}, a file that it imports, or its Compose file has changed since the campaign in ${folder} was planned: restore the files, or start a new campaign with another --out`,

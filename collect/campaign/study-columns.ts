@@ -5,27 +5,32 @@ import type { MachineFacts, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import type { KnownColumns } from '../study/capture.js';
 import { configurationsOf, designOf, type StudyConfiguration } from '../study/configurations.js';
-import { clientSettingsOf, type Design } from '../study/design.js';
+import { clientSettingsOf } from '../study/design.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
 import type { Campaign } from './campaign.js';
 import { machineColumns } from './machines.js';
 import { plannedColumns } from './planned-columns.js';
+import { type Subject, subjectsOf } from './subjects.js';
 
 /** Describes a trial of a configuration as a run, whose fault lasts throughout. A trial of the study is a block. */
 export function studyColumns(
   { configuration, severity }: MeasuredRun,
-  system: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
+  subject: Subject,
+  trial: number,
   campaign: Campaign,
   provenance: RuntimeProvenance,
   remoteMachines: readonly MachineFacts[],
 ): KnownColumns {
-  const design = designOf(campaign.study ?? {});
-  const planned = plannedRunOf(configuration, severity, system, design);
+  const design = designOf(subject.study);
+  const planned = plannedRunOf(configuration, severity, subject, trial);
   return {
     ...provenance,
     ...plannedColumns(planned, campaign),
     ...(configuration.scenario === CONTROL_FAULT && { fault: CONTROL_FAULT }),
     ...machineColumns(planned, remoteMachines),
+    ...(design.preload === false && {
+      client_settings: JSON.stringify({ ...planned.client, preload: false }),
+    }),
     position: null,
     return_at_s: null,
     offered_per_s: null,
@@ -37,21 +42,34 @@ export function studyColumns(
 }
 
 /** A run for each fault of a campaign's study, to check beforehand that the systems and the machine can inject it. */
-export function faultsOfStudy({ study, runs }: Pick<Campaign, 'study' | 'runs'>): PlannedRun[] {
-  if (!study) return [];
-  return runs.flatMap((run) =>
-    configurationsOf(systemOf(run), study).map((configuration) =>
-      plannedRunOf(configuration, null, run, designOf(study)),
+export function faultsOfStudy(campaign: Pick<Campaign, 'study' | 'systems' | 'runs'>): PlannedRun[] {
+  return subjectsOf(campaign).flatMap((subject) =>
+    configurationsOf(systemOf(subject), subject.study).map((configuration) =>
+      plannedRunOf(configuration, null, subject, 1),
     ),
   );
 }
 
+export function runIdOf({ name, workers }: StudyConfiguration, subject: Subject, trial: number): string {
+  const release = subject.release === DEFAULT_RELEASE ? undefined : subject.release;
+  const parts = [
+    name,
+    subject.combination?.name,
+    `w${String(workers).padStart(2, '0')}`,
+    release,
+    `t${trial}`,
+  ];
+  return parts.filter(Boolean).join('-');
+}
+
 function plannedRunOf(
-  { name, scenario, workers, fault }: StudyConfiguration,
+  configuration: StudyConfiguration,
   severity: number | null,
-  { release, stack, trial }: Pick<PlannedRun, 'release' | 'stack' | 'trial'>,
-  design: Design,
+  subject: Subject,
+  trial: number,
 ): PlannedRun {
+  const { scenario, workers, fault } = configuration;
+  const { study, ...system } = subject;
   const faults: PlannedFault[] = [];
   if (fault)
     faults.push({
@@ -62,12 +80,11 @@ function plannedRunOf(
       injectAtS: 0,
       liftAtS: null,
     });
-  const releaseParts = release === DEFAULT_RELEASE ? [] : [release];
   return {
-    run_id: [name, `w${String(workers).padStart(2, '0')}`, ...releaseParts, `t${trial}`].join('-'),
-    ...{ scenario, release, stack, workers, faults, trial, block: trial, position: 1 },
+    run_id: runIdOf(configuration, subject, trial),
+    ...system,
+    ...{ scenario, workers, faults, trial, block: trial, position: 1 },
     ...{ workload: 'reads', durationS: 0, driverRole: 'client' },
-    client: clientSettingsOf(systemOf({ release, stack }), design),
-    nodeSettings: design.nodes,
+    client: clientSettingsOf(systemOf(subject), designOf(study)),
   };
 }

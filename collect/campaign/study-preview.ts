@@ -4,33 +4,31 @@ import { counted } from '../../src/common/counted.js';
 import { UserError } from '../../src/common/errors.js';
 import { bytes } from '../../src/common/quantities.js';
 import { textTable } from '../../src/common/table.js';
-import type { PlannedRun } from '../model/planned-run.js';
+import { voterCountOf } from '../model/node-roles.js';
 import { systemOf } from '../model/system.js';
 import { describePlan } from '../planning/plan.js';
 import {
   configurationsOf,
   countClusters,
   designOf,
-  type Study,
   type StudyConfiguration,
 } from '../study/configurations.js';
 import { formatFaultLevel } from '../study/fault-table.js';
 import { interleavedConfigurations } from '../study/trial.js';
-import { type Campaign, systemsOf } from './campaign.js';
+import type { Campaign } from './campaign.js';
 import { expectedDurationS, formatDuration } from './progress.js';
-import { clustersThatFit, estimateClusterMB, TimeLeft } from './study-size.js';
+import { clustersThatFit, estimateClusterMB, NEW_TRIAL, storingSeconds, TimeLeft } from './study-size.js';
+import { type Subject, subjectsOf } from './subjects.js';
 
 const MIB = 2 ** 20;
 
 /** @throws UserError if not even one cluster fits */
 export function requireMemory(campaign: Campaign, freeBytes: number): void {
-  const { study } = campaign;
-  if (!study) return;
-  for (const run of systemsOf(campaign)) {
-    const neededBytes = MIB * estimateClusterMB(run, study);
+  for (const subject of subjectsOf(campaign)) {
+    const neededBytes = MIB * estimateClusterMB(subject);
     if (neededBytes > freeBytes)
       throw new UserError(
-        `a cluster of ${systemOf(run).label} needs about ${bytes(neededBytes)} of memory, but ${bytes(freeBytes)} are free: lower client.keys, client.value_bytes or nodes`,
+        `a cluster of ${systemOf(subject).label} needs about ${bytes(neededBytes)} of memory, but ${bytes(freeBytes)} are free: lower client.keys, client.value_bytes or nodes`,
       );
   }
 }
@@ -40,17 +38,27 @@ export function describeCampaign(campaign: Campaign, freeBytes: number): string 
   const { study, runs } = campaign;
   const wholeRunsS = expectedDurationS(runs);
   if (!study) return `${describePlan(runs)}\nTime: about ${formatDuration(wholeRunsS)}.\n`;
-  const systems = systemsOf(campaign);
-  const trialsS = systems.reduce((sum, run) => sum + new TimeLeft(run, study, study.trials).seconds, 0);
+  const subjects = subjectsOf(campaign);
+  let totalS = wholeRunsS;
+  let storingS = 0;
+  for (const subject of subjects) {
+    const { seconds, clusters } = new TimeLeft(subject, Array(study.trials).fill(NEW_TRIAL));
+    totalS += seconds;
+    storingS += clusters * storingSeconds(subject);
+  }
+  const storingNote =
+    `About ${formatDuration(storingS)} of it is a guess for storing the keys in each new cluster. ` +
+    'To save time, lower client.keys, or with kind: write set preload: false.\n';
   return [
     study.file?.replace(/^#.*\n/, ''),
-    ...systems.map((run) => describeSystem(run, study, freeBytes)),
-    `Time: about ${formatDuration(trialsS + wholeRunsS)} for ${counted(study.trials, 'trial')}, without building images. It is corrected as runs are timed.\n`,
+    ...subjects.map((subject) => describeSubject(subject, freeBytes)),
+    `Time: about ${formatDuration(totalS)} for ${counted(study.trials, 'trial')}, without building images. It is corrected as runs are timed.\n${storingS > totalS / 4 ? storingNote : ''}`,
   ].join('\n');
 }
 
-function describeSystem(run: PlannedRun, study: Study, freeBytes: number): string {
-  const system = systemOf(run);
+function describeSubject(subject: Subject, freeBytes: number): string {
+  const { study } = subject;
+  const system = systemOf(subject);
   const { client, crash } = designOf(study);
   const configurations = configurationsOf(system, study);
   const loadOf = ({ turns }: StudyConfiguration) =>
@@ -61,19 +69,31 @@ function describeSystem(run: PlannedRun, study: Study, freeBytes: number): strin
     workers: configuration.workers,
     load: client.mix ? 'mixed' : loadOf(configuration),
   }));
-  const crashLoad = `${crash.client.rate} requests/s, ${counted(crash.trials, 'run')}`;
-  rows.push({
-    fault: 'crash',
-    role: system.can('leader') ? 'leader' : 'node',
-    workers: crash.workers,
-    load: crashLoad,
-  });
-  const clusterMB = estimateClusterMB(run, study);
+  if (crash)
+    rows.push({
+      fault: 'crash',
+      role: system.can('leader') ? 'leader' : 'node',
+      workers: crash.workers,
+      load: `${study.hasDefaultCrashRate ? 'up to ' : ''}${crash.client.rate} requests/s, ${counted(crash.trials, 'run')}`,
+    });
+  const clusterMB = estimateClusterMB(subject);
   const wanted = Math.max(1, countClusters(interleavedConfigurations(configurations, study)));
   const clusters = Math.min(wanted, clustersThatFit(clusterMB, freeBytes));
   return [
-    `${system.label}${system.debian ? ` (${system.debian})` : ''}, ${counted(system.nodes.length, 'node')}:\n`,
+    `${system.label}${system.debian ? ` (${system.debian})` : ''}, ${describeNodes(subject)}:\n`,
     textTable(['fault', 'role', 'workers', 'load'], rows),
     `Memory: about ${bytes(clusters * clusterMB * MIB)}, for ${counted(clusters, 'cluster')} at a time; ${bytes(freeBytes)} are free.\n`,
   ].join('');
+}
+
+/** Such as `5 nodes, 3 voters`. Who votes in PostgreSQL or a user's system is up to that system. */
+function describeNodes(subject: Subject): string {
+  const { nodes, can } = systemOf(subject);
+  const parts = [counted(nodes.length, 'node')];
+  if (can('more-voters')) parts.push(counted(voterCountOf(subject.nodeSettings), 'voter'));
+  for (const [role, cpu] of Object.entries(designOf(subject.study).pinned ?? {})) {
+    const isRole = can('leader') ? role !== 'node' : role === 'node';
+    if (isRole) parts.push(`${role} pinned to CPU ${cpu} in every run`);
+  }
+  return parts.join(', ');
 }

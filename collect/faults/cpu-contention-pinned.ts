@@ -8,8 +8,9 @@ const CORE = Number.parseInt([...allowedCpus(process.pid)][0] ?? '0', 10);
 /** Pins the CPU hogs and the node to the same core, so that the other nodes can use the other cores undisturbed. */
 export default {
   needs: ['cpu-hogs', 'pinning'],
-  async prepare({ cluster, severity }) {
-    const hogs = cpuHogInjection(cluster, await cluster.startCpuHogs(severity, CORE));
+  async prepare({ cluster, severity, pinnedCore }) {
+    const hogs = cpuHogInjection(cluster, await cluster.startCpuHogs(severity, pinnedCore ?? CORE));
+    if (pinnedCore !== undefined) return hogs;
     return {
       ...hogs,
       async inject(node) {

@@ -13,6 +13,8 @@ export interface Load {
   readonly seed: number;
   /** Whether the load stores its keys, and then runs the slices that it is told. It has no duration of its own. Default: false. */
   readonly isSliced?: boolean;
+  /** Whether a sliced load stores no keys first. The first write of a key then creates it. Default: false. */
+  readonly skipsPreload?: boolean;
   /** Whether etcd's client sends all requests to the leader. Default: false. */
   readonly followsLeader?: boolean | undefined;
 }
@@ -68,7 +70,11 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
     ...(load.followsLeader && { follow_leader: true }),
     arrivals:
       ratePerS === null
-        ? { kind: load.isSliced ? 'slices' : 'closed', workers }
+        ? {
+            kind: load.isSliced ? 'slices' : 'closed',
+            workers,
+            ...(load.skipsPreload && { skip_preload: true }),
+          }
         : { kind: 'open', rate_per_s: ratePerS, spacing: settings.spacing, in_flight: MAX_IN_FLIGHT },
     keys: { count: settings.keys, ...distribution, ...(settings.fresh_keys && { fresh: true }) },
     mix: typeof mix === 'string' ? mixShares(mix, workload) : mix,

@@ -24,6 +24,8 @@ export interface PlannedRun {
   /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
   client?: ClientSettings | null;
   nodeSettings?: NodeSettings;
+  /** Set in a study that compares several settings. */
+  combination?: Combination;
   /** The weakest consistency model that counts as correct. Default: what the database promises, or else `EXPECTED_MODEL`. */
   consistency?: Model;
   /** Whether this run is a calibration: it measures the highest throughput, from which the request rates of its block are computed. */
@@ -34,6 +36,14 @@ export interface PlannedRun {
   block: number;
   /** The place of the run in the whole campaign, from 1. */
   position: number;
+}
+
+/** One combination of the values that a study file lists. */
+export interface Combination {
+  /** For the names of runs and folders, such as `count5`. */
+  readonly name: string;
+  /** Follows the system's label, such as `5 nodes`. */
+  readonly label: string;
 }
 
 /** The last part of a run, in which its node returns. */

@@ -66,10 +66,15 @@ export interface System {
   can(ability: Ability): boolean;
 }
 
-export type OfSystem = Pick<PlannedRun, 'release' | 'stack' | 'nodeSettings'>;
+export type OfSystem = Pick<PlannedRun, 'release' | 'stack' | 'nodeSettings' | 'combination'>;
 
+/** A combination is part of the label, so that tables and figures show it as a system of its own. */
 export function systemOf(run: OfSystem): System {
-  if (run.stack) return stackSystem(run.stack);
+  const system = run.stack ? stackSystem(run.stack) : builtInSystem(run);
+  return run.combination ? { ...system, label: `${system.label}, ${run.combination.label}` } : system;
+}
+
+function builtInSystem(run: OfSystem): System {
   const { database, debian } = parseRelease(run.release);
   const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite, hasPatroni, probeTimeoutS } =
     databaseDescription(database);

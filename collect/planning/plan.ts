@@ -114,6 +114,7 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
+  const { combination } = scenario;
   const stack = options.stacks?.find(({ database }) => database === release);
   const ownFault = ownFaultOf({ stack, scenario: scenario.name });
   if (stack?.cluster && !ownFault) return [];
@@ -136,6 +137,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
     const parts = [faultPlan, nodeVariant, clientVariant].flatMap(({ nameParts }) => nameParts);
+    if (combination) parts.push(combination.name);
     const releaseParts = release === DEFAULT_RELEASE ? [] : [release];
     return {
       name: [scenario.name, ...parts, `w${String(workers).padStart(2, '0')}`, ...releaseParts].join('-'),
@@ -150,6 +152,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
       ...lengthOf(faultPlan, system, watchesReturn),
       client: clientVariant.client,
       ...(Object.keys(nodeVariant.nodes).length > 0 && { nodeSettings: nodeVariant.nodes }),
+      ...(combination && { combination }),
       ...(consistency && { consistency }),
       faults,
     };

@@ -24,7 +24,7 @@ const timeSchema = z.custom<number | string>(
   },
 );
 
-const faultSchema = z.strictObject({
+export const faultSchema = z.strictObject({
   kind: z.enum(FAULT_KINDS),
   /** A role, or the name of a node. */
   target: oneOrMore(z.string()),
@@ -82,4 +82,6 @@ export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {
   name: string;
   driver: PlannedRun['driverRole'];
   faults: ScenarioFault[];
+  /** Set in the leader crash of a study that compares several settings. */
+  combination?: PlannedRun['combination'];
 };

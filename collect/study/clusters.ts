@@ -90,7 +90,16 @@ function clusterSpecOf({ study, system, release, seed, signal }: ClusterOptions)
     volumeMB: design.nodes?.volume_MB,
     release,
     driver: CLIENT,
-    load: { workload, workers, durationS, settings, ratePerS: null, seed, isSliced: true },
+    load: {
+      workload,
+      workers,
+      durationS,
+      settings,
+      ratePerS: null,
+      seed,
+      isSliced: true,
+      skipsPreload: design.preload === false,
+    },
     signal,
   };
 }

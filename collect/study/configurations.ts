@@ -2,6 +2,7 @@
 
 import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
+import type { Combination } from '../model/planned-run.js';
 import type { System } from '../model/system.js';
 import type { Design } from './design.js';
 import { earlierDesign, UNSTORED_DESIGN, UNSTORED_FAULTS } from './earlier-design.js';
@@ -29,6 +30,12 @@ export interface Study {
   unbroken?: readonly OperationType[];
   /** Missing in a study from before study files. Read it with `designOf`. */
   design?: Design;
+  /** If the file has lists: a study for each combination of their values. These are measured, `trials` times. */
+  combinations?: readonly Study[];
+  /** Set in each of those studies. */
+  combination?: Combination;
+  /** Whether the leader crash may get a lower rate than its design has. */
+  hasDefaultCrashRate?: boolean;
   /** Only in a study from before study files: the CPUs to which the cluster is confined while hogs run. */
   hogCpus?: string | undefined;
   /** The text of the resolved study file. */
@@ -53,7 +60,11 @@ export type OperationType = 'read' | 'write';
  * What the nodes use without a fault, with all keys stored: CPU time under writes, and memory once the caches
  * are full. `clusterMB` includes the load generator.
  */
-export type NormalUsage = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
+export type NormalUsage = Partial<Record<Role, { cpus: number; MB: number }>> & {
+  clusterMB?: number;
+  /** The throughput of reads alone, and of writes alone. */
+  requestsPerS?: Record<OperationType, number>;
+};
 
 export interface StudyConfiguration {
   /** The prefix of its run IDs. */

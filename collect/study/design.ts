@@ -1,7 +1,7 @@
 import { type ClientSettings, clientSchema } from '../model/client-settings.js';
 import type { NodeSettings } from '../model/node-settings.js';
 import type { System } from '../model/system.js';
-import type { FaultLevel } from './fault-table.js';
+import type { FaultLevel, Role } from './fault-table.js';
 
 /** The client's settings that a study states. A mix has the fractions of reads and writes. */
 export type StudyClient = Partial<Omit<ClientSettings, 'mix'>> & { mix?: { read: number; write: number } };
@@ -15,13 +15,18 @@ export interface Design {
   readonly writeCurve: readonly number[];
   readonly client: StudyClient;
   readonly dqlite: { readonly writeCurve: readonly number[]; readonly readFaults: readonly FaultLevel[] };
-  readonly crash: {
+  /** Missing if the study has no leader crash. */
+  readonly crash?: {
     readonly trials: number;
     readonly workers: number;
     readonly client: Partial<ClientSettings>;
   };
   /** The CPUs of all containers, such as `0,2`. Missing if they may use all. */
   readonly cpus?: string;
+  /** The CPU of each role that pinned hogs hit. Its node is pinned in every run, also in the baseline. */
+  readonly pinned?: Partial<Record<Role, number>>;
+  /** Default: all keys are stored before each run. */
+  readonly preload?: false;
 }
 
 /** The load generator has so many connections. */

@@ -15,6 +15,8 @@ export interface FaultLevel {
   readonly amount?: number;
   /** In place of an amount: a fraction of what the node normally uses. */
   readonly share?: number;
+  /** The only role that it hits. Default: each role. */
+  readonly target?: 'leader' | 'follower';
 }
 
 export interface StudyFault extends FaultLevel {
@@ -38,6 +40,7 @@ const ENTRIES = {
   // hogs load the whole host. Their runs are stored with the role that 2022 gave them
   'cpu-contention': { defaultLevel: { amount: 3 }, isSwitched: true, onlyOn: 'leader', stem: 'slow-cpu' },
   'cpu-contention-host': { defaultLevel: { amount: 3 }, isSwitched: true },
+  'cpu-contention-pinned': { defaultLevel: { amount: 3 }, isSwitched: true },
   'cpu-limit': { defaultLevel: { amount: 0.1 }, fractionOf: 'cpus', isSwitched: true },
   'memory-limit': { defaultLevel: { share: 0.5 }, fractionOf: 'MB', stem: 'memory' },
   'network-delay': { defaultLevel: { amount: 10 } },
@@ -84,17 +87,17 @@ export const hasHogs = ({ kind }: FaultLevel): boolean => FAULTS[kind].unit === 
 
 /** Nodes on hosts share no machine, so there the hogs of a study hit the host of one node. */
 export function onOwnHost(level: FaultLevel): FaultLevel {
-  return hasHogs(level) ? { ...level, kind: 'cpu-contention-host' } : level;
+  return level.kind === 'cpu-contention' ? { ...level, kind: 'cpu-contention-host' } : level;
 }
 
 /** Puts each fault on the roles that the system has. An injector that costs time by itself also gets its zero level. */
 export function onRoles(levels: readonly FaultLevel[], { can }: System): StudyFault[] {
-  const zeroLevels = levels.flatMap(({ kind }) => {
+  const zeroLevels = levels.flatMap(({ kind, target }) => {
     const amount = FAULTS[kind].zeroLevelSeverity;
-    return amount === undefined ? [] : { kind, amount };
+    return amount === undefined ? [] : { kind, amount, target };
   });
-  const faults = [...levels, ...zeroLevels].flatMap((level) => {
-    const { onlyOn } = STUDY_FAULTS[level.kind];
+  const faults = [...levels, ...zeroLevels].flatMap(({ target, ...level }) => {
+    const onlyOn = target ?? STUDY_FAULTS[level.kind].onlyOn;
     // the evidence of a network fault is measured between two nodes
     const needsPeers = (role: Role) => role === 'follower' || level.kind.startsWith('network');
     return (onlyOn ? [onlyOn] : (['leader', 'follower'] as const))

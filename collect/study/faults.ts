@@ -13,14 +13,14 @@ import { STUDY_FAULTS, type StudyFault, type StudyFaultKind } from './fault-tabl
 const NO_SIGNS = { name: '', areServersBack: async () => true, whyNotBack: async () => undefined };
 
 export interface FaultTarget
-  extends Pick<FaultContext, 'cluster' | 'severity' | 'release' | 'cpuPeriodMs' | 'hogCores'> {
+  extends Pick<FaultContext, 'cluster' | 'severity' | 'release' | 'cpuPeriodMs' | 'hogCores' | 'pinnedCore'> {
   readonly target: Node;
   readonly leader?: Node | undefined;
 }
 
 export async function prepareFault({ kind }: StudyFault, faultTarget: FaultTarget): Promise<HeldFault> {
-  const { cluster, severity, release, cpuPeriodMs, hogCores } = faultTarget;
-  const context = { cluster, severity, release, cpuPeriodMs, hogCores, membership, signs: NO_SIGNS };
+  const { target: _, leader: __, ...settings } = faultTarget;
+  const context = { ...settings, membership, signs: NO_SIGNS };
   const injection = await MECHANICS[kind].prepare(context);
   await injection.onWorkloadStart?.();
   return new HeldFault(kind, injection, faultTarget);

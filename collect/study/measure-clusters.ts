@@ -20,7 +20,7 @@ import type { HeldFault } from './faults.js';
 import type { Slice, SliceRunner } from './interleave.js';
 import { findRoles, type Roles } from './members.js';
 import { beginFault, type PreparedRun, prepareRun } from './prepare-run.js';
-import { startSlicedLoad } from './sliced-load.js';
+import { type StoringListener, startSlicedLoad } from './sliced-load.js';
 import { cpuNsOf, type MeasuredSlice } from './usage.js';
 import { type LoadedCluster, warmUpBeforeFaults, warmUpWithFaults } from './warm-up.js';
 
@@ -47,6 +47,7 @@ export interface MeasureOptions {
   readonly release: string;
   readonly folder: string;
   readonly signal: AbortSignal;
+  readonly onStoring: StoringListener;
 }
 
 export interface ConfiguredCluster {
@@ -76,7 +77,7 @@ export async function measureClusters(
   options: MeasureOptions,
 ): Promise<MeasuredRun[]> {
   const design = designOf(options.study);
-  const warmUpType = warmUpOperationType(options.system);
+  const warmUpType = warmUpOperationType(options);
   const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
   const runs = await prepareRuns(clusters, options);
   try {
@@ -99,24 +100,36 @@ export async function measureNormalUsage(
   started: readonly ConfiguredCluster[],
   options: MeasureOptions,
 ): Promise<NormalUsage> {
-  const { system, study, folder } = options;
+  const { study, folder } = options;
   const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
-  const normalUsage = await warmUpBeforeFaults(clusters, warmUpOperationType(system), designOf(study), true);
+  const normalUsage = await warmUpBeforeFaults(clusters, warmUpOperationType(options), designOf(study), true);
   for (const cluster of clusters) await endLoad(cluster, join(folder, cluster.name));
   return normalUsage;
 }
 
-function warmUpOperationType(system: System): OperationType {
-  return system.can('reads') ? 'read' : 'write';
+function warmUpOperationType({ system, study }: MeasureOptions): OperationType {
+  return system.can('reads') && designOf(study).preload !== false ? 'read' : 'write';
 }
 
 async function startLoad(started: ConfiguredCluster, options: MeasureOptions): Promise<ReadyCluster> {
-  const { study, system, signal } = options;
-  const load = await startSlicedLoad(started.cluster, signal);
+  const { study, system, signal, onStoring } = options;
+  const load = await startSlicedLoad(started.cluster, signal, onStoring);
   await load.run({ kind: 'write', workers: 1, ms: 0 }); // returns when the keys are stored
+  onStoring(undefined);
   const voterCount = system.can('go-client') ? voterCountOf(designOf(study).nodes) : undefined;
   const roles = await findRoles(started.cluster, system.can('leader'), voterCount);
+  await pinNodes(started.cluster, roles, study);
   return { ...started, load, roles };
+}
+
+/** Pinning changes a node's speed by itself. So a node that pinned hogs will hit is pinned in every run. */
+async function pinNodes(cluster: Cluster, roles: Roles, study: Study): Promise<void> {
+  if (study.without.includes('cpu-contention-pinned')) return;
+  for (const role of ['leader', 'follower', 'node'] as const) {
+    const node = roles[role];
+    const cpu = designOf(study).pinned?.[role];
+    if (node && cpu !== undefined) await cluster.pin(node, cpu);
+  }
 }
 
 function prepareRuns(

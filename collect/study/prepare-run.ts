@@ -2,7 +2,7 @@ import { rethrowBugs } from '../../src/common/environment-error.js';
 import type { Cluster } from '../model/cluster.js';
 import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
-import { type Study, type StudyConfiguration, severityOf } from './configurations.js';
+import { designOf, type Study, type StudyConfiguration, severityOf } from './configurations.js';
 import { shortPeriodMs } from './cpu-faults.js';
 import type { EndState } from './end-state.js';
 import { type HeldFault, prepareFault } from './faults.js';
@@ -62,6 +62,7 @@ export async function prepareRun(
       release,
       cpuPeriodMs,
       hogCores: study.hogCpus,
+      pinnedCore: designOf(study).pinned?.[fault.role],
     });
   } catch (error) {
     run.failure = injectionFailure(error);

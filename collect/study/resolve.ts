@@ -1,15 +1,16 @@
 // Turns a study file into the study that the collector runs. Command-line options override the file, and
 // collect/study.yml supplies the defaults.
 
+import assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
-import { MIXES } from '../../src/vocabulary/workloads.js';
-import { type NodeSettings, nodeSettingsSchema } from '../model/node-settings.js';
+import { type ChosenSettings, chooseSettings, fractionsOf } from './combinations.js';
 import type { OperationType, Study } from './configurations.js';
-import type { StudyClient } from './design.js';
-import { type FaultLevel, formatFaultLevel, onOwnHost, parseFaultLevel } from './fault-table.js';
-import { readStudyFile, type StudyFile } from './study-file.js';
+import type { Design } from './design.js';
+import { type FaultLevel, onOwnHost } from './fault-table.js';
+import { levelsOf, type StatedFault, statedFaultOf } from './stated-faults.js';
+import { readStudyFile, type StatedCrash, type StudyFile } from './study-file.js';
 
 export interface StudyOptions {
   systems?: string[];
@@ -19,16 +20,21 @@ export interface StudyOptions {
   writeSeconds?: number;
 }
 
-type OptionalField = 'title' | 'nodes' | 'kind';
+type OptionalField = 'title' | 'nodes' | 'kind' | 'preload';
+type StatedClient = NonNullable<StudyFile['client']>;
 
 /** A study file that leaves nothing to a default. Without `nodes`, each system has its default number. */
 export interface ResolvedStudy
   extends Pick<StudyFile, OptionalField>,
     Required<Omit<StudyFile, OptionalField>> {
-  client: StudyClient;
   dqlite: Required<NonNullable<StudyFile['dqlite']>>;
-  crash: Required<NonNullable<StudyFile['crash']>>;
+  /** Its client has a rate only if the user chose one, and lacks the settings that are lists. */
+  crash: Required<StatedCrash> | false;
 }
+
+type DefaultStudy = ResolvedStudy & { crash: Required<StatedCrash> };
+
+const readDefaults = (): DefaultStudy => readStudyFile(packagePath('collect/study.yml')) as DefaultStudy;
 
 /** Where a study runs. */
 export interface StudyEnvironment {
@@ -56,13 +62,14 @@ export function resolveStudy(
   options: StudyOptions,
   cpuCount: number,
 ): ResolvedStudy {
-  const defaults = readStudyFile(packagePath('collect/study.yml')) as ResolvedStudy;
+  const defaults = readDefaults();
   // the leader crash of the default study has its own keys and values, which a user's study does not inherit
-  const stated = file ?? { crash: defaults.crash };
+  const { rate: _, ...crashClient } = defaults.crash.client;
+  const stated: StudyFile = file ?? { crash: { client: crashClient } };
   const clientSettings = { ...defaults.client, ...stated.client };
   const { client, kind } = resolveWorkload(clientSettings, options.kind ?? stated.kind);
   const curves = resolveCurves(stated, defaults, client);
-  const faults = options.faults ?? (stated.faults ?? defaults.faults).map(parseFaultLevel);
+  const faults = options.faults ?? (stated.faults ?? defaults.faults).flatMap(levelsOf);
   const readFaults = options.faults || client.mix ? [] : resolveReadFaults(stated, defaults);
   return {
     title: stated.title,
@@ -73,9 +80,10 @@ export function resolveStudy(
     workers: stated.workers ?? defaults.workers,
     client,
     kind,
+    preload: stated.preload,
     curve: curves.read,
     write_curve: curves.write,
-    faults: faults.map(formatFaultLevel),
+    faults: faults.map(statedFaultOf),
     read_seconds: stated.read_seconds ?? defaults.read_seconds,
     write_seconds: options.writeSeconds ?? stated.write_seconds ?? defaults.write_seconds,
     dqlite: { write_curve: curves.dqliteWrite, read_faults: readFaults },
@@ -88,45 +96,68 @@ export function resolveStudy(
  * @throws UserError if the machine lacks the CPUs, or no cluster can have that many nodes
  */
 export function toStudy(resolved: ResolvedStudy, environment: StudyEnvironment): Study {
-  const { trials, workers, client, curve, dqlite, crash } = resolved;
-  const cpus = chooseCpus(resolved.cpus, environment);
+  if (resolved.preload === false && resolved.kind !== 'write')
+    throw new UserError('preload: false needs kind: write, because reads would find no keys');
+  const studies = chooseSettings(resolved.nodes, resolved.client, environment.nodeCounts).map(
+    (chosen): Study => ({
+      trials: resolved.trials,
+      seconds: { read: resolved.read_seconds, write: resolved.write_seconds },
+      unbroken: ['write'],
+      faults: parseFaults(resolved.faults, environment),
+      kind: resolved.client.mix ? 'write' : resolved.kind,
+      without: [],
+      design: designFor(chosen, resolved, environment),
+      combination: chosen.combination,
+      hasDefaultCrashRate: resolved.crash && resolved.crash.client.rate === undefined,
+    }),
+  );
+  const [first] = studies;
+  assert(first, 'a list is never empty');
+  const file = `# To measure this study again: npm run reproduce -- study.yml\n${toYaml(resolved)}`;
+  return first.combination
+    ? { ...first, combination: undefined, combinations: studies, file }
+    : { ...first, file };
+}
+
+function designFor(chosen: ChosenSettings, resolved: ResolvedStudy, environment: StudyEnvironment): Design {
+  const { workers, curve, dqlite, crash } = resolved;
+  const { mix: _, value_bytes: __, ...sharedClient } = resolved.client;
+  const client = { ...sharedClient, ...chosen.client };
+  const readFaults = parseFaults(dqlite.read_faults, environment);
+  const leaderFaults = readFaults.map((level) => ({ ...level, target: 'leader' as const }));
+  const { rate } = readDefaults().crash.client;
   return {
-    trials,
-    seconds: { read: resolved.read_seconds, write: resolved.write_seconds },
-    unbroken: ['write'],
-    faults: parseFaults(resolved.faults, environment),
-    kind: client.mix ? 'write' : resolved.kind,
-    without: [],
-    design: {
-      nodes: nodeSettingsOf(resolved.nodes, environment.nodeCounts),
-      workers,
-      curve,
-      writeCurve: resolved.write_curve,
-      client,
-      dqlite: { writeCurve: dqlite.write_curve, readFaults: parseFaults(dqlite.read_faults, environment) },
-      crash,
-      cpus,
-    },
-    file: `# To measure this study again: npm run reproduce -- study.yml\n${toYaml(resolved)}`,
+    nodes: chosen.nodes,
+    workers,
+    curve,
+    writeCurve: resolved.write_curve,
+    client,
+    dqlite: { writeCurve: dqlite.write_curve, readFaults },
+    ...(crash && { crash: { ...crash, client: { ...chosen.client, rate, ...crash.client } } }),
+    cpus: chooseCpus(resolved.cpus, environment),
+    pinned: choosePinnedCpus([...resolved.faults.flatMap(levelsOf), ...leaderFaults], resolved, environment),
+    ...(resolved.preload === false && { preload: false }),
   };
 }
 
-/** A mix with only one operation type becomes that `kind`, so that a read-only workload is interleaved. */
+/**
+ * A mix with only one operation type becomes that `kind`, so that a read-only workload is interleaved. The
+ * mixes of a list are all measured alike.
+ */
 function resolveWorkload(
-  { mix, ...client }: NonNullable<StudyFile['client']>,
+  { mix, ...client }: StatedClient,
   kind: OperationType | undefined,
 ): Pick<ResolvedStudy, 'client' | 'kind'> {
   if (!mix || kind) return { client, kind };
-  const { read = 0, write = 0 } = typeof mix === 'string' ? MIXES[mix] : mix;
-  if (read === 0) return { client, kind: 'write' };
-  if (write === 0) return { client, kind: 'read' };
-  const toFraction = (weight: number) => Number((weight / (read + write)).toFixed(9));
-  const fractions = { read: toFraction(read), write: toFraction(write) };
+  if (Array.isArray(mix)) return { client: { ...client, mix: mix.map(fractionsOf) } };
+  const fractions = fractionsOf(mix);
+  if (fractions.read === 0) return { client, kind: 'write' };
+  if (fractions.write === 0) return { client, kind: 'read' };
   return { client: { ...client, mix: fractions } };
 }
 
 /** A curve that the user states applies to all workloads, unless a more specific one is stated too. */
-function resolveCurves(stated: StudyFile, defaults: ResolvedStudy, client: StudyClient): Curves {
+function resolveCurves(stated: StudyFile, defaults: ResolvedStudy, client: StatedClient): Curves {
   const statedWriteCurve = stated.write_curve ?? stated.curve;
   const writeCurve = statedWriteCurve ?? defaults.write_curve;
   if (client.mix) {
@@ -147,15 +178,21 @@ function resolveReadFaults(stated: StudyFile, defaults: ResolvedStudy): string[]
   return stated.faults ? [] : defaults.dqlite.read_faults;
 }
 
-/** The leader crash uses the study's client, but has its own request rate and mix. */
+/** The leader crash uses the study's client, but has its own request rate, and its own mix unless several are compared. */
 function resolveCrash(
-  stated: StudyFile,
-  defaults: ResolvedStudy,
-  studyClient: StudyClient,
+  { crash }: StudyFile,
+  defaults: DefaultStudy,
+  studyClient: StatedClient,
 ): ResolvedStudy['crash'] {
-  const { rate, mix } = defaults.crash.client;
-  const client = { ...studyClient, rate, mix, ...stated.crash?.client };
-  return { ...defaults.crash, ...stated.crash, client };
+  if (crash === false) return false;
+  const { mix, value_bytes, ...sharedClient } = studyClient;
+  const client = {
+    ...sharedClient,
+    ...(!Array.isArray(value_bytes) && { value_bytes }),
+    ...(!Array.isArray(mix) && { mix: defaults.crash.client.mix }),
+    ...crash?.client,
+  };
+  return { ...defaults.crash, ...crash, client };
 }
 
 /** Returns a list such as `0,2`, or undefined for all CPUs. */
@@ -168,21 +205,31 @@ function chooseCpus(count: ResolvedStudy['cpus'], { cpus, isOnHosts }: StudyEnvi
   return cpus.slice(0, count).join();
 }
 
-function parseFaults(texts: readonly string[], { isOnHosts }: StudyEnvironment): FaultLevel[] {
-  const levels = texts.map(parseFaultLevel);
-  return isOnHosts ? levels.map(onOwnHost) : levels;
+/** Each role gets a CPU of its own, if the study has two. A system without a leader has only one role. */
+function choosePinnedCpus(
+  levels: readonly FaultLevel[],
+  { cpus: count }: ResolvedStudy,
+  { cpus }: StudyEnvironment,
+): Design['pinned'] {
+  const pinnedHogs = levels.filter(({ kind }) => kind === 'cpu-contention-pinned');
+  if (pinnedHogs.length === 0) return undefined;
+  const [first = 0, second = first] = count === 'all' ? cpus : cpus.slice(0, count);
+  const hits = (role: FaultLevel['target']) => pinnedHogs.some(({ target = role }) => target === role);
+  return {
+    node: first,
+    ...(hits('leader') && { leader: first }),
+    ...(hits('follower') && { follower: second }),
+  };
 }
 
-/** Returns undefined if each system keeps its default nodes. */
-function nodeSettingsOf(nodes: StudyFile['nodes'], nodeCounts: readonly number[]): NodeSettings | undefined {
-  if (typeof nodes !== 'number') return nodes;
-  if (nodeCounts.every((count) => count === nodes)) return undefined;
-  const result = nodeSettingsSchema.safeParse({ count: nodes, voters: nodes });
-  if (result.success) return result.data;
-  throw new UserError(
-    'nodes: expected 3, 5, 7 or 9 for a built-in database, ' +
-      `and for a driver the number that it lists, received ${nodes}`,
-  );
+function parseFaults(faults: readonly StatedFault[], { isOnHosts }: StudyEnvironment): FaultLevel[] {
+  const levels = faults.flatMap(levelsOf);
+  if (isOnHosts) return levels.map(onOwnHost);
+  if (levels.some(({ kind, target }) => kind === 'cpu-contention' && target === 'follower'))
+    throw new UserError(
+      'faults: on one machine, cpu-contention hits all nodes. For a follower alone, use cpu-contention-pinned',
+    );
+  return levels;
 }
 
 /** Writes each field on one line. */

@@ -10,8 +10,15 @@ export interface SlicedLoad {
   end(folder: string): Promise<void>;
 }
 
+/** Gets undefined once all keys are stored. */
+export type StoringListener = (progress: { stored: number; keys: number } | undefined) => void;
+
 /** Starts the load of a cluster that is ready. */
-export async function startSlicedLoad(cluster: Cluster, signal: AbortSignal): Promise<SlicedLoad> {
+export async function startSlicedLoad(
+  cluster: Cluster,
+  signal: AbortSignal,
+  onStoring?: StoringListener,
+): Promise<SlicedLoad> {
   const { driver } = cluster;
   await cluster.start(driver.node);
   const streams = driver.attach?.();
@@ -21,6 +28,7 @@ export async function startSlicedLoad(cluster: Cluster, signal: AbortSignal): Pr
   createInterface({ input: streams.stdout }).on('line', (line) => {
     // the user's client may print too
     if (/^\{.*"event":"slice".*\}$/.test(line)) onReport(JSON.parse(line));
+    if (/^\{.*"event":"storing".*\}$/.test(line)) onStoring?.(JSON.parse(line));
   });
   const explainEnd = async (code: number) => {
     const lastLine = (await cluster.log(driver.node)).trim().split('\n').at(-1);

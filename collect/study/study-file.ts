@@ -9,13 +9,29 @@ import type { ClientSettings } from '../model/client-settings.js';
 import { normalizeInput } from '../reading/normalize-input.js';
 import { describeYamlError } from '../reading/read-scenario.js';
 import { describeIssue } from '../reading/scenario-issue.js';
-import { parseFaultLevel, STUDY_FAULTS } from './fault-table.js';
+import type { StatedFault } from './stated-faults.js';
+import { findConflicts, findScenarioQuestions } from './study-conflicts.js';
 import { FIELD_NAMES, studySchema } from './study-schema.js';
 
-/** Only the fields that the file states. */
-export interface StudyFile extends Omit<z.infer<typeof studySchema>, 'client' | 'crash'> {
+type Mix = NonNullable<ClientSettings['mix']>;
+
+/** The client's settings that may be lists. A list has at least two values. */
+export interface ClientLists {
+  mix?: Mix | Mix[];
+  value_bytes?: number | number[];
+}
+
+export interface StatedCrash {
+  trials?: number;
+  workers?: number;
   client?: Partial<ClientSettings>;
-  crash?: { trials?: number; workers?: number; client?: Partial<ClientSettings> };
+}
+
+/** Only the fields that the file states. */
+export interface StudyFile extends Omit<z.infer<typeof studySchema>, 'client' | 'crash' | 'faults'> {
+  client?: Partial<Omit<ClientSettings, keyof ClientLists>> & ClientLists;
+  faults?: StatedFault[];
+  crash?: StatedCrash | false;
 }
 
 export function readStudyFile(path: string): StudyFile {
@@ -27,9 +43,11 @@ export function parseStudyFile(text: string, path: string): StudyFile {
   const fields = parseFields(text, path);
   const wrongFileReason = whyOtherTypeOfFile(Object(fields), path);
   if (wrongFileReason) throw invalidStudyError(path, [wrongFileReason]);
+  const questions = findScenarioQuestions(Object(fields));
+  if (questions.length > 0) throw invalidStudyError(path, questions);
 
-  const file = applySchema(fields, path);
-  const problems = [...findConflicts(file), ...findFaultProblems(file)];
+  const file = applySchema(withShortFormsExpanded(Object(fields)), path);
+  const problems = findConflicts(file);
   if (problems.length > 0) throw invalidStudyError(path, problems);
   return file;
 }
@@ -47,11 +65,27 @@ function parseFields(text: string, path: string): unknown {
 
 /** YAML reads `cpu-limit: 0.5`, with a space, as an object. This turns it back into `cpu-limit:0.5`. */
 function toFaultTexts(entry: unknown): unknown[] {
-  if (typeof entry !== 'object' || entry === null) return [entry];
+  if (typeof entry !== 'object' || entry === null || Array.isArray(entry)) return [entry];
+  if (Object.keys(entry).some((name) => FIELD_NAMES.faults.includes(name.toLowerCase()))) return [entry];
   return Object.entries(entry).flatMap(([faultType, value]) => {
     const levels: unknown[] = Array.isArray(value) ? value : [value];
     return levels.map((level) => `${faultType}:${level}`);
   });
+}
+
+/** `nodes: [3, 5]` lists counts, `crash: true` is the default, and a list of one value is that value. */
+function withShortFormsExpanded(stated: Record<string, unknown>): unknown {
+  const fields = { ...stated };
+  if (fields['crash'] === true) delete fields['crash'];
+  const unwrap = (value: unknown) => (Array.isArray(value) && value.length === 1 ? value[0] : value);
+  for (const name of ['nodes', 'client']) {
+    if (!(name in fields)) continue;
+    const value = unwrap(fields[name]);
+    if (name === 'nodes' && Array.isArray(value)) fields[name] = { count: value };
+    else if (value?.constructor !== Object) fields[name] = value;
+    else fields[name] = Object.fromEntries(Object.entries(value).map(([key, list]) => [key, unwrap(list)]));
+  }
+  return fields;
 }
 
 function whyOtherTypeOfFile(
@@ -71,58 +105,19 @@ function applySchema(fields: unknown, path: string): StudyFile {
     const problems = result.error.issues.flatMap((issue) => describeIssue(issue, fields, FIELD_NAMES));
     throw invalidStudyError(path, problems);
   }
-  const file: StudyFile = result.data;
+  const file = result.data as StudyFile;
   const stated = fields as StudyFile;
   // without brackets, `systems: dqlite, etcd` is a single string
   if (file.systems) file.systems = file.systems.flatMap((names) => names.trim().split(/,\s+/));
   if (file.client) file.client = withoutDefaults(file.client, stated.client);
-  if (file.crash?.client) file.crash.client = withoutDefaults(file.crash.client, stated.crash?.client);
+  const crash = file.crash || {};
+  if (crash.client && stated.crash) crash.client = withoutDefaults(crash.client, stated.crash.client);
   return file;
 }
 
 /** The client's schema fills in the defaults of a scenario, which differ from those of a study. */
-function withoutDefaults(client: Partial<ClientSettings>, stated: object = {}): Partial<ClientSettings> {
-  return Object.fromEntries(Object.entries(client).filter(([name]) => name in stated));
-}
-
-function findConflicts({ kind, client, nodes }: StudyFile): string[] {
-  const problems: string[] = [];
-  if (kind && client?.mix) problems.push('expected kind or client.mix, received both');
-  if (typeof nodes === 'object') {
-    const { count = 3, voters = 3 } = nodes;
-    if (voters > count)
-      problems.push(`nodes.voters: expected at most nodes.count (${count}), received ${voters}`);
-  }
-  return problems;
-}
-
-function findFaultProblems({ faults = [], dqlite }: StudyFile): string[] {
-  const problems: string[] = [];
-  for (const text of faults) {
-    const reason = whyInvalidFault(text);
-    if (reason) problems.push(`faults: ${reason}`);
-  }
-  for (const text of dqlite?.read_faults ?? []) {
-    const reason = whyInvalidFault(text) ?? whyNotOnLeader(text);
-    if (reason) problems.push(`dqlite.read_faults: ${reason}`);
-  }
-  return problems;
-}
-
-function whyInvalidFault(text: string): string | undefined {
-  try {
-    parseFaultLevel(text);
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    return error.message;
-  }
-}
-
-function whyNotOnLeader(text: string): string | undefined {
-  const { kind } = parseFaultLevel(text);
-  if (STUDY_FAULTS[kind].onlyOn !== 'follower') return undefined;
-  return `expected a fault that leaves the leader running, received ${text}`;
+function withoutDefaults<T extends object>(client: T, stated: object = {}): Partial<T> {
+  return Object.fromEntries(Object.entries(client).filter(([name]) => name in stated)) as Partial<T>;
 }
 
 function invalidStudyError(path: string, problems: readonly string[]): UserError {

@@ -3,13 +3,14 @@
 import { z } from '../../src/common/bundled/zod.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
 import { clientSchema } from '../model/client-settings.js';
-import { nodeSettingsSchema } from '../model/node-settings.js';
-import { oneOrMore } from '../reading/scenario.js';
+import { scenarioNodeSettingsSchema } from '../model/node-settings.js';
+import { faultSchema, oneOrMore } from '../reading/scenario.js';
 import { MIN_RUN_S } from './unbroken-run.js';
 
 const workers = z.int().min(1).max(256);
 /** Also accepts a single value, as a list of one. */
 const listOf = <T extends z.ZodType>(value: T) => z.preprocess((input) => [input].flat(), z.array(value));
+const valueOrList = <T extends z.ZodType>(value: T) => z.union([value, z.array(value).min(1)]).optional();
 const mix = z.union([
   z.enum(Object.keys(MIXES) as (keyof typeof MIXES)[]),
   z
@@ -23,9 +24,18 @@ const mix = z.union([
  */
 const studyClient = clientSchema
   .omit({ arrivals: true, rate: true, spacing: true, fresh_keys: true, final_reads: true })
-  .extend({ mix: mix.optional(), operation_timeout_s: z.number().positive().optional() });
+  .extend({
+    mix: valueOrList(mix),
+    value_bytes: valueOrList(clientSchema.shape.value_bytes.unwrap()),
+    operation_timeout_s: z.number().positive().optional(),
+  });
 const crashClient = clientSchema.extend({ mix: mix.optional(), rate: z.number().min(1).optional() });
-const nodeSettings = nodeSettingsSchema.omit({ newcomers: true });
+const nodeSettings = scenarioNodeSettingsSchema.omit({ newcomers: true });
+/** A fault lasts for a whole run, so it has no times. Its severity may also be a percentage of normal usage. */
+const fault = faultSchema.pick({ kind: true }).extend({
+  target: oneOrMore(z.enum(['leader', 'follower'])).optional(),
+  severity: oneOrMore(z.union([z.number().positive(), z.string()])).optional(),
+});
 const dqlite = z.strictObject({ write_curve: listOf(workers), read_faults: listOf(z.string()) }).partial();
 const crash = z.strictObject({ trials: z.int().min(1).max(100), workers, client: crashClient }).partial();
 
@@ -41,11 +51,12 @@ export const studySchema = z
     kind: z.enum(['read', 'write']),
     curve: listOf(workers),
     write_curve: listOf(workers),
-    faults: listOf(z.string()),
+    preload: z.boolean(),
+    faults: listOf(z.union([z.string(), fault])),
     read_seconds: z.number().positive().max(3600),
     write_seconds: z.number().min(MIN_RUN_S).max(3600),
     dqlite,
-    crash,
+    crash: z.union([z.boolean(), crash]),
   })
   .partial();
 
@@ -55,6 +66,7 @@ export const FIELD_NAMES = {
   nodes: Object.keys(nodeSettings.shape),
   client: Object.keys(studyClient.shape),
   'client.mix': ['read', 'write'],
+  faults: Object.keys(fault.shape),
   dqlite: Object.keys(dqlite.shape),
   crash: Object.keys(crash.shape),
   'crash.client': Object.keys(crashClient.shape),

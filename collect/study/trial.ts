@@ -36,6 +36,13 @@ export interface TrialOptions extends ClusterOptions {
 /** All interleaved runs together are one step, and each unbroken run is another. */
 export type TrialStep = 'interleaved' | 'unbroken';
 
+/** Keeps the steps of a trial, also from before an interruption. */
+export interface TrialStore {
+  readonly hasInterleavedRuns: boolean;
+  hasRun(configuration: StudyConfiguration): boolean;
+  add(step: TrialStep, runs: readonly MeasuredRun[]): Promise<void>;
+}
+
 interface UnbrokenRun {
   readonly operationType: OperationType;
   readonly configuration: StudyConfiguration;
@@ -45,31 +52,30 @@ interface UnbrokenRun {
 class SharedClusterChanged extends Error {}
 
 /**
- * Measures each configuration of a system once, on new clusters.
+ * Measures each configuration of a system once, on new clusters, unless the store has it.
  * @param maxClusters how many clusters can run at a time
  * @throws UserError if a configuration without a fault fails
  */
 export async function makeTrial(
   maxClusters: number,
   options: TrialOptions,
-  onStepDone: (step: TrialStep) => void,
-): Promise<MeasuredRun[]> {
+  store: TrialStore,
+): Promise<void> {
   const { system, study, slots, random } = options;
   const configurations = configurationsOf(system, study, maxClusters);
-
-  const runs = await measureInterleaved(configurations, maxClusters, options);
-  onStepDone('interleaved');
+  if (!store.hasInterleavedRuns)
+    await store.add('interleaved', await measureInterleaved(configurations, maxClusters, options));
 
   // Unbroken runs use one cluster at a time. Two loaded clusters would compete, which changes what a fault
   // costs, and even idle clusters take CPU time and memory.
   const unbrokenRuns = shuffled(plannedUnbrokenRuns(configurations, study), random);
-  if (unbrokenRuns.length > 0) await slots.end(1);
-  for (const [index, planned] of unbrokenRuns.entries()) {
-    const measured = await measureUnbroken(planned, index + 1, unbrokenRuns.length, options);
-    runs.push(...measured);
-    onStepDone('unbroken');
+  const missingRuns = unbrokenRuns.filter(({ configuration }) => !store.hasRun(configuration));
+  if (missingRuns.length > 0) await slots.end(1);
+  let runNumber = unbrokenRuns.length - missingRuns.length;
+  for (const planned of missingRuns) {
+    runNumber++;
+    await store.add('unbroken', await measureUnbroken(planned, runNumber, unbrokenRuns.length, options));
   }
-  return runs;
 }
 
 /** Measures the CPU time and memory that the nodes use without a fault. */
@@ -155,12 +161,8 @@ function measureUnbroken(
   options: TrialOptions,
 ): Promise<MeasuredRun[]> {
   const { study, onStage, repeatIfDisturbed } = options;
-  const workloadName = designOf(study).client.mix ? 'mixed' : `${operationType}s`;
-  onStage(`${workloadName} ${runNumber} of ${runCount}, ${configuration.name}`);
-  const plan: PlannedCluster = {
-    name: `run${runNumber}`,
-    configurations: [{ ...configuration, name: `${configuration.name}-${workloadName}` }],
-  };
+  onStage(`run ${runNumber} of ${runCount}, ${configuration.name}`);
+  const plan: PlannedCluster = { name: `run${runNumber}`, configurations: [configuration] };
   const schedule = unbrokenSchedule(operationType, study);
   return repeatIfDisturbed(() => measureOnNewClusters([plan], schedule, options));
 }
@@ -168,7 +170,7 @@ function measureUnbroken(
 function unbrokenSchedule(operationType: OperationType, study: Study): Schedule {
   const { mix } = designOf(study).client;
   const workload = mix ? 'mixed' : operationType;
-  const rarerFraction = mix ? Math.min(mix.read, mix.write) : 1;
+  const rarerFraction = Math.min(mix?.read || 1, mix?.write || 1);
   const seconds = study.seconds[operationType];
   return async ([run]) => {
     if (!run) return new Map(); // its fault could not be injected
@@ -206,13 +208,17 @@ function hasFaultSpoiledCluster(
 
 export function plannedUnbrokenRuns(
   configurations: readonly StudyConfiguration[],
-  { unbroken = [] }: Study,
+  study: Study,
 ): UnbrokenRun[] {
-  return unbroken.flatMap((operationType) =>
-    configurations
+  return (study.unbroken ?? []).flatMap((operationType) => {
+    const suffix = designOf(study).client.mix ? 'mixed' : `${operationType}s`;
+    return configurations
       .filter((configuration) => slicesPerRound(configuration, operationType) > 0)
-      .map((configuration) => ({ operationType, configuration })),
-  );
+      .map((configuration) => ({
+        operationType,
+        configuration: { ...configuration, name: `${configuration.name}-${suffix}` },
+      }));
+  });
 }
 
 export function interleavedConfigurations(

@@ -30,6 +30,8 @@ export interface FaultContext {
   readonly cpuPeriodMs?: number | undefined;
   /** A list of cores, such as `0-1`, to which CPU hogs confine the nodes and the load generator. Default: none. */
   readonly hogCores?: string | undefined;
+  /** The core to which the target is pinned already, with or without the fault. */
+  readonly pinnedCore?: number | undefined;
 }
 
 export interface Measurement {

@@ -12,6 +12,7 @@ interface ClientSettings {
   mix?: keyof typeof MIXES | Record<string, number>;
   keys?: number;
   fresh_keys?: boolean;
+  preload?: false;
   zipf?: number;
   value_bytes?: number;
 }
@@ -137,11 +138,11 @@ function mixOf({ workload }: Run, { mix }: ClientSettings): string {
     .join(', ');
 }
 
-function keysOf({ keys, zipf, fresh_keys }: ClientSettings): string {
+function keysOf({ keys, zipf, fresh_keys, preload }: ClientSettings): string {
   if (keys === undefined) return `keys ${NOT_RECORDED}`;
   const count = fresh_keys
     ? `a new key for each write, reads from ${counted(keys, 'recent key')}`
-    : counted(keys, 'key');
+    : `${counted(keys, 'key')}${preload === false ? ' (not preloaded)' : ''}`;
   return `${count}, ${zipf ? `Zipfian distribution (exponent ${zipf})` : 'uniform distribution'}`;
 }
 

@@ -108,8 +108,7 @@ async function ratiosIn(dataset: string): Promise<Map<string, RatioEstimate | nu
 async function measureStudy(folder: string, name: string, study: Omit<Study, 'without'>): Promise<string> {
   const folders = { campaign: join(folder, `${name}-captures`), dataset: join(folder, name) };
   const hasAddedSwap = await setUpSwap(1024);
-  // a campaign takes its systems from its whole runs, so it has a short one
-  const plan = { name, scenarios: ['reproduce/memory-baseline'], trials: 1, durationS: 1, seed: 2022 };
+  const plan = { name, scenarios: [], trials: 1, durationS: 1, seed: 2022 };
   await measureOnce({ ...plan, study: { ...study, without: [] } }, folders).finally(
     () => hasAddedSwap && setUpSwap(null),
   );

@@ -110,6 +110,8 @@ test('options override the file', async () => {
 test.for([
   undefined,
   MINE,
+  'nodes: [3, 5]\nclient: { mix: [mixed, { read: 1 }], value_bytes: [1, 2] }',
+  'faults: [{ kind: memory-limit, target: follower, severity: [30, 50%] }]\ncrash: false\nkind: write\npreload: false',
   'title: "A: b, #c"\nclient: { mix: { read: 1, write: 2 }, policy: kine }\nfaults: [memory-limit:7%]',
 ])('the stored study file plans the same study again: %s', async (text) => {
   const { study } = await campaignOf(text);
@@ -128,7 +130,6 @@ test.for([
   ['wokers: 3', /unknown field wokers \(did you mean workers\?\)/],
   ['client: { zipff: 1 }', /client: unknown field zipff \(did you mean zipf\?\)/],
   ['nodes: { cuont: 5 }', /nodes: unknown field cuont \(did you mean count\?\)/],
-  ['client: { rate: 100 }', /client: unknown field rate/],
   ['client: { mix: { cas: 1 } }', /unknown field cas/],
   ['workers: 0', /workers: expected at least 1, received 0/],
   ['nodes: 4', /nodes: expected 3, 5, 7 or 9/],

@@ -28,6 +28,7 @@ import {
   shortName,
   studyPlan,
   systemsName,
+  votersNotes,
 } from './study.js';
 
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
@@ -117,7 +118,7 @@ async function planStudy(
     runtime,
     scenarios,
     faults,
-    notes: limitsOfStacks(systems, study),
+    notes: [...limitsOfStacks(systems, study), ...votersNotes(study)],
     campaign(possible, existing) {
       if (!existing) return studyPlan(systems, study, possible);
       return planResumption(existing, { file, options, resolved, systems, environment }, possible);

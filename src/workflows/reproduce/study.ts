@@ -59,7 +59,8 @@ export const isOnlyDqlite = ({ names }: Systems): boolean => names.every((name) 
 /** What a study asks of its machines. */
 export function selectionOf(study: Study): Selection {
   const levels = [...(study.faults ?? []), ...designOf(study).dqlite.readFaults];
-  return { scenarios: [LEADER_CRASH], faults: [...new Set(levels.map(({ kind }) => kind))] };
+  const scenarios = designOf(study).crash ? [LEADER_CRASH] : [];
+  return { scenarios, faults: [...new Set(levels.map(({ kind }) => kind))] };
 }
 
 /** @throws UserError if the file and the options ask for another study than the one that has begun. Only `trials` may differ */
@@ -76,6 +77,7 @@ export function requireSameStudy(wanted: Study, begun: Study, folder: string): v
         'write_seconds (--write-seconds)': study.seconds.write,
       }),
       ...(begun.design && { cpus }),
+      'a list in nodes or client': study.combinations?.map((part) => part.design),
     };
     // the stored study has lost its undefined fields
     return JSON.parse(JSON.stringify(fields));
@@ -98,7 +100,7 @@ export function studyPlan(systems: Systems, study: Study, possible: Selection) {
   const { releases, files, builds } = systems;
   const without = selectionOf(study).faults.filter((fault) => !possible.faults.includes(fault));
   return {
-    study: { ...study, without },
+    study: { ...study, without, combinations: study.combinations?.map((part) => ({ ...part, without })) },
     scenarios: possible.scenarios,
     // the runtime chooses dqlite's release
     ...(!isOnlyDqlite(systems) && releases.length > 0 && { releases }),
@@ -131,6 +133,16 @@ export function limitsOfStacks({ stacks }: Systems, { kind, design }: Partial<St
       !can('reads') && `${label} has no reads, so the plots show only writes`,
     ].filter((line) => line !== false);
   });
+}
+
+/** Warns of nodes that do not vote, unless the file chose the number of voters. */
+export function votersNotes(study: Study): string[] {
+  const notes = (study.combinations ?? [study]).flatMap(({ design }) => {
+    const { count = 3, voters } = design?.nodes ?? {};
+    if (count === 3 || voters !== undefined) return [];
+    return `only 3 of the ${count} nodes are voters. For more, set nodes.voters`;
+  });
+  return [...new Set(notes)];
 }
 
 /** The name of a campaign, with `quick-` and `-process`, may have 41 characters. */

@@ -1,0 +1,20 @@
+import type { OfSystem } from '../model/system.js';
+import { designOf, type Study } from '../study/configurations.js';
+import { type Campaign, systemsOf } from './campaign.js';
+
+/** One system in one combination of a study's settings. It has its own baseline. */
+export interface Subject extends OfSystem {
+  readonly study: Study;
+}
+
+/** Returns all that the study of a campaign measures, or nothing if it has no study. */
+export function subjectsOf(campaign: Pick<Campaign, 'study' | 'systems' | 'runs'>): Subject[] {
+  if (!campaign.study) return [];
+  const studies = campaign.study.combinations ?? [campaign.study];
+  return systemsOf(campaign).flatMap(({ release, stack }) =>
+    studies.map((study) => {
+      const { nodes: nodeSettings } = designOf(study);
+      return { release, stack, nodeSettings, combination: study.combination, study };
+    }),
+  );
+}

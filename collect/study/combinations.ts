@@ -1,0 +1,120 @@
+// Expands the lists of a study file. Each combination of their values is measured like a system of its own.
+
+import { combinationsOf } from '../../src/common/combinations.js';
+import { UserError } from '../../src/common/errors.js';
+import { firstRepeated } from '../../src/common/repeated.js';
+import { MIXES } from '../../src/vocabulary/workloads.js';
+import type { ClientSettings } from '../model/client-settings.js';
+import { type NodeSettings, nodeSettingsSchema, nodeVariantsOf } from '../model/node-settings.js';
+import type { Combination } from '../model/planned-run.js';
+import type { StudyClient } from './design.js';
+import type { ClientLists, StudyFile } from './study-file.js';
+
+/** With more, no figure could be read. */
+const MAX_COMBINATIONS = 32;
+
+/** One value of each list. */
+export interface ChosenSettings {
+  /** Undefined if the file has no lists. */
+  readonly combination: Combination | undefined;
+  /** Undefined if each system keeps its default nodes. */
+  readonly nodes: NodeSettings | undefined;
+  readonly client: Pick<StudyClient, 'mix' | 'value_bytes'>;
+}
+
+/** `names` and `labels` have a part for each setting with several values. */
+interface Choice<T> {
+  readonly value: T;
+  readonly names: readonly string[];
+  readonly labels: readonly string[];
+}
+
+/**
+ * @param nodeCounts the default number of nodes of each system
+ * @throws UserError if a combination is impossible
+ */
+export function chooseSettings(
+  nodes: StudyFile['nodes'],
+  client: ClientLists,
+  nodeCounts: readonly number[],
+): ChosenSettings[] {
+  const lists = [...(typeof nodes === 'object' ? Object.values(nodes) : []), client.mix, client.value_bytes];
+  const count = lists.reduce<number>((product, list) => product * [list].flat().length, 1);
+  if (count > MAX_COMBINATIONS)
+    throw new UserError(
+      `the lists in nodes and client give ${count} combinations, expected at most ${MAX_COMBINATIONS}`,
+    );
+
+  const all = combinationsOf(nodeChoices(nodes, nodeCounts), mixChoices(client), sizeChoices(client));
+  const chosen = all.map(([ofNodes, ofMix, ofSize]): ChosenSettings => {
+    const name = [ofNodes, ofMix, ofSize].flatMap(({ names }) => names).join('-');
+    const label = [ofNodes, ofMix, ofSize].flatMap(({ labels }) => labels).join(', ');
+    const combination = name ? { name, label } : undefined;
+    return { combination, nodes: ofNodes.value, client: { ...ofMix.value, ...ofSize.value } };
+  });
+  const repeated = firstRepeated(chosen.map(({ combination }) => combination?.label));
+  if (repeated) throw new UserError(`${repeated} would be measured twice: list each value only once`);
+  return chosen;
+}
+
+/** Turns the name or the weights of a mix into fractions. */
+export function fractionsOf(mix: NonNullable<ClientSettings['mix']>): NonNullable<StudyClient['mix']> {
+  const { read = 0, write = 0 } = typeof mix === 'string' ? MIXES[mix] : mix;
+  const toFraction = (weight: number) => Number((weight / (read + write)).toFixed(9));
+  return { read: toFraction(read), write: toFraction(write) };
+}
+
+function nodeChoices(
+  nodes: StudyFile['nodes'],
+  nodeCounts: readonly number[],
+): Choice<NodeSettings | undefined>[] {
+  if (typeof nodes !== 'object') {
+    const isDefault = nodes === undefined || nodeCounts.every((count) => count === nodes);
+    return [{ value: isDefault ? undefined : withAllVoting({ count: nodes }), names: [], labels: [] }];
+  }
+  const listed = Object.keys(nodes).filter((name) => Array.isArray(nodes[name]));
+  // clusters of several sizes would otherwise all have three voters
+  const doAllVote = listed.includes('count') && nodes['voters'] === undefined;
+  return nodeVariantsOf(nodes).map(({ nodes: settings, nameParts }) => {
+    const { count = 3, voters = 3 } = settings;
+    if (voters > count)
+      throw new UserError(`nodes.voters: expected at most nodes.count (${count}), received ${voters}`);
+    const named = Object.entries(settings).filter(([name]) => listed.includes(name));
+    const labels = named.map(([name, value]) => nodeSettingLabel(name, value));
+    return { value: doAllVote ? withAllVoting(settings) : settings, names: nameParts, labels };
+  });
+}
+
+function withAllVoting(settings: NodeSettings): NodeSettings {
+  const result = nodeSettingsSchema.safeParse({ ...settings, voters: settings.count });
+  if (result.success) return result.data;
+  throw new UserError(
+    'nodes: expected 3, 5, 7 or 9 for a built-in database, ' +
+      `and for a driver the number that it lists, received ${settings.count}`,
+  );
+}
+
+/** Such as `5 nodes` or `network latency 50 ms`. */
+function nodeSettingLabel(name: string, value: unknown): string {
+  const noun = { count: 'nodes', voters: 'voters', standbys: 'standbys', cpus: 'CPUs per node' }[name];
+  if (noun) return `${value} ${noun}`;
+  const [, words = name, unit = ''] = /^(.*)_(ms|MB)$/.exec(name) ?? [];
+  return `${words.replaceAll('_', ' ')} ${value} ${unit}`.trim();
+}
+
+function mixChoices({ mix }: ClientLists): Choice<Pick<StudyClient, 'mix'>>[] {
+  if (!Array.isArray(mix)) return [{ value: mix ? { mix: fractionsOf(mix) } : {}, names: [], labels: [] }];
+  return mix.map(fractionsOf).map((fractions) => {
+    const percent = Number((100 * fractions.read).toPrecision(4));
+    return { value: { mix: fractions }, names: [`read${percent}`], labels: [`${percent}% reads`] };
+  });
+}
+
+function sizeChoices({ value_bytes: sizes }: ClientLists): Choice<Pick<StudyClient, 'value_bytes'>>[] {
+  if (!Array.isArray(sizes)) return [{ value: { value_bytes: sizes }, names: [], labels: [] }];
+  return sizes.map((size) => ({
+    value: { value_bytes: size },
+    names: [`bytes${size}`],
+    labels: [`${size.toLocaleString('en-US')}-byte values`],
+  }));
+}
