@@ -16,3 +16,24 @@ export function bySystem<T extends OfSystem>(all: readonly T[]): [T, ...T[]][] {
   const groups = [...groupBy(all, systemKey).values()] as [T, ...T[]][];
   return groups.sort(([a], [b]) => place(a).localeCompare(place(b), 'en', { numeric: true }));
 }
+
+type Labelled = Pick<Configuration, 'campaign' | 'source' | 'database' | 'database_label'>;
+
+/**
+ * A study that compares settings labels its systems `dqlite, 3 nodes` and `dqlite, 5 nodes`. Returns a function that gives the part in
+ * which they differ, such as `5 nodes`, and an empty string for all other rows.
+ */
+export function combinationNames(all: readonly Labelled[]): (row: Labelled) => string {
+  const studiedSystem = ({ campaign, database }: Labelled) => `${campaign}\n${database}`;
+  const labelParts = ({ database_label: label }: Labelled) => label?.split(', ') ?? [];
+  const measured = groupBy(
+    all.filter(({ source }) => source === 'measured'),
+    studiedSystem,
+  );
+  return (row) => {
+    const parts = labelParts(row);
+    const others = measured.get(studiedSystem(row))?.map(labelParts) ?? [];
+    const firstDifference = parts.findIndex((part, i) => others.some((other) => other[i] !== part));
+    return firstDifference > 0 ? parts.slice(firstDifference).join(', ') : '';
+  };
+}

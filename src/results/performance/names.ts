@@ -14,6 +14,7 @@ import {
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
+import { combinationNames } from '../derived/systems.js';
 import type { MeasuredConfiguration } from './configurations.js';
 import { SEVERAL_MACHINES } from './machines.js';
 import type { PerformanceRow } from './table.js';
@@ -40,7 +41,9 @@ export function configurationNames(
 ): (one: MeasuredConfiguration) => Names {
   const loadWords = LOAD_WORDS.filter((words) => new Set(all.map(words)).size > 1);
   const plainName: Naming = (one) => join(faultName(one), ...loadWords.map((words) => words(one)));
-  const setUp = tellApart(all, plainName, setUpFacts);
+  const combination = combinationNames(all);
+  const otherSetUp = tellApart(all, (one) => join(plainName(one), combination(one)), setUpFacts);
+  const setUp: Naming = (one) => join(combination(one), otherSetUp(one));
   const ties = groupBy(all, (one) => join(plainName(one), setUp(one)));
   return (one) => {
     const tied = ties.get(join(plainName(one), setUp(one))) ?? [];

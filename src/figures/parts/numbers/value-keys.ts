@@ -3,6 +3,7 @@
 import { counted } from '../../../common/counted.js';
 import { groupBy } from '../../../common/group.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
+import { combinationNames } from '../../../results/derived/systems.js';
 import { namedRole } from '../../../results/performance/names.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { formatFault, formatFaultVariant } from '../../../vocabulary/fault-labels.js';
@@ -33,7 +34,7 @@ const DETAIL_PARTS: readonly KeyPart[] = [
 /** Returns a key such as `etcd/leader/cpu-limit-0.1` for each configuration. Only its operation types share it. */
 export function configurationKeys<T extends Keyed>(all: readonly T[], withLoad = false): Map<T, string> {
   const mainParts = [
-    ...distinguishing(SYSTEM_PARTS, all),
+    ...distinguishing([...SYSTEM_PARTS, combinationNames(all)], all),
     namedRole,
     faultPart,
     ...(withLoad ? [loadPart] : []),
