@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import { execa } from 'execa';
 import { agreeOnLeader, haveJoined } from '../../../collect/databases/cluster-api.js';
 import { leaderClientOf, tryRequest } from '../../../collect/databases/connect.js';
@@ -35,6 +35,23 @@ const PATIENCE = { everyMs: 100, forMs: 90_000 };
 
 const until = async (what: string, check: () => Promise<unknown>) =>
   assert.ok(await pollUntil(check, PATIENCE), `waited in vain until ${what}`);
+
+/** Measures until a result is as wanted. A failure shows the last result, or its error. */
+async function measureUntil<T>(what: string, measure: () => Promise<T>, isWanted: (result: T) => boolean) {
+  let last: unknown;
+  const check = async () => {
+    try {
+      const result = await measure();
+      last = result;
+      return isWanted(result);
+    } catch (error) {
+      last = error;
+      return false;
+    }
+  };
+  if (!(await pollUntil(check, PATIENCE)))
+    assert.fail(`waited in vain until ${what}. The last measurement: ${inspect(last)}`);
+}
 
 /** A real cluster under load, in which faults are injected one after another, and looked at by other means than their own evidence. */
 export async function watchedCluster(release = 'trixie') {
@@ -87,11 +104,10 @@ export async function watchedCluster(release = 'trixie') {
       const injection = await MECHANICS[kind].prepare({ cluster, membership, signs, release, severity });
       try {
         await injection.onWorkloadStart?.();
-        // this fault compares with the second before it
-        if (kind === 'disk-throttle') await sleep(1500);
+        if (kind === 'disk-throttle') await untilWriting(cluster, target, 4 * severity);
         await injection.inject(target, leader);
-        const measure = () => injection.measure(target).catch(() => []);
-        const during = await until(`${kind} is confirmed`, async () => (await measure()).some(confirmsFault))
+        const measure = () => injection.measure(target);
+        const during = await measureUntil(`${kind} is confirmed`, measure, (all) => all.some(confirmsFault))
           .then(look)
           .finally(() => injection.lift(target));
         await until(`${kind} has ended`, () => injection.hasEnded(target));
@@ -108,6 +124,23 @@ export async function watchedCluster(release = 'trixie') {
       await runtime.removeLeftovers();
     },
   };
+}
+
+/**
+ * A throttled disk is compared with what the node wrote since the workload's start, so wait until that rate is well above the limit. A
+ * cluster may be whole and yet write nothing: after a network fault, TCP can wait for many seconds before it sends again.
+ */
+async function untilWriting(cluster: Cluster, node: Node, minBytesPerS: number): Promise<void> {
+  const first = await usageOf(cluster, node);
+  assert.ok(first, `${node.name} is not running`);
+  const measure = async () => {
+    const last = (await usageOf(cluster, node)) ?? first;
+    const bytes = (last.written_bytes ?? 0) - (first.written_bytes ?? 0);
+    return { bytes, seconds: Number(last.time_ns - first.time_ns) / 1e9 };
+  };
+  const isWriting = ({ bytes, seconds }: Awaited<ReturnType<typeof measure>>) =>
+    seconds >= 1.5 && bytes >= minBytesPerS * seconds;
+  await measureUntil(`${node.name} writes ${minBytesPerS} bytes/s`, measure, isWriting);
 }
 
 async function leaderOf(nodes: readonly Node[]): Promise<Node> {
