@@ -49,6 +49,8 @@ type ArrivalsConfig struct {
 	Spacing  string  `json:"spacing"`
 	InFlight int     `json:"in_flight"`
 	Workers  int     `json:"workers"`
+	// SkipPreload means that a load in slices stores no keys first.
+	SkipPreload bool `json:"skip_preload,omitempty"`
 }
 
 // KeysConfig says how many keys there are and how they are chosen.
@@ -107,6 +109,15 @@ func defaultConfig() Config {
 		Policy:      policies[defaultPolicy],
 		Timeouts:    TimeoutsConfig{OperationMs: 10_000},
 	}
+}
+
+// emptyRegisters returns the number of registers for which an SQL database gets a row without a value. Only a
+// compare-and-set needs that row: a write creates it.
+func (c Config) emptyRegisters() int {
+	if c.Arrivals.SkipPreload && c.Mix.Cas == 0 {
+		return 0
+	}
+	return c.Keys.Count
 }
 
 // ReadConfig reads and checks the configuration in a JSON file.

@@ -118,3 +118,26 @@ func decodedSteps(t *testing.T, text string) (steps []decodedStep) {
 	}
 	return steps
 }
+
+func TestWithoutAPreloadAWriteCreatesItsKey(t *testing.T) {
+	config := stubConfig(func(c *Config) {
+		c.Addresses = []string{startNode(t)}
+		c.Arrivals = ArrivalsConfig{Kind: "slices", SkipPreload: true}
+		c.Keys.Count, c.Mix = 1, MixConfig{Write: 1}
+	})
+	slice := func(kind string) string { return `{"kind":"` + kind + `","workers":1,"ms":100}` }
+	orders := strings.NewReader(slice("read") + slice("write") + slice("read"))
+	clock := StartClock()
+	rows, _ := loadedWith(t, config, clock, inTurn(NewCluster(config, clock)), Signals{Slices: orders})
+	value := "null"
+	for _, row := range rows {
+		if row["op"] == "write" {
+			value = row["argument"]
+		} else if row["result"] != value {
+			t.Fatalf("expected %s, received %v", value, row)
+		}
+	}
+	if value == "null" {
+		t.Error("nothing was written")
+	}
+}

@@ -35,7 +35,7 @@ func makeTables(ctx context.Context, link *dqliteLink, config Config) error {
 	if !config.Mix.usesRegisters() {
 		return nil
 	}
-	for from := 0; from < config.Keys.Count; from += registersPerStatement {
+	for from := 0; from < config.emptyRegisters(); from += registersPerStatement {
 		to := from + registersPerStatement
 		if to > config.Keys.Count {
 			to = config.Keys.Count

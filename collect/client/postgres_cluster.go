@@ -70,6 +70,6 @@ func (c *Cluster) Setup(ctx context.Context, config Config) error {
 		return err
 	}
 	defer conn.Close()
-	_, err = conn.(*link).Exec(ctx, fmt.Sprintf(createTables, config.Keys.Count-1))
+	_, err = conn.(*link).Exec(ctx, fmt.Sprintf(createTables, config.emptyRegisters()-1))
 	return err
 }

@@ -26,8 +26,8 @@ type Slice struct {
 	Ms      int64  `json:"ms"`
 }
 
-// fill gives each key a value. These writes are not recorded.
-func fill(config Config, clock *Clock, pool *sql.DB) error {
+// fill gives each key a value, and writes its progress to events once a second. These writes are not recorded.
+func fill(config Config, clock *Clock, pool *sql.DB, events io.Writer) error {
 	config.Policy.OneWriter = "batch" // dqlite takes one transaction at a time
 	config.Policy.RetryUnknownWrites = true
 	config.Timeouts.OperationMs = config.Setup.TimeoutMs
@@ -36,7 +36,9 @@ func fill(config Config, clock *Clock, pool *sql.DB) error {
 		return err
 	}
 	executor := NewExecutor(context.Background(), config, clock, pool, recorder)
-	var taken int64
+	progress := time.NewTicker(time.Second)
+	defer progress.Stop()
+	var taken, stored int64
 	var failure atomic.Value
 	together(fillWorkers, func(worker int) {
 		for failure.Load() == nil {
@@ -47,6 +49,13 @@ func fill(config Config, clock *Clock, pool *sql.DB) error {
 			op := &Operation{Kind: Write, Key: key, Value: key + 1, Padding: config.ValueBytes.Max, IntendedNs: clock.Now()}
 			if reply := executor.Run(op, worker); reply.Reason != "" {
 				failure.Store(reply.Error)
+				return
+			}
+			count := atomic.AddInt64(&stored, 1)
+			select {
+			case <-progress.C:
+				fmt.Fprintf(events, `{"event":"storing","stored":%d,"keys":%d}`+"\n", count, config.Keys.Count)
+			default:
 			}
 		}
 	})

@@ -24,7 +24,8 @@ func TestALoadInSlicesStoresItsKeysAndThenRunsWhatItIsTold(t *testing.T) {
 		Operations int `json:"operations"`
 		EmptyReads int `json:"empty_reads"`
 	}
-	for i, line := range strings.Split(events.String(), "\n")[1:3] {
+	lines := strings.Split(events.String(), "\n")
+	for i, line := range lines[len(lines)-4 : len(lines)-2] {
 		if err := json.Unmarshal([]byte(line), &slices[i]); err != nil {
 			t.Fatal(err)
 		}
@@ -45,6 +46,39 @@ func TestALoadInSlicesStoresItsKeysAndThenRunsWhatItIsTold(t *testing.T) {
 	// the stub keeps no values
 	if writes.EmptyReads != 0 || reads.EmptyReads == 0 || reads.EmptyReads != reads.Operations {
 		t.Errorf("empty reads: %+v", slices)
+	}
+}
+
+func TestStoringKeysTellsItsProgress(t *testing.T) {
+	clock, events := StartClock(), &bytes.Buffer{}
+	target := &stub{clock: clock, thawNs: clock.Now() + int64(1500*time.Millisecond)}
+	config := stubConfig(func(c *Config) { c.Arrivals.Kind, c.Keys.Count = "slices", 1 })
+	if err := RunLoad(config, clock, inTurn(target), t.TempDir(), events, Signals{Slices: strings.NewReader("")}); err != nil {
+		t.Fatal(err)
+	}
+	if first := strings.Split(events.String(), "\n")[0]; first != `{"event":"storing","stored":1,"keys":1}` {
+		t.Errorf("the first line is %s", first)
+	}
+}
+
+func TestWithoutAPreloadOnlyTheSlicesWrite(t *testing.T) {
+	clock := StartClock()
+	var sent int64
+	target := &stub{clock: clock, service: time.Millisecond, onSend: func(n int) { atomic.AddInt64(&sent, int64(n)) }}
+	config := stubConfig(func(c *Config) { c.Arrivals.Kind, c.Arrivals.SkipPreload = "slices", true })
+	orders := strings.NewReader(`{"kind":"write","workers":1,"ms":100}`)
+	rows, _ := loadedWith(t, config, clock, inTurn(target), Signals{Slices: orders})
+	if len(rows) == 0 || int(sent) != len(rows) {
+		t.Errorf("%d writes were sent, and %d recorded", sent, len(rows))
+	}
+}
+
+func TestWithoutAPreloadOnlyACompareAndSetGetsEmptyRows(t *testing.T) {
+	config := stubConfig(func(c *Config) { c.Arrivals.Kind, c.Arrivals.SkipPreload, c.Keys.Count = "slices", true, 300 })
+	forWrites := config.emptyRegisters()
+	config.Mix.Cas = 1
+	if forCas := config.emptyRegisters(); forWrites != 0 || forCas != 300 {
+		t.Errorf("%d rows for writes, and %d for compare-and-set", forWrites, forCas)
 	}
 }
 

@@ -20,7 +20,7 @@ export interface LoadConfig {
   readonly arrivals:
     | OpenLoop
     | { readonly kind: 'closed'; readonly workers: number }
-    | { readonly kind: 'slices' };
+    | { readonly kind: 'slices'; readonly skip_preload?: boolean };
   readonly keys: {
     readonly count: number;
     readonly distribution: 'uniform' | 'zipf';

@@ -28,7 +28,7 @@ export interface LoadSurroundings {
   readonly settled: Promise<unknown>;
   /** Has a line of JSON for each slice of a load in slices, which ends with them. Default: the standard input. */
   readonly slices?: NodeJS.ReadableStream;
-  /** Is told that the load has started, and that it or a slice has ended. */
+  /** Is told how many keys are stored, that the load has started, and that it or a slice has ended. */
   readonly announce: (event: object) => void;
   /** Is told, many times a second, for how long all requests have succeeded in time. */
   readonly onServed?: (ms: number) => void;
@@ -53,7 +53,8 @@ export async function runLoad(
       mayHaveErrors: !Reflect.get(stack, 'cluster'),
     });
   if (!connection || stop.aborted) throw new Error('stopped by a signal before the load began');
-  if (arrivals.kind === 'slices' && !stack.survivors) await fill(connection, config);
+  if (arrivals.kind === 'slices' && !arrivals.skip_preload && !stack.survivors)
+    await fill(connection, config, announce);
 
   mkdirSync(folder, { recursive: true });
   const recorder = new Recorder(join(folder, 'attempts.csv'), redact);

@@ -12,11 +12,13 @@ import { errorText, keyText, valueTexts } from './values.js';
 const FILL_WORKERS = 32;
 const FILL_ATTEMPTS = 5;
 const FILL_PAUSE_MS = 200;
+const PROGRESS_EVERY_MS = 1000;
 
-/** Gives each key a value. These writes are not recorded. */
+/** Gives each key a value, and announces its progress. These writes are not recorded. */
 export async function fill(
   connection: Connection,
   { keys, value_bytes, timeouts }: LoadConfig,
+  announce: (event: object) => void,
 ): Promise<void> {
   const textOf = valueTexts(value_bytes.max);
   const store = async (key: number, attempt = 1): Promise<void> => {
@@ -30,8 +32,16 @@ export async function fill(
     }
   };
   let next = 0;
+  let stored = 0;
+  let announcedAt = performance.now();
   const work = async () => {
-    while (next < keys.count) await store(next++);
+    while (next < keys.count) {
+      await store(next++);
+      stored++;
+      if (performance.now() - announcedAt < PROGRESS_EVERY_MS) continue;
+      announcedAt = performance.now();
+      announce({ event: 'storing', stored, keys: keys.count });
+    }
   };
   await Promise.all(Array.from({ length: FILL_WORKERS }, work));
 }
