@@ -35,6 +35,7 @@ export default {
         const driver = drivers.get(release)!;
         say(`trying ${driver.stack.description.label} and its driver …`);
         const { watcher, close } = await openSession(driver, { signal, say });
+        if (watcher.warning) say(watcher.warning);
         const version = await watcher
           .version()
           .catch((cause: Error) =>

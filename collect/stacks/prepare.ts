@@ -39,6 +39,7 @@ export async function prepareStack(file: StackFile, options: PrepareOptions) {
       throw new UserError(`${error.message}\nThe logs of its containers are in ${folder}`);
     },
   );
+  if (copy?.watcher.warning) say(copy.watcher.warning);
   const ofNodes = images.filter(({ service }) => nodes.includes(service));
   const listed = (values: readonly string[]) => [...new Set(values)].join(';');
   const columns = {

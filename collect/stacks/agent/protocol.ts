@@ -82,7 +82,8 @@ export interface Answer {
 
 export interface Status {
   readonly kind: 'waiting' | 'mistake' | 'ready';
-  readonly text?: string;
+  /** The reason, or with `ready` a warning about the driver. */
+  readonly text?: string | undefined;
 }
 
 /** From the watcher to the collector. */

@@ -103,6 +103,66 @@ test('a replica that lags, and answers with bytes, passes the trial', async () =
   assert.equal(await stateAfter(7, lagging), 'ready');
 });
 
+async function warningAbout(stack: object): Promise<string | undefined> {
+  const warning = becomeReady(stack as Stack, new Leaders(stack as Stack, findNode), () => {});
+  await vi.advanceTimersByTimeAsync(1000);
+  return warning;
+}
+
+const storeLater = (store: Map<string, string>, key: string, value: string) =>
+  sleep(5).then(() => store.set(key, value));
+
+test.for([undefined, 'none'])('a write without await gets a warning, with promises: %s', async (promises) => {
+  const stack = memoryStack((store) => ({ write: async (key, value) => void storeLater(store, key, value) }));
+  assertTells((await warningAbout({ ...stack, promises })) ?? '', 'without waiting', '`await`');
+});
+
+test('a write without await gets a warning, even if its client makes the next read wait for it', async () => {
+  let pipeline: Promise<unknown> = Promise.resolve();
+  const stack = memoryStack((store) => ({
+    async write(key, value) {
+      pipeline = storeLater(store, key, value);
+    },
+    read: (key) => pipeline.then(() => store.get(key)),
+  }));
+  assertTells((await warningAbout(stack)) ?? '', 'without waiting');
+});
+
+test('a write to a queue gets a warning only if it lacks an await', async () => {
+  const store = new Map<string, string>();
+  const queue = (write: (key: string, value: string) => Promise<unknown>) => ({
+    connect: async () => ({ write }),
+    survivors: async () => [...store.keys()],
+  });
+  const hasty = queue(async (key, value) => void storeLater(store, key, value));
+  assertTells((await warningAbout(hasty)) ?? '', 'without waiting');
+  assert.equal(await warningAbout(queue((key, value) => storeLater(store, key, value))), undefined);
+});
+
+test('a stale read after an awaited write gets a warning, unless the system allows it', async () => {
+  const lagging = () =>
+    memoryStack((store) => ({
+      write: (key, value) => sleep(1).then(() => void storeLater(store, key, value)),
+    }));
+  assertTells((await warningAbout(lagging())) ?? '', '`await`', "promises: 'none'");
+  for (const promises of ['none', 'serializability'])
+    assert.equal(await warningAbout({ ...lagging(), promises }), undefined);
+});
+
+test('a write that awaits its answer, or blocks until it comes, gets no warning', async () => {
+  const awaiting = memoryStack((store) => ({
+    write: (key, value) => sleep(0).then(() => store.set(key, value)),
+  }));
+  assert.equal(await warningAbout(awaiting), undefined);
+  const blocking = memoryStack((store) => ({
+    async write(key, value) {
+      vi.advanceTimersByTime(3);
+      store.set(key, value);
+    },
+  }));
+  assert.equal(await warningAbout(blocking), undefined);
+});
+
 test('a trial that fails is repeated with new keys', async () => {
   const stack = memoryStack((store, connection) =>
     connection > 1

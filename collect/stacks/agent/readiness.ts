@@ -11,14 +11,15 @@ const MAX_TRIAL_PAUSE_MS = 4000;
 
 /**
  * Resolves when `setUp` has succeeded, all nodes name one leader, and the driver works. Until then, it tells `onWaiting` each new reason.
+ * @returns a warning about the driver, if there is one
  * @throws Mistake for what cannot get better
  */
 export async function becomeReady(
   stack: AnyStack,
   leaders: Leaders,
   onWaiting: (reason: string) => void,
-): Promise<void> {
-  const repeat = async (step: (round: number) => Promise<unknown>, maxPauseMs = PAUSE_MS) => {
+): Promise<string | undefined> {
+  const repeat = async <T>(step: (round: number) => Promise<T>, maxPauseMs = PAUSE_MS) => {
     let last = { reason: '', since: 0 };
     for (let round = 1; ; round++) {
       try {
@@ -57,9 +58,9 @@ export async function becomeReady(
     onWaiting('primary() has not returned');
     await repeat(() => expectPrimary(stack));
   }
-  if (stack.load) return;
+  if (stack.load) return undefined;
   onWaiting('the trial of connect, read and write has not ended');
-  await repeat((round) => tryDriver(stack, round), MAX_TRIAL_PAUSE_MS);
+  return repeat((round) => tryDriver(stack, round), MAX_TRIAL_PAUSE_MS);
 }
 
 async function expectPrimary(stack: AnyStack): Promise<void> {

@@ -1,3 +1,4 @@
+import { EXPECTED_MODEL } from '../../../src/vocabulary/models.js';
 import type { AnyStack, Writer } from '../../model/stack.js';
 import { call } from './calls.js';
 import { survivorsOf } from './survivors.js';
@@ -6,14 +7,24 @@ import { connect, Mistake, show, textOfRead } from './values.js';
 
 /** How long a read may be stale, for example on a replica. */
 const MAX_STALE_MS = 10_000;
+/** A call that blocks the process for longer may have waited for its server, as `execFileSync` does. */
+const MAX_INSTANT_MS = 1;
+
+const INSTANT_WRITE =
+  'write(key, value) returned without waiting for a server. If an `await` or `return` is missing in it, add that: otherwise writes count as done before they are, so throughput is far too high and outages are missed';
+const STALE_READ =
+  "read(key) missed a write that had returned. Check that write(key, value) does not lack an `await`, which makes throughput far too high. If the system allows stale reads, set promises: 'none'";
 
 /**
  * Tries `connect`, `read` and `write`. A mistake in them would otherwise be reported as a database that loses writes.
  * @param round makes the keys new, because a write of an earlier trial may still take effect. They differ from the keys of the load
+ * @returns a warning if writes may not be awaited. That is no mistake, because a client may be meant to send without waiting
  */
-export async function tryDriver(stack: AnyStack, round: number): Promise<void> {
+export async function tryDriver(stack: AnyStack, round: number): Promise<string | undefined> {
   const connection = await call('connect()', () => connect(stack));
   if (stack.survivors) return tryQueue(stack, connection, round);
+  let hasInstantWrite = false;
+  let hasStaleRead = false;
   const read = (name: string, key: string) => call(name, async () => textOfRead(await connection.read(key)));
   const expectNothing = async (key: string, advice: string) => {
     const found = await read('read(key) of a new key, which should give null,', key);
@@ -31,11 +42,12 @@ export async function tryDriver(stack: AnyStack, round: number): Promise<void> {
         throw new Mistake(
           `read('${key}'): expected '${value}' after ${after}, received ${show(found)}${isStale ? ` for ${MAX_STALE_MS / 1000} s` : ''}`,
         );
+      hasStaleRead = true;
       await sleep(50);
     }
   };
   const write = async (name: string, key: string, value: string, stale: (string | null)[]) => {
-    await call(name, async () => connection.write(key, value));
+    if (await call(name, () => writesInstantly(connection, key, value))) hasInstantWrite = true;
     await expectValue(key, value, `write('${key}', '${value}')`, stale);
   };
 
@@ -49,11 +61,30 @@ export async function tryDriver(stack: AnyStack, round: number): Promise<void> {
     null,
     '101',
   ]);
+  if (hasInstantWrite) return INSTANT_WRITE;
+  const allowsStaleReads = (stack.promises ?? EXPECTED_MODEL) !== EXPECTED_MODEL;
+  return hasStaleRead && !allowsStaleReads ? STALE_READ : undefined;
 }
 
-async function tryQueue(stack: AnyStack, connection: Writer, round: number): Promise<void> {
+/** Writes, and tells whether that has ended before any answer of a server could have come in. */
+async function writesInstantly(connection: Writer, key: string, value: string): Promise<boolean> {
+  let hasWaited = false;
+  // after an `await`, the next tick comes once no promise can go on, and before any input
+  await Promise.resolve();
+  process.nextTick(() => {
+    hasWaited = true;
+  });
+  const start = performance.now();
+  await connection.write(key, value);
+  return !hasWaited && performance.now() - start < MAX_INSTANT_MS;
+}
+
+async function tryQueue(stack: AnyStack, connection: Writer, round: number): Promise<string | undefined> {
   const missing = new Set([`trial${round}a`, `trial${round}b`]);
-  for (const key of missing) await call('write(key, value)', async () => connection.write(key, '101'));
+  let hasInstantWrite = false;
+  for (const key of missing)
+    if (await call('write(key, value)', () => writesInstantly(connection, key, '101')))
+      hasInstantWrite = true;
   const deadline = performance.now() + MAX_STALE_MS;
   const listed = new Set<string>();
   while (missing.size > 0) {
@@ -66,6 +97,7 @@ async function tryQueue(stack: AnyStack, connection: Writer, round: number): Pro
       );
     await sleep(50);
   }
+  return hasInstantWrite ? INSTANT_WRITE : undefined;
 }
 
 /** Writes and reads a key of its own through a new connection, to see that the servers serve. */

@@ -67,9 +67,9 @@ export async function watch(
     tell('waiting', 'the file has not finished loading');
     stack = await loadStack();
     leaders = new Leaders(stack, findNode);
-    await becomeReady(stack, leaders, (reason) => tell('waiting', reason));
+    const warning = await becomeReady(stack, leaders, (reason) => tell('waiting', reason));
     console.log('ready');
-    send({ kind: 'ready' });
+    send({ kind: 'ready', text: warning });
   } catch (error) {
     tell('mistake', errorText(error));
   }

@@ -18,6 +18,8 @@ export class DriverError extends UserError {}
 
 /** The functions of a stack. They reject with a `code`: ETIMEDOUT, EDRIVER if the user's function threw, or EPIPE if the watcher has ended. */
 export interface WatcherCalls {
+  /** A line for the user, if the trial has left a doubt about the driver. */
+  readonly warning?: string | undefined;
   ask(call: Question['call'], node?: string): Promise<string | undefined>;
   /** Returns the node that `node` takes for the leader; undefined if it knows none. */
   leader(node: string, timeoutMs: number): Promise<string | undefined>;
@@ -44,11 +46,13 @@ export async function awaitWatcher(
   signal: AbortSignal | undefined,
 ): Promise<WatcherCalls> {
   let reason = 'the process of the driver has not started';
+  let warning: string | undefined;
   let connection: ReturnType<typeof talkOver> | undefined;
   let onAbort = () => {};
   const outcome = new Promise((end) => {
     connected.then((socket) => {
       connection = talkOver(socket, ({ kind, text }) => {
+        if (kind === 'ready' && text) warning = `warning: ${path}: ${text}`;
         if (kind === 'waiting') reason = text!;
         else end(kind === 'ready' ? undefined : new DriverError(`${path}: ${text}`));
       });
@@ -72,6 +76,7 @@ export async function awaitWatcher(
     description.nodes.map((node) => [node, leaderQuestions(node, () => ask('leader', node))]),
   );
   return {
+    warning,
     ask,
     finalReads: async (keys) => JSON.parse((await ask('finalReads', JSON.stringify(keys)))!),
     leader: (node, timeoutMs) => questions.get(node)!(timeoutMs),

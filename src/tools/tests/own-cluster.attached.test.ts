@@ -108,3 +108,14 @@ test.concurrent('a queue is only written to: its outage is whole, and its lost m
   );
   assert.ok(Math.abs(impact!.downtime_s - 2) < 0.5, String(impact!.downtime_s));
 });
+
+test.concurrent('a write without await gets one warning, and is still measured', async (t) => {
+  const connect = `async () => ({ read, write: async (key, value) => void sleep(20).then(() => write(key, value)) })`;
+  const { run, calls } = ownCluster(
+    t,
+    `connect: ${connect}, faults: { down: { inject: async () => stop(), lift: async () => start() } }`,
+  );
+  const { all } = await run('failover db.ts --hit staging --trials 1');
+  assert.equal(all.match(/^warning: .*db\.ts: .*`await`/gm)?.length, 1, all);
+  assert.equal(calls()[0], 'inject', all);
+});
