@@ -8,7 +8,7 @@ import type { ClientSettings } from '../model/client-settings.js';
 import { type NodeSettings, nodeSettingsSchema, nodeVariantsOf } from '../model/node-settings.js';
 import type { Combination } from '../model/planned-run.js';
 import type { StudyClient } from './design.js';
-import type { ClientLists, StudyFile } from './study-file.js';
+import type { ClientLists, StudyFile } from './study-schema.js';
 
 /** With more, no figure could be read. */
 const MAX_COMBINATIONS = 32;

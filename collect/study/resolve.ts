@@ -10,7 +10,8 @@ import type { OperationType, Study } from './configurations.js';
 import type { Design } from './design.js';
 import { type FaultLevel, onOwnHost } from './fault-table.js';
 import { levelsOf, type StatedFault, statedFaultOf } from './stated-faults.js';
-import { readStudyFile, type StatedCrash, type StudyFile } from './study-file.js';
+import { readStudyFile } from './study-file.js';
+import type { StatedCrash, StudyFile } from './study-schema.js';
 
 export interface StudyOptions {
   systems?: string[];

@@ -3,7 +3,7 @@
 import { UserError } from '../../src/common/errors.js';
 import { parseFaultLevel, STUDY_FAULTS } from './fault-table.js';
 import { levelsOf } from './stated-faults.js';
-import type { StudyFile } from './study-file.js';
+import type { StudyFile } from './study-schema.js';
 
 const USE_SCENARIO = 'Write a scenario for npm run collect, such as collect/scenarios';
 const OPEN_LOOP_FIELDS = ['arrivals', 'rate', 'spacing'];

@@ -1,38 +1,14 @@
 // Reads and checks a study file. study-schema.ts lists its fields.
 
-import type { z } from '../../src/common/bundled/zod.js';
 import { UserError } from '../../src/common/errors.js';
 import { parseYaml } from '../../src/common/parse-yaml.js';
 import { readText } from '../../src/common/read-text.js';
 import { indent } from '../../src/common/say.js';
-import type { ClientSettings } from '../model/client-settings.js';
 import { normalizeInput } from '../reading/normalize-input.js';
 import { describeYamlError } from '../reading/read-scenario.js';
 import { describeIssue } from '../reading/scenario-issue.js';
-import type { StatedFault } from './stated-faults.js';
 import { findConflicts, findScenarioQuestions } from './study-conflicts.js';
-import { FIELD_NAMES, studySchema } from './study-schema.js';
-
-type Mix = NonNullable<ClientSettings['mix']>;
-
-/** The client's settings that may be lists. A list has at least two values. */
-export interface ClientLists {
-  mix?: Mix | Mix[];
-  value_bytes?: number | number[];
-}
-
-export interface StatedCrash {
-  trials?: number;
-  workers?: number;
-  client?: Partial<ClientSettings>;
-}
-
-/** Only the fields that the file states. */
-export interface StudyFile extends Omit<z.infer<typeof studySchema>, 'client' | 'crash' | 'faults'> {
-  client?: Partial<Omit<ClientSettings, keyof ClientLists>> & ClientLists;
-  faults?: StatedFault[];
-  crash?: StatedCrash | false;
-}
+import { FIELD_NAMES, type StudyFile, studySchema } from './study-schema.js';
 
 export function readStudyFile(path: string): StudyFile {
   return parseStudyFile(readText(path), path);

@@ -2,9 +2,10 @@
 
 import { z } from '../../src/common/bundled/zod.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
-import { clientSchema } from '../model/client-settings.js';
+import { type ClientSettings, clientSchema } from '../model/client-settings.js';
 import { scenarioNodeSettingsSchema } from '../model/node-settings.js';
 import { faultSchema, oneOrMore } from '../reading/scenario.js';
+import type { StatedFault } from './stated-faults.js';
 import { MIN_RUN_S } from './unbroken-run.js';
 
 const workers = z.int().min(1).max(256);
@@ -59,6 +60,27 @@ export const studySchema = z
     crash: z.union([z.boolean(), crash]),
   })
   .partial();
+
+type Mix = NonNullable<ClientSettings['mix']>;
+
+/** The client's settings that may be lists. A list has at least two values. */
+export interface ClientLists {
+  mix?: Mix | Mix[];
+  value_bytes?: number | number[];
+}
+
+export interface StatedCrash {
+  trials?: number;
+  workers?: number;
+  client?: Partial<ClientSettings>;
+}
+
+/** Only the fields that the file states. */
+export interface StudyFile extends Omit<z.infer<typeof studySchema>, 'client' | 'crash' | 'faults'> {
+  client?: Partial<Omit<ClientSettings, keyof ClientLists>> & ClientLists;
+  faults?: StatedFault[];
+  crash?: StatedCrash | false;
+}
 
 /** The field names at each path, for suggestions after a typing error. */
 export const FIELD_NAMES = {

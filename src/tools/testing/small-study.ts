@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import type { StudyFile } from '../../../collect/study/study-file.js';
+import type { StudyFile } from '../../../collect/study/study-schema.js';
 import type { Row } from '../../dataset/schema.js';
 import { withDataset } from '../../open/dataset.js';
 import type { RecordedMachine } from '../../vocabulary/machines.js';

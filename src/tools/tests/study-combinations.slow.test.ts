@@ -48,7 +48,7 @@ test('each combination is named in the tidy table, and has its own baseline', as
 
 test('each combination is a system in the figures and their values', async () => {
   const out = join(folder, 'figures');
-  await runCli(['figures', 'leader-throughput', '--data', dataset, '--out', out]);
+  await runCli(['figures', '--only', 'leader-throughput', '--data', dataset, '--out', out]);
   assert.match(readFileSync(join(out, 'leader-throughput.svg'), 'utf8'), /3 nodes.*5 nodes/s);
   assert.match(
     readFileSync(join(out, 'captions.tex'), 'utf8'),

@@ -12,7 +12,8 @@ import {
   type StudyOptions,
   toStudy,
 } from '../../../collect/study/resolve.js';
-import { readStudyFile, type StudyFile } from '../../../collect/study/study-file.js';
+import { readStudyFile } from '../../../collect/study/study-file.js';
+import type { StudyFile } from '../../../collect/study/study-schema.js';
 import { UserError } from '../../common/errors.js';
 import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
 import type { Plan } from '../measure.js';
