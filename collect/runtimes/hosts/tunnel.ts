@@ -1,6 +1,7 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
@@ -12,6 +13,11 @@ import { type Host, readHosts } from './hosts-file.js';
 export type Tunnel = Awaited<ReturnType<typeof openTunnel>>;
 
 const RECONNECT_MS = 500;
+/** Longer than `ConnectTimeout`, so that ssh can say why it has failed. */
+const FIRST_ANSWER_MS = 15_000;
+const REFUSED_LOGIN = /Permission denied \(|Too many authentication failures|Host key verification failed/;
+/** OpenSSH uses the same words whether forwarding is forbidden, or the socket is missing or not the user's. */
+const FAILED_FORWARDING = /channel \d+: open failed/;
 const SSH_OPTIONS = {
   BatchMode: 'yes',
   ControlMaster: 'no',
@@ -19,6 +25,8 @@ const SSH_OPTIONS = {
   ExitOnForwardFailure: 'yes',
   StreamLocalBindUnlink: 'yes',
   ConnectTimeout: '10',
+  // at a lower level, ssh does not report a failed forwarding
+  LogLevel: 'INFO',
   // ssh ends when the host has been silent for about 9 s
   ServerAliveInterval: '3',
   ServerAliveCountMax: '3',
@@ -34,7 +42,10 @@ export function openTunnels(file: string): Promise<Tunnel[]> {
   return Promise.all(hosts.map((host) => openTunnel(host, ssh_config)));
 }
 
-/** Connects to a host with one ssh process. If the connection is lost, ssh is started again. */
+/**
+ * Connects to a host with one ssh process. If a connection that has worked is lost, ssh is started again.
+ * A refused login is never repeated, because sshd blocks a client after a few.
+ */
 async function openTunnel(host: Host, sshConfig: string | undefined) {
   const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-ssh-'));
   const socket = join(folder, 'engine');
@@ -47,35 +58,60 @@ async function openTunnel(host: Host, sshConfig: string | undefined) {
     host.ssh,
   ];
   const closing = new AbortController();
-  let sshError = '';
+  let hasWorked = false;
+  /** The latest line of the ssh that is running, and the last words of one that has ended. */
+  let sshSays = '';
+  let whySshEnded = '';
   const keepConnected = async () => {
     while (!closing.signal.aborted) {
       // ssh is detached so that it survives Ctrl-C, because the clean-up needs it
-      const ssh = await execa('/bin/sh', ['-c', SSH_UNTIL_INPUT_ENDS, folder, ...args], {
+      const ssh = execa('/bin/sh', ['-c', SSH_UNTIL_INPUT_ENDS, folder, ...args], {
         detached: true,
         reject: false,
-        all: true,
         cancelSignal: closing.signal,
       });
-      sshError = ssh.all.trim().split('\n').at(-1) ?? '';
+      createInterface({ input: ssh.stderr }).on('line', (line) => {
+        sshSays = line.trim() || sshSays;
+      });
+      const { stderr, exitCode, signal } = await ssh;
+      const lines = stderr.trim().split(/[\r\n]+/);
+      whySshEnded = lines.slice(-2).join('; ') || `it has ended (${signal ?? `exit code ${exitCode}`})`;
+      sshSays = '';
+      if (!hasWorked || REFUSED_LOGIN.test(whySshEnded)) break;
       await sleep(RECONNECT_MS, undefined, { signal: closing.signal }).catch(() => {});
     }
     rmSync(folder, { recursive: true, force: true });
   };
   const connectionLoop = keepConnected();
   const engine = new Engine(async () => socket, host.name, ['-H', `unix://${socket}`]);
-  const whyUnusable = () =>
-    engine.bytes('GET', '/_ping').then(
-      () => undefined,
-      (error: Error) => (existsSync(socket) || !sshError ? error.message : `ssh ${host.ssh}: ${sshError}`),
-    );
-  const hasConnectedOrFailed = async () => (await whyUnusable()) === undefined || sshError !== '';
-  await pollUntil(hasConnectedOrFailed, { everyMs: 50, forMs: 10_000 });
+  const explain = (error: Error) => {
+    if (FAILED_FORWARDING.test(sshSays)) return `ssh ${host.ssh}: ${sshSays}. ${forwardingAdvice(host)}`;
+    if (whySshEnded) return `ssh ${host.ssh}: ${whySshEnded}`;
+    return sshSays ? `${error.message} (ssh ${host.ssh}: ${sshSays})` : error.message;
+  };
+  const noteSuccess = () => {
+    hasWorked = true;
+    sshSays = '';
+    whySshEnded = '';
+    return undefined;
+  };
+  const whyUnusable = () => engine.bytes('GET', '/_ping').then(noteSuccess, explain);
+  const hasConnectedOrFailed = async () =>
+    (await whyUnusable()) === undefined || whySshEnded !== '' || FAILED_FORWARDING.test(sshSays);
+  await pollUntil(hasConnectedOrFailed, { everyMs: 50, forMs: FIRST_ANSWER_MS });
   const close = () => {
     closing.abort();
     return connectionLoop;
   };
   return { host, engine, whyUnusable, close };
+}
+
+function forwardingAdvice({ ssh, socket }: Host): string {
+  return (
+    `The login works, but ${socket} cannot be forwarded. If \`ssh ${ssh} docker ps\` fails, start the engine there, ` +
+    'or add the user to the group docker. Otherwise check `socket` in the hosts file, and set AllowTcpForwarding ' +
+    'and AllowStreamLocalForwarding to yes in the host’s sshd_config'
+  );
 }
 
 export const reportOn = async ({ host, whyUnusable }: Tunnel) => ({ host, problem: await whyUnusable() });
