@@ -7,14 +7,22 @@ import { interleave } from './interleave.js';
 /** Interleaves configurations with these latencies, on a simulated clock. Null: no request succeeds. */
 async function simulate(
   latenciesMs: Record<string, number | null>,
-  { seconds = 10, seed = 1, changes = {} as Record<string, Partial<StudyConfiguration>> } = {},
+  {
+    seconds = 10,
+    seed = 1,
+    changes = {} as Record<string, Partial<StudyConfiguration>>,
+    pauseMs = 0,
+    isRemote = false,
+  } = {},
 ) {
   let now = 0;
   const order: string[] = [];
   const runners = Object.entries(latenciesMs).map(([name, latencyMs]) => ({
     configuration: { ...withoutFault(2), name, turns: { read: 1, write: 0 }, ...changes[name] },
+    cluster: isRemote ? { clocks: () => [] } : {},
     async runSlice(_: unknown, ms: number) {
       order.push(name);
+      now += pauseMs;
       const start_ns = now * 1e6;
       now += ms;
       const operations = latencyMs ? Math.round((2 * ms) / latencyMs) : 2;
@@ -58,6 +66,22 @@ test('the rounds end when the time is up', async () => {
   const { now } = await simulate(FOUR_ALIKE);
   assert.ok(Math.abs(now - 10_000) < 500, `${now} ms`);
 });
+
+test('a local study ends on time, however long it pauses between slices', async () => {
+  const { slices } = await simulate(FOUR_ALIKE, { pauseMs: 45 });
+  assert.equal(slices['a']!.length, 10_000 / (4 * (80 + 45)));
+});
+
+test.for([15, 120, 1300])(
+  'with %i ms of round trips per slice, a study has the slices of a local one',
+  async (pauseMs) => {
+    // these need slices that do not count between them
+    const changes = { a: { workers: 9, turns: { read: 3, write: 0 } }, b: { workers: 9, cluster: 'twin' } };
+    const local = await simulate({ a: 1, b: 1 }, { changes, pauseMs: 12 });
+    const distant = await simulate({ a: 1, b: 1 }, { changes, pauseMs, isRemote: true });
+    assert.deepEqual(distant.order, local.order);
+  },
+);
 
 test('the seed decides the order', async () => {
   const { order } = await simulate(FOUR_ALIKE);

@@ -1,6 +1,7 @@
 // Alternates between configurations in short slices, so that changes in the machine's speed affect all alike.
 
 import { shuffled } from '../../src/common/random.js';
+import type { Cluster } from '../model/cluster.js';
 import type { SliceOrder, SliceReport } from '../model/load.js';
 import {
   countClusters,
@@ -19,6 +20,8 @@ const REQUESTS_PER_SLICE = 10;
 /** The start of a slice does not count, because all workers begin at once, and caches are cold. */
 const DISCARDED_START_FRACTION = 0.2;
 const MIN_ROUNDS = 3;
+/** The mean pause between two slices of a local study, in which it takes samples and switches faults. */
+const LOCAL_PAUSE_MS = 12;
 /**
  * After this many slices in a row without a successful request, a configuration gets no more, because each
  * would wait for the timeout.
@@ -28,6 +31,8 @@ const MAX_IDLE_SLICES = 3;
 export interface SliceRunner<R extends SliceReport = SliceReport> {
   readonly configuration: StudyConfiguration;
   readonly minSliceMs?: number | undefined;
+  /** Only a cluster on other machines has `clocks`. */
+  readonly cluster?: Pick<Cluster, 'clocks'>;
   runSlice(operationType: OperationType, ms: number): Promise<R>;
 }
 
@@ -60,6 +65,8 @@ interface Participant<R extends SliceReport = SliceReport> {
 interface Interleaving extends InterleaveOptions {
   readonly participants: readonly Participant[];
   readonly hasSeveralClusters: boolean;
+  /** How much of `seconds` the rounds have used. */
+  usedMs: number;
   /** Who ran the latest slice that counts. */
   previous?: Participant;
 }
@@ -72,18 +79,16 @@ export async function interleave<R extends SliceReport>(
   runners: readonly SliceRunner<R>[],
   options: InterleaveOptions,
 ): Promise<Map<SliceRunner<R>, Slice<R>[]>> {
-  const { seconds, nowMs = () => performance.now() } = options;
   const participants = await probeSliceLengths(runners, options);
   const hasSeveralClusters = countClusters(runners.map((runner) => runner.configuration)) > 1;
-  const interleaving: Interleaving = { ...options, participants, hasSeveralClusters };
+  const interleaving: Interleaving = { ...options, participants, hasSeveralClusters, usedMs: 0 };
 
-  const startMs = nowMs();
   for (let round = 1; ; round++) {
     await runRound(round, interleaving);
     if (round < MIN_ROUNDS) continue;
     // another round begins if more than half of it fits
-    const middleOfNextRoundMs = (nowMs() - startMs) * (1 + 0.5 / round);
-    const hasTime = middleOfNextRoundMs < 1000 * seconds;
+    const middleOfNextRoundMs = interleaving.usedMs * (1 + 0.5 / round);
+    const hasTime = middleOfNextRoundMs < 1000 * options.seconds;
     if (!hasTime || !participants.some(isResponding)) break;
   }
   return new Map(participants.map(({ runner, slices }) => [runner, slices]));
@@ -116,7 +121,7 @@ async function runRound(round: number, interleaving: Interleaving): Promise<void
     if (needsSpacer) await runSpacerBefore(next, interleaving);
 
     const ms = next.sliceMs;
-    const report = await next.runner.runSlice(operationType, ms);
+    const report = await runTimedSlice(next.runner, ms, interleaving);
     next.slices.push({ kind: operationType, round, ms, warmUpMs: DISCARDED_START_FRACTION * ms, report });
     interleaving.previous = next;
   }
@@ -136,7 +141,24 @@ async function runSpacerBefore(next: Participant, interleaving: Interleaving): P
   const { participants, operationType, random } = interleaving;
   const candidates = shuffled(participants.filter(isResponding), random);
   const spacer = candidates.find((candidate) => mayFollow(candidate, next, interleaving));
-  await spacer?.runner.runSlice(operationType, MIN_SLICE_MS[operationType]);
+  if (spacer) await runTimedSlice(spacer.runner, MIN_SLICE_MS[operationType], interleaving);
+}
+
+/**
+ * Runs a slice, and adds its time to `usedMs`. The round trips to other machines do not count, so that a
+ * distant study gets as many rounds as a local one.
+ */
+async function runTimedSlice(
+  runner: SliceRunner,
+  ms: number,
+  interleaving: Interleaving,
+): Promise<SliceReport> {
+  const { operationType, nowMs = () => performance.now() } = interleaving;
+  const startMs = nowMs();
+  const report = await runner.runSlice(operationType, ms);
+  const underLoadMs = (report.end_ns - report.start_ns) / 1e6;
+  interleaving.usedMs += runner.cluster?.clocks ? underLoadMs + LOCAL_PAUSE_MS : nowMs() - startMs;
+  return report;
 }
 
 /**
