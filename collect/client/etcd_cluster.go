@@ -61,6 +61,13 @@ func (c *Cluster) client() *clientv3.Client {
 	return c.allNodes
 }
 
+func (c *Cluster) get(ctx context.Context, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	if c.leader != nil {
+		return c.leader.get(ctx, key, options...)
+	}
+	return c.allNodes.Get(ctx, key, options...)
+}
+
 // Connect returns a link that uses the client, which connects by itself.
 func (c *Cluster) Connect(context.Context) (sqldriver.Conn, error) {
 	return &link{Cluster: c}, c.clientErr

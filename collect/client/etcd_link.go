@@ -41,7 +41,7 @@ func (l *link) Do(ctx context.Context, ops ...*Operation) []Reply {
 func (l *link) doOperation(ctx context.Context, op *Operation) Reply {
 	switch op.Kind {
 	case Read:
-		response, err := l.client().Get(ctx, registerKey(op.Key))
+		response, err := l.get(ctx, registerKey(op.Key))
 		if err != nil {
 			return replyForError(err)
 		}
@@ -65,7 +65,7 @@ func (l *link) doOperation(ctx context.Context, op *Operation) Reply {
 		_, err := l.client().Put(ctx, l.elementKey(op.Key, op.Value), encodeValue(op, op.Value))
 		return replyForError(err)
 	case ReadList:
-		response, err := l.client().Get(ctx, listKey(op.Key), clientv3.WithPrefix())
+		response, err := l.get(ctx, listKey(op.Key), clientv3.WithPrefix())
 		if err != nil {
 			return replyForError(err)
 		}
