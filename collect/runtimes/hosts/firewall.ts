@@ -17,6 +17,14 @@ export const REMOVE_CHAINS = [
 const additions = [...hooks.map(([, chain]) => `-N ${chain}`), ...jumps.map((rule) => `-I ${rule}`)];
 export const CREATE_CHAINS = `${REMOVE_CHAINS}; ${additions.map((one) => `iptables -w ${one}`).join(' && ')}`;
 
+/**
+ * Returns a script that runs `command`, and then `removal`. It also does so on SIGTERM, which an engine sends when it stops.
+ * The command runs in the background, because a shell delays a trap until its foreground command has ended.
+ */
+export function withRemoval(command: string, removal: string): string {
+  return `trap : TERM; exec 3<&0; ${command} <&3 3<&- & wait $!; ${removal}`;
+}
+
 /** Rewrites the iptables commands of a fault so that they affect only the cluster's traffic. */
 export function restrictToCluster(command: string): string {
   return command

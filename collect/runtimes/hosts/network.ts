@@ -1,7 +1,7 @@
 import type { Machine } from '../../containers/machine.js';
 import type { ConnectOptions, RemoteMachine } from '../../containers/remote-machine.js';
 import { openNetworkShell } from '../../docker/network-shell.js';
-import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster } from './firewall.js';
+import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster, withRemoval } from './firewall.js';
 import type { Tunnel } from './tunnel.js';
 
 export interface ConnectedHost extends Tunnel {
@@ -35,7 +35,7 @@ export interface Endpoint {
 
 /** Nodes listen on the addresses of their hosts, so only one cluster runs at a time, and faults can only drop its packets. */
 export const HOSTS_OWN_NETWORK: ClusterNetwork = {
-  agentOptions: { capabilities: ['NET_ADMIN'], wrapper: `"$@"; ${REMOVE_CHAINS}` },
+  agentOptions: { capabilities: ['NET_ADMIN'], wrapper: withRemoval('"$@"', REMOVE_CHAINS) },
   open: async () => [],
   async attach({ host, engine, remote }, { label, toolsImage }) {
     await remote.helper.runBuffered(CREATE_CHAINS);

@@ -5,6 +5,7 @@ import { createHash, randomInt } from 'node:crypto';
 import { rethrowBugs } from '../../../src/common/environment-error.js';
 import type { ContainerDetails } from '../../containers/containers.js';
 import { createContainer } from '../../docker/containers.js';
+import { withRemoval } from './firewall.js';
 import type { Host } from './hosts-file.js';
 import type { AttachOptions, ClusterNetwork, ConnectedHost, Endpoint } from './network.js';
 
@@ -26,7 +27,7 @@ export class Overlay implements ClusterNetwork {
     const { create, remove } = allowListCommands(campaign, hosts);
     this.agentOptions = {
       capabilities: ['NET_ADMIN', 'SYS_ADMIN'],
-      wrapper: `${remove}; ${create} && unshare --net "$@"; ${remove}`,
+      wrapper: `${remove}; ${withRemoval(`${create} && unshare --net "$@"`, remove)}`,
     };
   }
 
