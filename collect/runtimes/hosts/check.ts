@@ -2,6 +2,7 @@ import { rethrowBugs } from '../../../src/common/environment-error.js';
 import type { EngineInfo } from '../../containers/machine.js';
 import { findImage, imageName } from '../../image/build.js';
 import { whyNoSwap } from '../parts/swap.js';
+import { distanceAdvice, ownNetworkAdvice } from './advice.js';
 import { connectHosts, disconnectHosts } from './connect.js';
 import type { Host } from './hosts-file.js';
 import type { ConnectedHost } from './network.js';
@@ -19,9 +20,11 @@ export interface HostsReport {
   readonly reports: readonly HostReport[];
   /** What would stop a study, or cost it a fault. */
   readonly warnings: readonly string[];
+  /** What a study can do without. */
+  readonly advice: readonly string[];
 }
 
-/** Describes each host, and tries the network of a study between them. */
+/** Describes each host, and tries both networks between them. */
 export async function checkHosts(file: string, release: string): Promise<HostsReport> {
   const tunnels = await openTunnels(file);
   const hosts = tunnels.map(({ host }) => host);
@@ -50,7 +53,9 @@ export async function checkHosts(file: string, release: string): Promise<HostsRe
       ),
     );
     connected.sort((a, b) => hosts.indexOf(a.host) - hosts.indexOf(b.host));
-    return { reports, warnings: await studyWarnings(hosts, connected, overlay) };
+    const warnings = await studyWarnings(hosts, connected, overlay);
+    const advice = [...(await ownNetworkAdvice(connected)), ...(await distanceAdvice(connected))];
+    return { reports, warnings, advice };
   } finally {
     await disconnectHosts(connected);
     for (const tunnel of tunnels) await tunnel.close();

@@ -18,13 +18,14 @@ export const hosts: DefineCommand = (program) => {
     .action(async (file: string, { release, study }: { release: string; study?: true }) => {
       const { checkHosts } = await import('../../../collect/runtimes/hosts/check.js');
       const { requireUsableHosts } = await import('../../../collect/runtimes/hosts/tunnel.js');
-      const { reports, warnings } = await checkHosts(file, release);
+      const { reports, warnings, advice } = await checkHosts(file, release);
       for (const { host, problem, facts } of reports) {
         print(`${host.name} (${host.role}, ${host.address})\n`);
         if (problem) print('  cannot be used\n');
         for (const [property, value] of Object.entries(facts))
           print(`  ${property.padEnd(15)} ${adaptCommands(value)}\n`);
       }
+      for (const text of advice) say(`Note: ${text}`);
       for (const warning of warnings) say(`Warning: ${warning}`);
       requireUsableHosts(reports);
       if (study && warnings.length > 0)

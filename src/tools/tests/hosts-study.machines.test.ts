@@ -51,6 +51,28 @@ test('hosts check warns of a small MTU, and names the host', async (context) => 
   await assertHostsBecomeClean(bed);
 });
 
+test('hosts check notes blocked pings and a blocked TCP port, which a study does not need', async (context) => {
+  const rules = { 2: 'INPUT -p icmp -j DROP', 3: 'INPUT -p tcp --dport 9001 -j DROP' };
+  for (const [host, rule] of Object.entries(rules))
+    await changeHost(context, Number(host), {
+      change: `iptables -w -A ${rule}`,
+      undo: `iptables -w -D ${rule}`,
+    });
+
+  const output = await spawnCli(context, ['hosts', 'check', bed.file]).exitsWith(0);
+
+  assert.deepEqual(output.match(/(?<=Note: )host [^.]+/g), [
+    'host h1: TCP port 9001 is blocked from it to h3',
+    'host h1: its pings to h2 get no answer',
+    'host h2: TCP port 9001 is blocked from it to h3',
+    'host h2: its pings to h1, h3 get no answer',
+    'host h3: its pings to h2 get no answer',
+    'host h4: TCP port 9001 is blocked from it to h3',
+  ]);
+  assert.doesNotMatch(output, /Warning: host/);
+  await assertHostsBecomeClean(bed);
+});
+
 test('a study on hosts resumes after its collector, on a Mac, is killed during a network fault', async (context) => {
   const study = smallStudy(context, HOGS_AND_DELAY);
   const reproduce = () => spawnCli(context, [...study.command, '--hosts', bed.file], NODE_ON_MAC);
