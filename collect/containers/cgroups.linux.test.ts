@@ -94,3 +94,21 @@ test.for([
     assert.equal(await cgroups[method](group, null), true);
   },
 );
+
+test.for([
+  [2, { 'cpu.max': '4500 10000' }],
+  [1, { 'cpu.cfs_period_us': '10000', 'cpu.cfs_quota_us': '4500' }],
+] as const)(
+  'with cgroup v%i, a limit that was reset to the node’s budget counts as removed',
+  async ([version, budget], t) => {
+    const { cgroups, group, values } = await groupWith(t, version, budget);
+    await cgroups.limitCpu(group, 0.1);
+    assert.equal(await cgroups.limitCpu(group, null), false);
+    await cgroups.limitCpu(group, 0.1);
+    for (const [file, value] of Object.entries(budget)) writeFileSync(join(group(), file), `${value}\n`);
+    assert.equal(await cgroups.limitCpu(group, null), true);
+    // a second lift has no former value to restore
+    await cgroups.limitCpu(group, null);
+    assert.deepEqual(values(), Object.values(budget));
+  },
+);

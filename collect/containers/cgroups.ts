@@ -17,7 +17,7 @@ type Setting = readonly [path: string, value: string | number, unlimited: string
  */
 export class Cgroups {
   private readonly formerValues = new Map<string, string>();
-  private readonly limits = new Map<string, number>();
+  private readonly limits = new Map<string, string>();
 
   /** @param run runs a script in a subshell of root on the machine of the groups, and returns its output */
   constructor(
@@ -38,19 +38,20 @@ export class Cgroups {
     await this.limit(cpu !== null, [[`${group('cpuset')}/cpuset.cpus`, cpu ?? 0, `0-${cpuCount - 1}`]]);
   }
 
-  limitCpu(group: CgroupFolders, cpus: number | null, periodMs = PERIOD_US / 1000): Promise<boolean> {
+  async limitCpu(group: CgroupFolders, cpus: number | null, periodMs = PERIOD_US / 1000): Promise<boolean> {
     const periodUs = 1000 * periodMs;
     const folder = group('cpu');
     const quota = Math.round((cpus ?? 0) * periodUs);
-    return this.limit(
-      cpus !== null,
+    const settings: Setting[] =
       this.version === 2
         ? [[`${folder}/cpu.max`, `${quota} ${periodUs}`, `max ${PERIOD_US}`]]
         : [
             [`${folder}/cpu.cfs_period_us`, periodUs, PERIOD_US],
             [`${folder}/cpu.cfs_quota_us`, quota, -1],
-          ],
-    );
+          ];
+    // a group that was never limited, such as that of a replaced container, keeps its budget
+    if (cpus === null && !settings.some(([path]) => this.limits.has(path))) return false;
+    return this.limit(cpus !== null, settings);
   }
 
   /** Limits memory to `bytes`, and memory and swap together to five times as much. */
@@ -95,7 +96,7 @@ export class Cgroups {
     const values = await this.write(settings.map(([path, value]) => [path, value]));
     for (const [i, [path, value]] of settings.entries()) {
       if (!this.formerValues.has(path)) this.formerValues.set(path, values[i] ?? '');
-      this.limits.set(path, amountOf(String(value)));
+      this.limits.set(path, String(value));
     }
     return false;
   }
@@ -105,10 +106,12 @@ export class Cgroups {
     const values = await this.write(
       settings.map(([path, , unlimited]) => [path, formerValues.get(path) || unlimited]),
     );
-    // the kernel may round a limit down to whole pages. A file that is gone reads as 0
-    const wasRemoved = settings.some(
-      ([path], i) => amountOf(values[i] ?? '') > (limits.get(path) ?? Infinity),
-    );
+    const wasRemoved = settings.some(([path], i) => {
+      const [value, limit] = [values[i], limits.get(path)];
+      if (!value || limit === undefined || value === limit) return false;
+      // the kernel may round a limit down to whole pages. A former quota can be lower than the limit's, if its period is shorter
+      return amountOf(value) > amountOf(limit) || value === formerValues.get(path);
+    });
     for (const [path] of settings) {
       formerValues.delete(path);
       limits.delete(path);

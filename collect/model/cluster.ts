@@ -109,6 +109,8 @@ export interface Nodes {
   readonly nodes: readonly Node[];
   /** The CPUs to which the cluster is confined, such as `0,2`. Default: all. */
   readonly cpus?: string | undefined;
+  /** The cores that each node may use without a fault. Default: there is no budget. */
+  readonly cpuBudget?: number | undefined;
   /** Other services that take part in choosing a leader, such as sentinels. Default: none. */
   readonly peers?: readonly Node[];
   /** Makes the leader hand its role to another node. Only for nodes that are told so by a client of their own, not by a signal. */

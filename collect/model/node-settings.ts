@@ -18,6 +18,8 @@ export const nodeSettingsSchema = z.strictObject({
   standbys: z.int().min(0).max(9).optional(),
   /** The number of nodes, at the end of the list, that do not start until a fault adds them to the cluster. Default: 0. */
   newcomers: z.int().min(0).max(6).optional(),
+  /** The CPU time that each node may use, in cores. Default: the nodes share all CPUs. */
+  cpus: z.number().min(0.01).max(1024).optional(),
   /** Gives each node its own file system of this size in MiB. Default: none, or DEFAULT_VOLUME_MB if a fault needs one. */
   volume_MB: z.int().min(64).max(65_536).optional(),
   /**

@@ -34,8 +34,8 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
 
 /** Returns a key for the settings that the capacity depends on. Time-outs that only expire during a fault are not among them. */
 export function loadKey({ release, workload, workers, client, nodeSettings = {} }: Configuration): string {
-  const { count, voters, volume_MB, busy_timeout_ms } = nodeSettings;
+  const { count, voters, cpus, volume_MB, busy_timeout_ms } = nodeSettings;
   const { mix, keys, zipf, value_bytes, policy, release: clientRelease = release } = client!;
-  const nodeKey = [release, count, voters, volume_MB, busy_timeout_ms];
+  const nodeKey = [release, count, voters, cpus, volume_MB, busy_timeout_ms];
   return JSON.stringify([workload, workers, mix, keys, zipf, value_bytes, policy, clientRelease, ...nodeKey]);
 }

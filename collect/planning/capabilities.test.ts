@@ -82,3 +82,20 @@ test('a power cut is refused without disks that can lose power, a freezer or sig
   const benchmark = { ...loadScenario('2022/baseline'), faults: cut.faults };
   assertEachTells(await refused('nothing', benchmark), ['power-cut', 'write100-then-read']);
 });
+
+test('a CPU budget is refused if the runtime cannot limit CPU time', async () => {
+  const runs = planCampaign({
+    ...options,
+    scenarios: [{ ...loadScenario('network-cut-leader'), nodes: { cpus: 0.45 } }],
+  });
+  assert.match((await runtimeObstacles(runs, without('cpu-limit'))).join(), /"nodes.cpus" needs cpu-limit/);
+});
+
+test('each CPU budget has its own runs, and its own calibration', () => {
+  const cut = loadScenario('network-cut-leader');
+  const scenario = { ...cut, client: { ...cut.client!, rate: '50%' }, nodes: { cpus: [0.3, 0.45] } };
+  const runs = planCampaign({ ...options, scenarios: [scenario] });
+  const budgets = runs.filter(({ calibrates }) => calibrates).map(({ nodeSettings }) => nodeSettings?.cpus);
+  assert.deepEqual(budgets.sort(), [0.3, 0.45]);
+  assert.equal(new Set(runs.map(({ run_id }) => run_id)).size, runs.length);
+});

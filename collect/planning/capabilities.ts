@@ -31,6 +31,7 @@ export function* neededCapabilities({
   for (const { kind } of faults) {
     for (const capability of MECHANICS[kind].needs) yield [kind, capability];
   }
+  if (nodeSettings?.cpus) yield ['nodes.cpus', 'cpu-limit'];
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'volumes'];
   if (nodeSettings?.tcp_retries2 || client?.tcp_retries2) yield ['tcp_retries2', 'tcp-settings'];
   // with this setting, a node's IP address disappears when the node exits, so nodes cannot share one address

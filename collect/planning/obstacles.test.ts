@@ -75,7 +75,7 @@ test('a stack takes the settings that do not belong to dqlite or the Go client',
     tcp_retries2: 5,
     mix: { read: 1, cas: 0 },
   };
-  const nodes = { address: 'goes', tcp_retries2: 5, timeouts: 'default' };
+  const nodes = { address: 'goes', tcp_retries2: 5, timeouts: 'default', cpus: 0.45 };
   assert.equal(refused(scenarioOf({ client, nodes })), '');
   assert.equal(refused(scenarioOf({ workload: 'reads', client: { arrivals: 'closed' } })), '');
 });
@@ -96,6 +96,19 @@ const REFUSED: [fields: object, reason: RegExp][] = [
 for (const [fields, reason] of REFUSED) {
   test(`a stack refuses ${JSON.stringify(fields)}`, () => assert.match(refused(scenarioOf(fields)), reason));
 }
+
+test('a CPU limit must be below the nodes’ budget', () => {
+  const limit = (severity: number) =>
+    scenarioOf({
+      nodes: { cpus: 0.45 },
+      fault: { kind: 'cpu-limit', target: 'leader', severity, inject_at: 2 },
+    });
+  assert.equal(refused(limit(0.4)), '');
+  assert.match(
+    refused(limit(0.45)),
+    /^a cpu-limit of 0.45 .* Choose a limit below 0.45, or raise nodes\.cpus/,
+  );
+});
 
 test('handOver() transfers leadership only away from the leader', () => {
   assert.equal(refused(faultOn('leader', 'transfer'), { canHandOver: true }), '');

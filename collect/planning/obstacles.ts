@@ -3,6 +3,7 @@ import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { nextRelease, RELEASES } from '../../src/vocabulary/releases.js';
 import { MECHANICS } from '../faults/index.js';
 import { type ClientSettings, clientSchema, shareOfCapacity } from '../model/client-settings.js';
+import { whyLimitExceedsBudget } from '../model/cpu-budget.js';
 import type { Configuration, PlannedFault } from '../model/planned-run.js';
 import { type Ability, type OfSystem, type System, systemOf } from '../model/system.js';
 
@@ -18,6 +19,10 @@ export function obstaclesOf(run: Configuration): string[] {
         `${fault.kind} does not work with the workload ${workload}: choose registers, lists or reads`,
       );
     reasons.push(...targetObstacles(fault, system));
+    if (fault.kind === 'cpu-limit' && fault.severity !== null) {
+      const reason = whyLimitExceedsBudget(fault.severity, run.nodeSettings?.cpus);
+      if (reason) reasons.push(reason);
+    }
   }
   if (system.can('upgrade') && faults.some(({ kind }) => kind === 'upgrade') && !nextRelease(release)) {
     const upgradableReleases = RELEASES.filter((one) => nextRelease(one)).join(' or ');

@@ -5,6 +5,7 @@ import { thisMachine } from '../containers/this-machine.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer, listContainers } from '../docker/containers.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
+import { cpuQuotaOf } from '../model/cpu-budget.js';
 import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE } from '../model/node.js';
 import type { ReadKeys, TryResults } from '../model/stack.js';
@@ -43,7 +44,12 @@ export type ReadyCopy = Awaited<ReturnType<typeof startReadyCopy>>;
 
 /** Whether a run needs its copy to be started as that of the trial was. */
 export const fitsTrial = ({ load, nodeSettings, volumeMB, cutsPower }: StartSpec): boolean =>
-  !volumeMB && !cutsPower && !nodeSettings?.tcp_retries2 && !load?.settings.tcp_retries2 && !load?.isSliced;
+  !volumeMB &&
+  !cutsPower &&
+  !nodeSettings?.cpus &&
+  !nodeSettings?.tcp_retries2 &&
+  !load?.settings.tcp_retries2 &&
+  !load?.isSliced;
 
 /**
  * Starts a copy of a stack, and waits until it is ready and its driver works.
@@ -73,6 +79,7 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: Re
     const endsByItself = stack.loadEndsByItself ?? false;
     return {
       ...nodes,
+      cpuBudget: spec.nodeSettings?.cpus,
       driver: ownLoad
         ? ownLoadProcess(containers, {
             compose,
@@ -141,6 +148,7 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
     isQuiet: load?.isSliced,
     nodeDisks: volumeMB && data ? { target: data, sizeMiB: volumeMB } : undefined,
     diskPlan: cutsPower ? stack.diskPlan : undefined,
+    nodeQuota: cpuQuotaOf(nodeSettings),
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),
     clientSysctls: sysctls(load?.settings.tcp_retries2),
   });

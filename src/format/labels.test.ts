@@ -126,6 +126,11 @@ test('a label says “client’s too” only after the setting of the nodes', ()
   assert.equal(named([group({}), onNodes, onBoth])[2], 'Crash, TCP retries 5, client’s too');
 });
 
+test('a label tells CPU budgets apart', () => {
+  const groups = [0.3, 0.45].map((cpus) => group({ node_settings: JSON.stringify({ cpus }) }));
+  assert.deepEqual(named(groups), ['Crash, 0.3 CPU per node', 'Crash, 0.45 CPU per node']);
+});
+
 test('a release is named by the versions that its runs recorded', () => {
   const trixie = { debian_release: 'trixie', database_version: '1.18.1-1', go_dqlite_version: '2.0.0-1+b5' };
   const sid = { debian_release: 'sid', database_version: '1.18.7-1', go_dqlite_version: '3.0.4-1+b1' };

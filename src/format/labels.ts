@@ -33,6 +33,7 @@ const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
   tcp_user_timeout_s: (value) => `TCP_USER_TIMEOUT ${value} s`,
   'nodes.busy_timeout_ms': (value) => `busy timeout ${value} ms`,
   'nodes.count': (value) => `${value} nodes`,
+  'nodes.cpus': (value) => `${value} CPU per node`,
   'nodes.network_latency_ms': (value) => `latency ${value} ms`,
   'nodes.snapshot_threshold': (value) => `threshold ${value}`,
   'nodes.snapshot_trailing': (value) => `trailing ${value}`,

@@ -3,6 +3,7 @@ import { UserError } from '../../../src/common/errors.js';
 import { parseRelease } from '../../../src/vocabulary/databases.js';
 import { createContainer } from '../../docker/containers.js';
 import type { Cluster, ClusterSpec } from '../../model/cluster.js';
+import { cpuQuotaOf } from '../../model/cpu-budget.js';
 import type { Node } from '../../model/node.js';
 import { nodeNames } from '../../model/node-roles.js';
 import { containerCluster } from '../parts/container-cluster.js';
@@ -35,13 +36,18 @@ export async function hostsCluster(spec: ClusterSpec, place: HostsPlace): Promis
     }),
   );
   const nodes = placed.map(({ node }) => node);
+  const budget = cpuQuotaOf(spec.nodeSettings);
   const containers = await allOrFirstError(
     placed.map(async ({ node, machine, networkMode }) => {
       const id = await createContainer(machine.engine, label, {
         Image: imageOf(spec.release),
         Cmd: nodeArguments(node, nodes, spec),
         Labels: { 'dqlite-reliability.node': node.name },
-        HostConfig: { NetworkMode: networkMode, Init: true },
+        HostConfig: {
+          NetworkMode: networkMode,
+          Init: true,
+          ...(budget && { CpuQuota: budget.quotaUs, CpuPeriod: budget.periodUs }),
+        },
       });
       return [node.name, { machine, id }] as const;
     }),

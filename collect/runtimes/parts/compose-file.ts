@@ -1,4 +1,5 @@
 import { type ClusterSpec, losesAddress } from '../../model/cluster.js';
+import { cpuQuotaOf } from '../../model/cpu-budget.js';
 import { CLIENT, type Node } from '../../model/node.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 
@@ -34,6 +35,7 @@ export function composeFile(options: ComposeOptions): object {
     ...(retries !== undefined && { sysctls: { 'net.ipv4.tcp_retries2': String(retries) } }),
   });
   const holder = { image, entrypoint: ['sleep', 'infinity'], labels: label };
+  const budget = cpuQuotaOf(spec.nodeSettings);
   const services: Record<string, object> = {};
   for (const node of nodes) {
     const volume = volumes.get(node.name);
@@ -44,6 +46,7 @@ export function composeFile(options: ComposeOptions): object {
       image,
       init: true,
       ...(cpus && { cpuset: cpus }),
+      ...(budget && { cpu_quota: budget.quotaUs, cpu_period: budget.periodUs }),
       command: nodeArguments(node, nodes, spec),
       labels: { ...label, 'dqlite-reliability.node': node.name },
       ...(volume && { volumes: [`${volume}:${NODE_DATA_FOLDER}`] }),

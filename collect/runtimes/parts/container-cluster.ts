@@ -71,6 +71,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
   await startVoters();
   const cluster: Cluster = {
     ...controls,
+    cpuBudget: spec.nodeSettings?.cpus,
     whyHostLost: options.whyHostLost,
     ...(containers.machines.some(({ remote }) => remote) &&
       remoteReadings(containers, spec.load ? [...nodes, CLIENT_NODE] : nodes)),

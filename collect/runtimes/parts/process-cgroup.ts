@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { requireSystemError } from '../../../src/common/environment-error.js';
+import type { CpuQuota } from '../../model/cpu-budget.js';
 import { type CgroupFolders, cgroupVersion } from '../../observe/cgroup.js';
 
 const ROOT = '/sys/fs/cgroup';
@@ -24,6 +25,16 @@ export function makeGroup(campaign: string, node: string): { folders: CgroupFold
     folders: (controller) => join(ROOT, cgroupVersion === 2 ? '' : controller, path),
     procsFiles: HIERARCHIES.map((hierarchy) => join(hierarchy, path, 'cgroup.procs')),
   };
+}
+
+export function setCpuBudget(folders: CgroupFolders, { quotaUs, periodUs }: CpuQuota): void {
+  const write = (file: string, value: string | number) =>
+    writeFileSync(join(folders('cpu'), file), String(value));
+  if (cgroupVersion === 2) write('cpu.max', `${quotaUs} ${periodUs}`);
+  else {
+    write('cpu.cfs_period_us', periodUs);
+    write('cpu.cfs_quota_us', quotaUs);
+  }
 }
 
 /** Removes a node's cgroup, which must have no processes. */

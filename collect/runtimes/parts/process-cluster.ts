@@ -11,6 +11,7 @@ import { makeHostDisks, removeHostDisks } from '../../disks/host-disks.js';
 import { openShell } from '../../docker/network-shell.js';
 import type { Cluster, ClusterSpec, DriverProcess } from '../../model/cluster.js';
 import { LimitRemoved } from '../../model/cluster.js';
+import { cpuQuotaOf } from '../../model/cpu-budget.js';
 import type { Load } from '../../model/load.js';
 import { addressOf, CLIENT, CLIENT_NODE, type Node, type NodeUsage } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
@@ -20,7 +21,7 @@ import { diskLimitIn, diskOfNode } from '../../observe/disk.js';
 import { allowedCpus, isStopped, processUsage } from '../../observe/process.js';
 import { hostCpuHogs } from './host-cpu-hogs.js';
 import { clientConfigJson, nodeArguments } from './node-arguments.js';
-import { makeGroup, removeGroup, removeGroups, whyNoGroups } from './process-cgroup.js';
+import { makeGroup, removeGroup, removeGroups, setCpuBudget, whyNoGroups } from './process-cgroup.js';
 import { startInTurn } from './start-in-turn.js';
 
 /** A shell script that appends its errors to the file $0, enters the cgroups listed before `--`, and executes the command after `--`. */
@@ -55,6 +56,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   const shell = await openShell('sh', [], { detached: true, env });
   const cgroups = new Cgroups(shell.runBuffered, cgroupVersion);
   const names = nodes.map(({ name }) => name);
+  const budget = cpuQuotaOf(spec.nodeSettings);
   const hasDisks = Boolean(spec.volumeMB || spec.cutsPower);
   const disks = hasDisks
     ? await makeHostDisks(shell, campaign, names, spec.volumeMB ?? undefined)
@@ -83,6 +85,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   const launch = (node: Node, nodesToJoin?: readonly Node[]) => {
     if (hasGroups) removeGroup(campaign, node.name); // in a new group, the counters of a restarted node begin at 0
     const group = hasGroups ? makeGroup(campaign, node.name) : undefined;
+    if (group && budget && node !== client) setCpuBudget(group.folders, budget);
     const command = [program, ...argumentsOf(node, nodesToJoin)];
     const pipes = node === client ? clientPipes : undefined;
     const script = pipes ? LAUNCH_SCRIPT : `exec >>"$0"; ${LAUNCH_SCRIPT}`;
@@ -136,6 +139,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
 
   const cluster: Cluster = {
     nodes,
+    cpuBudget: spec.nodeSettings?.cpus,
     driver: spec.load ? addClient(spec.load) : { node: driver, exit: processOf(driver).exit, copyOutput },
     ...(client && {
       async withLoad(load) {

@@ -74,7 +74,9 @@ const Service = z.looseObject({
   deploy: z
     .looseObject({
       replicas: z.number().optional(),
-      resources: z.looseObject({ reservations: z.looseObject({}).optional() }).optional(),
+      resources: z
+        .looseObject({ limits: z.looseObject({}).optional(), reservations: z.looseObject({}).optional() })
+        .optional(),
     })
     .optional(),
 });

@@ -4,8 +4,10 @@ import type { NodeDisks } from '../../disks/disks.js';
 import { makeDockerDisks } from '../../disks/docker-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
+import type { CpuQuota } from '../../model/cpu-budget.js';
 import type { Disks } from '../../model/disks.js';
 import { secretVariables } from './build.js';
+import { withCpuBudget } from './cpu-budget.js';
 import type { DiskPlan } from './disk-plan.js';
 import { passesHealthCheck, servicesToStartFirst, withoutHealthWaits } from './health-wait.js';
 import { networkName, startClientHolder } from './holder.js';
@@ -30,6 +32,8 @@ export interface CopyOptions {
   readonly nodeDisks?: { readonly target: string; readonly sizeMiB: number } | undefined;
   /** Set for a power cut. */
   readonly diskPlan?: DiskPlan | undefined;
+  /** The CPU budget of each node. Default: the nodes keep the limits of the Compose file. */
+  readonly nodeQuota?: CpuQuota | undefined;
   readonly nodeSysctls?: Record<string, string>;
   readonly clientSysctls?: Record<string, string>;
   /** What to ask of the stack's own load, if it has one. */
@@ -73,7 +77,7 @@ interface Container {
 /** Starts an isolated copy of a stack, after `prepareImages`. If it fails, the containers stay for `logsOfCopy`, until `removeCopy`. */
 export async function startCopy(compose: StackCompose, options: CopyOptions): Promise<Copy> {
   const { engine, campaign, label, holderImage: image, signal } = options;
-  const { nodeSysctls = {}, clientSysctls = {} } = options;
+  const { nodeQuota, nodeSysctls = {}, clientSysctls = {} } = options;
   const { config, stack, imageIds } = compose;
   if (imageIds.size === 0) throw new Error('prepareImages must come before startCopy');
   // the files may have changed since they were read, as when the user has started the stack
@@ -136,6 +140,8 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   else if (options.isQuiet) Object.assign(file.services, withQuietHealthChecks(file.services));
   if (engine.cpus)
     for (const service of Object.values(file.services)) Object.assign(service, { cpuset: engine.cpus });
+  for (const [name, service] of Object.entries(file.services))
+    if (nodeQuota && nodes.includes(name)) file.services[name] = withCpuBudget(service, nodeQuota);
   const run = { cwd: folder, file, env: secretVariables(compose), timeoutMs: readyWithinS * 1000, signal };
   const up = (...args: string[]) => runCompose(['-p', project, 'up', '--no-build', ...args], run);
   const others = load ? Object.keys(file.services).filter((name) => name !== load.service) : [];
