@@ -45,7 +45,7 @@ export function studyColumns(
 export function faultsOfStudy(campaign: Pick<Campaign, 'study' | 'systems' | 'runs'>): PlannedRun[] {
   return subjectsOf(campaign).flatMap((subject) =>
     configurationsOf(systemOf(subject), subject.study).map((configuration) =>
-      plannedRunOf(configuration, null, subject, 1),
+      plannedRunOf(configuration, configuration.fault?.amount ?? null, subject, 1),
     ),
   );
 }

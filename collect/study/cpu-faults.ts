@@ -1,9 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { allowedCpus } from '../observe/process.js';
 
-/** A CPU limit's period is short, so that a slice has many. The kernel refuses a quota below 1 ms. */
-export const shortPeriodMs = (cpus: number): number => Math.max(10, Math.ceil(1 / cpus));
-
 /** For a study from before study files, which confined a cluster only while hogs ran. Returns the first two CPUs that this process may use, or undefined if it has no more. */
 export function contendedCores(
   count = availableParallelism(),

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { shortPeriodMs } from '../model/cpu-budget.js';
 import { systemOf } from '../model/system.js';
-import { contendedCores, shortPeriodMs } from './cpu-faults.js';
+import { contendedCores } from './cpu-faults.js';
 import { onRoles, parseFaultLevel } from './fault-table.js';
 
 test.for([

@@ -1,9 +1,9 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import type { Cluster } from '../model/cluster.js';
+import { shortPeriodMs } from '../model/cpu-budget.js';
 import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
 import { designOf, type Study, type StudyConfiguration, severityOf } from './configurations.js';
-import { shortPeriodMs } from './cpu-faults.js';
 import type { EndState } from './end-state.js';
 import { type HeldFault, prepareFault } from './faults.js';
 import type { SliceRunner } from './interleave.js';
