@@ -31,6 +31,8 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
     formatSystemFailures(runs),
     replaced > 0 && `new leader in ${replaced} of ${trials}`,
     runs.notes.includes(NOTES.injector) && 'includes injector',
+    countWith(NOTES.cpusShared) > 0 && 'CPUs full: set nodes.cpus',
+    runs.notes.includes(NOTES.machineShared) && 'nodes share a machine',
     belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,
   );
 }

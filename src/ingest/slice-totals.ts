@@ -5,12 +5,14 @@ import { databaseDescription, isBuiltIn } from '../vocabulary/databases.js';
 import { isDisturbed } from '../vocabulary/flags.js';
 import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
 import type { RunToIngest } from './run.js';
+import { competesForCpus } from './shared-cpus.js';
 import type { LatencyStatistics } from './slice-queries.js';
 import type { Total } from './totals/run.js';
 
 export interface SlicedRun {
   run: RunToIngest;
   workers: number;
+  nodeCount: number;
   slices: readonly Row<'slices'>[];
   latencies: readonly LatencyStatistics[];
   /** Whether the load generator has only one thread, as with a TypeScript driver. */
@@ -85,6 +87,7 @@ function collectNotes(sliced: SlicedRun, sums: SliceSums): string[] {
   if (hasTooFewRequestsForP99(sums)) notes.push(NOTES.fewRequests);
   if (isThroughputFalling(sliced, sums)) notes.push(NOTES.falling);
   if (isLoadGeneratorSaturated(sliced, sums)) notes.push(NOTES.loadIsLimit);
+  if (areCpusSaturated(sliced, sums)) notes.push(NOTES.cpusShared);
   if (targetsIdleFollower(row, sums)) notes.push(NOTES.idle);
   if (isDisturbed(row)) notes.push(NOTES.disturbed);
   return notes;
@@ -140,6 +143,12 @@ function isThroughputFalling({ workers }: SlicedRun, { latency, seconds, ok }: S
 function isLoadGeneratorSaturated({ isSingleThreaded }: SlicedRun, sums: SliceSums): boolean {
   const fillsCore = sums.loadCores >= SATURATED_CORE_FRACTION * sums.sliceCount;
   return fillsCore && (isSingleThreaded || sums.loadCores > 2 * sums.serverCores);
+}
+
+function areCpusSaturated({ run, nodeCount }: SlicedRun, sums: SliceSums): boolean {
+  const loadCores = sums.loadCores / sums.sliceCount;
+  const serverCores = sums.serverCores / sums.sliceCount;
+  return competesForCpus(run, { nodeCount, loadCores, serverCores });
 }
 
 /** Without writes, a follower has nothing to replicate. */

@@ -55,7 +55,7 @@ async function readSlicedRun(duck: Duck, run: RunToIngest): Promise<SliceRows> {
   if (run.checksums.get(ATTEMPTS_FILE) !== fileChecksum.sha256)
     throw changedFileError(attemptsPath, run.folder);
 
-  const { anchor, program } = readClientFile(join(run.folder, CAPTURE.results, 'client.json'));
+  const { anchor, program, config } = readClientFile(join(run.folder, CAPTURE.results, 'client.json'));
   const clockOffsetNs = anchor.unix_ns - BigInt(anchor.reading_ns);
   await loadSlicedRun(duck, run, attemptsPath, clockOffsetNs);
 
@@ -68,7 +68,8 @@ async function readSlicedRun(duck: Duck, run: RunToIngest): Promise<SliceRows> {
   const slices = await querySlices(duck, workers);
   const latencies = await queryLatencies(duck);
   const isSingleThreaded = program.startsWith(STACK_PROGRAM);
-  run.totals = sumSlices({ run, workers, slices, latencies, isSingleThreaded, hasLongRequests });
+  const nodeCount = config.addresses.length;
+  run.totals = sumSlices({ run, workers, nodeCount, slices, latencies, isSingleThreaded, hasLongRequests });
   if (isDisturbed(run.row)) run.row.run_flags = 'other_cpu';
 
   const quantiles = await queryQuantiles(duck, run.row.run_id);

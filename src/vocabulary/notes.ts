@@ -23,6 +23,9 @@ export const NOTES = {
   falling: 'throughput is still falling during the run',
   missingRows: 'the mean leaves out missing rows of the time series',
   controlDiffers: 'the control differs from the baseline, so effects of that size are not reliable',
+  cpusShared:
+    'the baseline used over 90% of the CPUs: limit each node with nodes.cpus, so that slowing one does not speed up the others',
+  machineShared: 'the gain may be an artefact, because the nodes share one machine’s CPUs and disk',
 } as const;
 
 export const NOTE_SEPARATOR = '; ';

@@ -14,6 +14,10 @@ export const RUNTIMES = {
 
 export type RuntimeName = keyof typeof RUNTIMES;
 
+/** Whether all nodes of a run are known to have run on one machine. */
+export const sharesMachine = ({ runtime }: { runtime: string }): boolean =>
+  runtime === 'compose' || runtime === 'process';
+
 /** Whether a dead node's IP address stayed reachable or vanished, by runtime. Used for old captures and campaigns that lack this fact. */
 export const LEGACY_NODE_ADDRESS: Partial<Record<string, 'stays' | 'goes'>> = {
   compose: 'goes',

@@ -12,7 +12,7 @@ import { baselineOnSameMachine } from './configurations.js';
 import { type MeasuredRow, withMeasurements } from './measured.js';
 import { impreciseSummaries } from './precision.js';
 import { type BlockValue, divisorOf, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';
-import { notesOnInjector, notesOnMeans, notesOnPairing } from './summary-notes.js';
+import { notesOnGain, notesOnInjector, notesOnMeans, notesOnPairing } from './summary-notes.js';
 import { METRICS, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
 /** One operation type of a configuration, over all trials. A figure draws it as a bar or a point. */
@@ -48,7 +48,8 @@ export const configurationSummaries = cached(async (data): Promise<Configuration
     const baseline = findBaseline(summary, summaries);
     if (baseline) addRatios(summary, baseline, rowsInWindow(summary, baseline, matches));
   }
-  for (const summary of summaries) summary.notes.push(...notesOnInjector(summary, summaries));
+  for (const summary of summaries)
+    summary.notes.push(...notesOnInjector(summary, summaries), ...notesOnGain(summary, summaries));
   for (const summary of impreciseSummaries(summaries)) summary.isImprecise = true;
   for (const [number, ofSystem] of bySystem(summaries).entries())
     for (const summary of ofSystem) summary.systemNumber = number;

@@ -2,8 +2,10 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
-import { faultDescription } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, faultDescription } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
+import { sharesMachine } from '../../vocabulary/runtimes.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Estimate } from '../core/interval.js';
 import { isZeroLevel } from '../derived/baseline.js';
 import type { AttemptedConfiguration } from './attempted.js';
@@ -77,4 +79,20 @@ export function notesOnInjector(summary: WithRatios, all: readonly WithRatios[])
   if (ratios.length === 0) return summary.source === 'imported' ? [] : [NOTES.injector];
   const distorts = ratios.some(({ value }) => Math.max(value, 1 / value) > MAX_INJECTOR_FACTOR);
   return distorts ? [NOTES.injector] : [];
+}
+
+/** Notes a study's fault whose throughput has its whole confidence interval above the baseline and the control. */
+export function notesOnGain(summary: WithRatios, all: readonly WithRatios[]): string[] {
+  const { fault, kind, workload, rows, ratios } = summary;
+  if (workload !== SLICED_WORKLOAD || fault === CONTROL_FAULT || !sharesMachine(summary)) return [];
+  // An idle follower has no CPU time or disk bandwidth to leave to the others.
+  if (rows.every(({ note }) => note?.includes(NOTES.idle))) return [];
+
+  const control = all.find(
+    (other) =>
+      other.fault === CONTROL_FAULT && other.kind === kind && other.rows[0]?.baseline === rows[0]?.baseline,
+  );
+  const controlRatio = control?.ratios.throughput_per_s?.value ?? 1;
+  const lowerBound = ratios.throughput_per_s?.low ?? 0;
+  return lowerBound > Math.max(1, controlRatio) ? [NOTES.machineShared] : [];
 }

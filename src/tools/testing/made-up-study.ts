@@ -12,6 +12,9 @@ export interface MadeUpSetting {
   /** How long a request takes that begins so many ms into a slice of that round. Null: it gets no answer within a second. */
   latencyMs(kind: OperationType, atMs: number, round: number, worker: number): number | null;
   readonly loadCores?: number;
+  readonly serverCores?: number | undefined;
+  /** The CPUs to which the run is confined, such as `0,2`. */
+  readonly cpus?: string | undefined;
   /** A worker waits so long between an answer and its next request. */
   readonly idleMs?: number;
   /** This part of a latency passes before the request is sent. */
@@ -75,7 +78,7 @@ export async function writeStudyTrial(
           coresOf: () => loadCores,
           memoryOf: () => 1e6,
           majorFaultsOf: () => 0,
-          serverCores: 0.3,
+          serverCores: all[i]?.serverCores ?? 0.3,
         };
         const times = { start_ns: nowMs * 1e6, end_ns: (nowMs + endMs) * 1e6 };
         slices[i]?.push({
@@ -91,10 +94,10 @@ export async function writeStudyTrial(
   const anchor = `{ "reading_ns": 0, "unix_ns": ${1_800_000_000 + 1000 * trial}000000001 }`;
   writeFileSync(
     join(source, 'results/client.json'),
-    `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
+    `{ "format": 1, "config": { "addresses": ["raft1:1", "raft2:1", "raft3:1"] }, "anchor": ${anchor}, "started_ns": 0 }`,
   );
   const runs = all.map(
-    ({ setting, severity = null, lacksEvidence, failure, replacesLeader }, i): MeasuredRun => {
+    ({ setting, severity = null, lacksEvidence, failure, replacesLeader, cpus }, i): MeasuredRun => {
       const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
       const evidence =
         target && !lacksEvidence
@@ -109,6 +112,7 @@ export async function writeStudyTrial(
         evidence,
         failure,
         newLeader: replacesLeader ? follower : undefined,
+        cpus,
         otherCpuFraction: 0,
         folder: source,
       };

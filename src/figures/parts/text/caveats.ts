@@ -68,6 +68,8 @@ const INVALIDATING = [
   NOTES.longRequests,
   NOTES.missingRows,
   NOTES.controlDiffers,
+  NOTES.cpusShared,
+  NOTES.machineShared,
 ].map(formatCaveat);
 
 export function invalidatesValue(sentence: string): boolean {
