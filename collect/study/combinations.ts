@@ -96,7 +96,7 @@ function withAllVoting(settings: NodeSettings): NodeSettings {
 
 /** Such as `5 nodes` or `network latency 50 ms`. */
 function nodeSettingLabel(name: string, value: unknown): string {
-  const noun = { count: 'nodes', voters: 'voters', standbys: 'standbys', cpus: 'CPUs per node' }[name];
+  const noun = { count: 'nodes', voters: 'voters', standbys: 'standbys', cpus: 'CPU per node' }[name];
   if (noun) return `${value} ${noun}`;
   const [, words = name, unit = ''] = /^(.*)_(ms|MB)$/.exec(name) ?? [];
   return `${words.replaceAll('_', ' ')} ${value} ${unit}`.trim();
