@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
@@ -81,6 +81,13 @@ test('a study file survives ingest, pack, unpack and upgrade byte for byte', asy
   await upgrade(at('unpacked'));
   assert.deepEqual(await studiesIn('unpacked'), [['study.yml', 'a', STUDY]]);
   assert.match(readFileSync(at('unpacked/README.md'), 'utf8'), /`npm run reproduce -- DIR\/study.yml`/);
+});
+
+test('a study without a leader crash keeps its file', async () => {
+  cpSync(at('b/captures'), at('steady/turns-trixie-t1'), { recursive: true });
+  renameSync(at('steady/turns-trixie-t1/study.yml'), at('steady/study.yml'));
+  await ingest({ paths: [at('steady')], out: at('steady-data') });
+  assert.deepEqual(await studiesIn('steady-data'), [['study.yml', 'b', 'nodes: 5']]);
 });
 
 test('merge keeps each distinct study file, and subset those of its campaigns', async () => {
