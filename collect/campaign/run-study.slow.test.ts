@@ -264,10 +264,10 @@ test('each combination has its own settings, label and baseline', async (context
 });
 
 test('the node that pinned hogs will hit is pinned in the baseline too', async (context) => {
-  const design = { ...designOf({}), pinned: { node: 1 } };
+  const design = { ...designOf({}), pinned: { node: 0, others: '2,3' } };
   const { run, events } = studyIn(temporaryFolder(context), { design });
   await run(1, { settings: [{ ...withoutFault(9), turns: { read: 1, write: 0 } }] });
-  assert.deepEqual(events, ['up', 'pin a to 1', 'down']);
+  assert.deepEqual(events, ['up', 'pin a to 0', 'pin b to 2,3', 'pin c to 2,3', 'pin client to 2,3', 'down']);
 });
 
 test('a read that finds no value fails its run', async (context) => {

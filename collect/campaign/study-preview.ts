@@ -91,9 +91,11 @@ function describeNodes(subject: Subject): string {
   const { nodes, can } = systemOf(subject);
   const parts = [counted(nodes.length, 'node')];
   if (can('more-voters')) parts.push(counted(voterCountOf(subject.nodeSettings), 'voter'));
-  for (const [role, cpu] of Object.entries(designOf(subject.study).pinned ?? {})) {
-    const isRole = can('leader') ? role !== 'node' : role === 'node';
-    if (isRole) parts.push(`${role} pinned to CPU ${cpu} in every run`);
+  const { pinned } = designOf(subject.study);
+  for (const role of can('leader') ? (['leader', 'follower'] as const) : (['node'] as const)) {
+    if (pinned?.[role] !== undefined) parts.push(`${role} pinned to CPU ${pinned[role]} in every run`);
   }
+  if (pinned)
+    parts.push(pinned.others ? `the rest on CPUs ${pinned.others}` : 'the rest on the hogs’ CPUs too');
   return parts.join(', ');
 }

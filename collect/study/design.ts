@@ -23,8 +23,11 @@ export interface Design {
   };
   /** The CPUs of all containers, such as `0,2`. Missing if they may use all. */
   readonly cpus?: string;
-  /** The CPU of each role that pinned hogs hit. Its node is pinned in every run, also in the baseline. */
-  readonly pinned?: Partial<Record<Role, number>>;
+  /**
+   * The CPU of each role that pinned hogs hit. Its node is pinned in every run, also in the baseline.
+   * `others` lists the remaining CPUs, if there are any, for the other nodes and the load generator.
+   */
+  readonly pinned?: Partial<Record<Role, number>> & { readonly others?: string };
   /** Default: all keys are stored before each run. */
   readonly preload?: false;
 }

@@ -124,11 +124,12 @@ async function startLoad(started: ConfiguredCluster, options: MeasureOptions): P
 
 /** Pinning changes a node's speed by itself. So a node that pinned hogs will hit is pinned in every run. */
 async function pinNodes(cluster: Cluster, roles: Roles, study: Study): Promise<void> {
-  if (study.without.includes('cpu-contention-pinned')) return;
-  for (const role of ['leader', 'follower', 'node'] as const) {
-    const node = roles[role];
-    const cpu = designOf(study).pinned?.[role];
-    if (node && cpu !== undefined) await cluster.pin(node, cpu);
+  const { pinned } = designOf(study);
+  if (!pinned || study.without.includes('cpu-contention-pinned')) return;
+  for (const node of [...cluster.nodes, cluster.driver.node]) {
+    const role = (['leader', 'follower', 'node'] as const).find((name) => roles[name]?.name === node.name);
+    const cpus = (role && pinned[role]) ?? pinned.others;
+    if (cpus !== undefined) await cluster.pin(node, cpus);
   }
 }
 

@@ -214,13 +214,13 @@ function choosePinnedCpus(
 ): Design['pinned'] {
   const pinnedHogs = levels.filter(({ kind }) => kind === 'cpu-contention-pinned');
   if (pinnedHogs.length === 0) return undefined;
-  const [first = 0, second = first] = count === 'all' ? cpus : cpus.slice(0, count);
-  const hits = (role: FaultLevel['target']) => pinnedHogs.some(({ target = role }) => target === role);
-  return {
-    node: first,
-    ...(hits('leader') && { leader: first }),
-    ...(hits('follower') && { follower: second }),
-  };
+  const available = count === 'all' ? cpus : cpus.slice(0, count);
+  const roles = (['leader', 'follower'] as const).filter((role) =>
+    pinnedHogs.some(({ target = role }) => target === role),
+  );
+  const [first = 0] = available;
+  const ofRoles = Object.fromEntries(roles.map((role, i) => [role, available[i] ?? first]));
+  return { node: first, ...ofRoles, others: available.slice(roles.length).join() || undefined };
 }
 
 function parseFaults(faults: readonly StatedFault[], { isOnHosts }: StudyEnvironment): FaultLevel[] {

@@ -54,9 +54,9 @@ test('each role that pinned hogs hit has one of the study’s CPUs', async () =>
     await previewOf('faults: [cpu-contention-pinned]'),
     /leader pinned to CPU 4 in every run, follower pinned to CPU 6/,
   );
-  assert.doesNotMatch(
-    await previewOf('faults: [{ kind: cpu-contention-pinned, target: follower }]'),
-    /leader pinned/,
+  assert.match(
+    await previewOf('cpus: 3\nfaults: [{ kind: cpu-contention-pinned, target: follower }]'),
+    /voters, follower pinned to CPU 4 in every run, the rest on CPUs 6,5:/,
   );
 });
 
