@@ -1,30 +1,29 @@
 // A leader crash shows its outage only if the cluster kept up with the requests before it.
 
-import { fractionsOf } from '../study/combinations.js';
-import type { NormalUsage } from '../study/configurations.js';
 import type { Campaign } from './campaign.js';
 import type { Subject } from './subjects.js';
 
-/** Above this fraction of the baseline's throughput, requests queue even without a fault. */
+/** Above this fraction of the healthy cluster's throughput, requests queue even without a fault. */
 const MAX_LOAD = 0.8;
 const LOWERED_LOAD = 0.5;
 
-/** Lowers the default rate of a subject's crash runs if it is too high. Returns a sentence that says so. */
-export function lowerCrashRate(
+/**
+ * Lowers the default rate of a subject's crash runs if it is too high. Returns a sentence that says so.
+ * @param measureCapacity returns the requests per second that a healthy cluster serves
+ */
+export async function lowerCrashRate(
   { runs }: Pick<Campaign, 'runs'>,
   { release, combination, study }: Subject,
-  { requestsPerS }: NormalUsage,
-): string | undefined {
-  if (!study.hasDefaultCrashRate || !requestsPerS) return undefined;
+  measureCapacity: () => Promise<number>,
+): Promise<string | undefined> {
   const crashes = runs.filter(
     (run) => run.release === release && run.combination?.name === combination?.name,
   );
   const client = crashes[0]?.client;
-  if (!client?.mix || typeof client.rate !== 'number') return undefined;
+  if (!study.hasDefaultCrashRate || typeof client?.rate !== 'number') return undefined;
 
-  const { read, write } = fractionsOf(client.mix);
-  const capacity = 1 / (read / requestsPerS.read + write / requestsPerS.write);
-  if (!(client.rate > MAX_LOAD * capacity)) return undefined;
+  const capacity = await measureCapacity();
+  if (client.rate <= MAX_LOAD * capacity) return undefined;
   const rate = Math.max(1, roundRate(LOWERED_LOAD * capacity));
   for (const run of crashes) run.client = { ...client, rate };
   return (

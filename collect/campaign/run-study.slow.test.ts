@@ -13,6 +13,7 @@ import type { MachineFacts } from '../model/runtime.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
 import { designOf, type Study, withFault, withoutFault } from '../study/configurations.js';
+import { readCampaign } from './campaign.js';
 import { hostFacts } from './host-facts.js';
 import { runStudy } from './run-study.js';
 import { clustersThatFit } from './study-size.js';
@@ -59,6 +60,7 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
     redact: String,
   });
   return {
+    values,
     nodes: STACK.nodes.map(nodeNamed),
     driver: {
       node: CLIENT_NODE,
@@ -124,7 +126,15 @@ function studyIn(
     usual: { memory: {} },
   };
   const runs = [
-    { run_id: 'whole', release: 'memory', stack, workload: 'registers', durationS: 1, faults: [] },
+    {
+      run_id: 'whole',
+      release: 'memory',
+      stack,
+      workload: 'registers',
+      durationS: 1,
+      faults: [],
+      client: { rate: 1e9 },
+    },
   ];
   const campaign = { name: 'test', seed: 5, runtime: 'compose', runs };
   const jobs: unknown[] = [];
@@ -184,6 +194,7 @@ function studyIn(
     notes,
     events,
     clusters,
+    runs,
     run(trials: number, changes: Partial<Study> = {}) {
       const changed = { ...study, trials, ...changes };
       return runStudy({ ...campaign, study: changed } as never, folder, options as never);
@@ -266,8 +277,38 @@ test('each combination has its own settings, label and baseline', async (context
 test('the node that pinned hogs will hit is pinned in the baseline too', async (context) => {
   const design = { ...designOf({}), pinned: { node: 0, others: '2,3' } };
   const { run, events } = studyIn(temporaryFolder(context), { design });
-  await run(1, { settings: [{ ...withoutFault(9), turns: { read: 1, write: 0 } }] });
+  const { made } = await run(1, { settings: [{ ...withoutFault(9), turns: { read: 1, write: 0 } }] });
+  assert.equal(made[0]?.node_settings, '{"pinned":"node"}');
   assert.deepEqual(events, ['up', 'pin a to 0', 'pin b to 2,3', 'pin c to 2,3', 'pin client to 2,3', 'down']);
+});
+
+test('a default crash rate that the cluster cannot serve is lowered, and stays so', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, runs, notes } = studyIn(folder);
+  await run(1, { usual: undefined, hasDefaultCrashRate: true });
+  const rate = runs[0]!.client.rate;
+  assert.ok(rate > 1 && rate < 1e7);
+  assert.match(notes.join(), new RegExp(`its leader crash gets ${rate} instead`));
+  assert.equal((await readCampaign(folder)).runs[0]?.client?.rate, rate);
+});
+
+test('without preloading, only the keys that were written exist', async (context) => {
+  const design = { ...designOf({}), client: { keys: 200_000 }, preload: false as const };
+  const { run, clusters } = studyIn(temporaryFolder(context), { design });
+  const { made } = await run(1, { settings: [{ ...withoutFault(9), turns: { read: 0, write: 1 } }] });
+  assert.ok(clusters[0]!.values.size < 200_000);
+  assert.match(made[0]?.client_settings ?? '', /"preload":false/);
+});
+
+test.for([
+  ['read', { read: 1, write: 0 }],
+  ['write', { read: 0, write: 1 }],
+] as const)('a mix of only %ss is not stored as both', async ([kind, mix], context) => {
+  const folder = temporaryFolder(context);
+  const design = { ...designOf({}), client: { keys: 50, mix } };
+  await studyIn(folder, { hasWrites: true, limitsCpu: true, design }).run(1);
+  const slices = captureOf(folder, 'no-fault-mixed').read('slices.csv');
+  assert.deepEqual(new Set(slices.match(/read|write|mixed/g)), new Set([kind]));
 });
 
 test('a read that finds no value fails its run', async (context) => {

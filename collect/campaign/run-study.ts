@@ -15,6 +15,7 @@ import { whyNoSwap } from '../runtimes/parts/swap.js';
 import { writeCaptures } from '../study/capture.js';
 import { ClusterSlots } from '../study/clusters.js';
 import { configurationsOf, countClusters } from '../study/configurations.js';
+import { findCrashCapacity } from '../study/crash-capacity.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
 import {
@@ -196,8 +197,8 @@ async function storeNormalUsage(
   const startMs = Date.now();
   const normalUsage = await findNormalUsage(options);
   timeLeft.record('usage', (Date.now() - startMs) / 1000);
+  const rateNote = await lowerCrashRate(campaign, subject, () => findCrashCapacity(options));
   study.usual = { ...study.usual, [release]: normalUsage };
-  const rateNote = lowerCrashRate(campaign, subject, normalUsage);
   if (rateNote) progress.note(`Note: ${options.system.label}: ${rateNote}`);
   await writeCampaign(campaign, folder);
 }

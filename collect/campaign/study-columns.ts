@@ -10,7 +10,7 @@ import type { MeasuredRun } from '../study/measure-clusters.js';
 import type { Campaign } from './campaign.js';
 import { machineColumns } from './machines.js';
 import { plannedColumns } from './planned-columns.js';
-import { type Subject, subjectsOf } from './subjects.js';
+import { pinnedRolesOf, type Subject, subjectsOf } from './subjects.js';
 
 /** Describes a trial of a configuration as a run, whose fault lasts throughout. A trial of the study is a block. */
 export function studyColumns(
@@ -23,13 +23,18 @@ export function studyColumns(
 ): KnownColumns {
   const design = designOf(subject.study);
   const planned = plannedRunOf(configuration, severity, subject, trial);
+  const columns = plannedColumns(planned, campaign);
+  const pinned = pinnedRolesOf(subject).join(' and ');
   return {
     ...provenance,
-    ...plannedColumns(planned, campaign),
+    ...columns,
     ...(configuration.scenario === CONTROL_FAULT && { fault: CONTROL_FAULT }),
     ...machineColumns(planned, remoteMachines),
     ...(design.preload === false && {
       client_settings: JSON.stringify({ ...planned.client, preload: false }),
+    }),
+    ...(pinned && {
+      node_settings: JSON.stringify({ ...JSON.parse(columns.node_settings ?? '{}'), pinned }),
     }),
     position: null,
     return_at_s: null,

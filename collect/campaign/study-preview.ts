@@ -18,7 +18,7 @@ import { interleavedConfigurations } from '../study/trial.js';
 import type { Campaign } from './campaign.js';
 import { expectedDurationS, formatDuration } from './progress.js';
 import { clustersThatFit, estimateClusterMB, NEW_TRIAL, storingSeconds, TimeLeft } from './study-size.js';
-import { type Subject, subjectsOf } from './subjects.js';
+import { pinnedRolesOf, type Subject, subjectsOf } from './subjects.js';
 
 const MIB = 2 ** 20;
 
@@ -77,25 +77,26 @@ function describeSubject(subject: Subject, freeBytes: number): string {
       load: `${study.hasDefaultCrashRate ? 'up to ' : ''}${crash.client.rate} requests/s, ${counted(crash.trials, 'run')}`,
     });
   const clusterMB = estimateClusterMB(subject);
+  const name = system.debian ? `${system.label} (${system.debian})` : system.label;
   const wanted = Math.max(1, countClusters(interleavedConfigurations(configurations, study)));
   const clusters = Math.min(wanted, clustersThatFit(clusterMB, freeBytes));
   return [
-    `${system.label}${system.debian ? ` (${system.debian})` : ''}, ${describeNodes(subject)}:\n`,
+    `${[name, ...describeNodes(subject)].join(', ')}:\n`,
     textTable(['fault', 'role', 'workers', 'load'], rows),
     `Memory: about ${bytes(clusters * clusterMB * MIB)}, for ${counted(clusters, 'cluster')} at a time; ${bytes(freeBytes)} are free.\n`,
   ].join('');
 }
 
 /** Such as `5 nodes, 3 voters`. Who votes in PostgreSQL or a user's system is up to that system. */
-function describeNodes(subject: Subject): string {
+function describeNodes(subject: Subject): string[] {
   const { nodes, can } = systemOf(subject);
   const parts = [counted(nodes.length, 'node')];
   if (can('more-voters')) parts.push(counted(voterCountOf(subject.nodeSettings), 'voter'));
   const { pinned } = designOf(subject.study);
-  for (const role of can('leader') ? (['leader', 'follower'] as const) : (['node'] as const)) {
-    if (pinned?.[role] !== undefined) parts.push(`${role} pinned to CPU ${pinned[role]} in every run`);
-  }
+  for (const role of pinnedRolesOf(subject))
+    parts.push(`${role} on CPU ${pinned?.[role]} (also in the baseline)`);
   if (pinned)
     parts.push(pinned.others ? `the rest on CPUs ${pinned.others}` : 'the rest on the hogs’ CPUs too');
-  return parts.join(', ');
+  const named = subject.combination?.label.split(', ') ?? [];
+  return parts.filter((part) => !named.includes(part));
 }

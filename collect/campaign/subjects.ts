@@ -1,5 +1,6 @@
-import type { OfSystem } from '../model/system.js';
+import { type OfSystem, systemOf } from '../model/system.js';
 import { designOf, type Study } from '../study/configurations.js';
+import type { Role } from '../study/fault-table.js';
 import { type Campaign, systemsOf } from './campaign.js';
 
 /** One system in one combination of a study's settings. It has its own baseline. */
@@ -17,4 +18,11 @@ export function subjectsOf(campaign: Pick<Campaign, 'study' | 'systems' | 'runs'
       return { release, stack, nodeSettings, combination: study.combination, study };
     }),
   );
+}
+
+/** The roles whose nodes have a CPU to themselves, and share it with pinned hogs. */
+export function pinnedRolesOf(subject: Subject): Role[] {
+  if (subject.study.without.includes('cpu-contention-pinned')) return [];
+  const roles: Role[] = systemOf(subject).can('leader') ? ['leader', 'follower'] : ['node'];
+  return roles.filter((role) => designOf(subject.study).pinned?.[role] !== undefined);
 }

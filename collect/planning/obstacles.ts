@@ -73,6 +73,7 @@ function* requirementsOf(run: Configuration): Generator<[string, Ability]> {
   }
   for (const name of Object.keys({ ...nodeSettings, ...client })) {
     const areAllVoters = ['count', 'voters'].includes(name) && nodeSettings?.count === nodeSettings?.voters;
+    if (areAllVoters && nodeSettings?.count === systemOf({ ...run, nodeSettings: {} }).nodes.length) continue;
     if (areAllVoters) yield [`nodes: ${nodeSettings?.count}`, 'more-voters'];
     else if (DQLITE_SETTINGS.includes(name)) yield [name, 'dqlite-settings'];
     if (GO_CLIENT_SETTINGS.includes(name)) yield [name, 'go-client'];
@@ -111,7 +112,7 @@ function* requestChoicesOf(workload: Configuration['workload'], client: ClientSe
 
 function refusal(feature: string, ability: Ability, run: OfSystem): string {
   const { stack } = run;
-  const { label, nodes } = systemOf(run);
+  const { label, nodes } = systemOf({ ...run, combination: undefined });
   const leaveOut = `leave out ${feature} or ${label}`;
   if (ability === 'benchmark-2022')
     return `${feature} only works with dqlite, not with ${label}: choose the workload registers${stack ? '' : ' or lists'}`;

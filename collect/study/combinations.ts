@@ -72,9 +72,9 @@ function nodeChoices(
     const isDefault = nodes === undefined || nodeCounts.every((count) => count === nodes);
     return [{ value: isDefault ? undefined : withAllVoting({ count: nodes }), names: [], labels: [] }];
   }
-  const listed = Object.keys(nodes).filter((name) => Array.isArray(nodes[name]));
+  const listed = Object.keys(nodes).filter((name) => [nodes[name]].flat().length > 1);
   // clusters of several sizes would otherwise all have three voters
-  const doAllVote = listed.includes('count') && nodes['voters'] === undefined;
+  const doAllVote = Array.isArray(nodes['count']) && nodes['voters'] === undefined;
   return nodeVariantsOf(nodes).map(({ nodes: settings, nameParts }) => {
     const { count = 3, voters = 3 } = settings;
     if (voters > count)

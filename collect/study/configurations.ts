@@ -60,11 +60,7 @@ export type OperationType = 'read' | 'write';
  * What the nodes use without a fault, with all keys stored: CPU time under writes, and memory once the caches
  * are full. `clusterMB` includes the load generator.
  */
-export type NormalUsage = Partial<Record<Role, { cpus: number; MB: number }>> & {
-  clusterMB?: number;
-  /** The throughput of reads alone, and of writes alone. */
-  requestsPerS?: Record<OperationType, number>;
-};
+export type NormalUsage = Partial<Record<Role, { cpus: number; MB: number }>> & { clusterMB?: number };
 
 export interface StudyConfiguration {
   /** The prefix of its run IDs. */

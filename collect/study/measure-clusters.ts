@@ -207,7 +207,7 @@ async function finishCluster(
   });
 }
 
-async function endLoad({ load }: ReadyCluster, resultsFolder: string): Promise<void> {
+export async function endLoad({ load }: Pick<LoadedCluster, 'load'>, resultsFolder: string): Promise<void> {
   await mkdir(resultsFolder, { recursive: true });
   await load.end(resultsFolder);
 }

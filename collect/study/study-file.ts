@@ -54,13 +54,10 @@ function withShortFormsExpanded(stated: Record<string, unknown>): unknown {
   const fields = { ...stated };
   if (fields['crash'] === true) delete fields['crash'];
   const unwrap = (value: unknown) => (Array.isArray(value) && value.length === 1 ? value[0] : value);
-  for (const name of ['nodes', 'client']) {
-    if (!(name in fields)) continue;
-    const value = unwrap(fields[name]);
-    if (name === 'nodes' && Array.isArray(value)) fields[name] = { count: value };
-    else if (value?.constructor !== Object) fields[name] = value;
-    else fields[name] = Object.fromEntries(Object.entries(value).map(([key, list]) => [key, unwrap(list)]));
-  }
+  const { nodes, client } = fields;
+  if (Array.isArray(nodes)) fields['nodes'] = nodes.length === 1 ? nodes[0] : { count: nodes };
+  if (client?.constructor === Object)
+    fields['client'] = Object.fromEntries(Object.entries(client).map(([name, list]) => [name, unwrap(list)]));
   return fields;
 }
 

@@ -6,6 +6,7 @@ import { counted } from '../../src/common/counted.js';
 import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { shuffled } from '../../src/common/random.js';
+import type { SliceOrder } from '../model/load.js';
 import { type ClusterOptions, type PlannedCluster, withClusters } from './clusters.js';
 import {
   configurationsOf,
@@ -169,7 +170,7 @@ function measureUnbroken(
 
 function unbrokenSchedule(operationType: OperationType, study: Study): Schedule {
   const { mix } = designOf(study).client;
-  const workload = mix ? 'mixed' : operationType;
+  const workload = mix ? workloadOf(mix) : operationType;
   const rarerFraction = Math.min(mix?.read || 1, mix?.write || 1);
   const seconds = study.seconds[operationType];
   return async ([run]) => {
@@ -179,6 +180,12 @@ function unbrokenSchedule(operationType: OperationType, study: Study): Schedule 
     const slices = run.fault ? await run.fault.during(applyLoad) : await applyLoad();
     return new Map([[run, slices]]);
   };
+}
+
+/** A mixed slice is reported as reads and as writes, so it must have both. */
+function workloadOf({ read, write }: Record<OperationType, number>): SliceOrder['kind'] {
+  if (read === 0) return 'write';
+  return write === 0 ? 'read' : 'mixed';
 }
 
 function measureOnNewClusters(

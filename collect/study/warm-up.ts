@@ -48,11 +48,6 @@ export async function warmUpBeforeFaults(
   const usages = (await Promise.all(all.map(({ cluster }) => cluster.usage()))).flat();
   const normalUsage: NormalUsage = {
     clusterMB: usages.reduce((sum, { memory_bytes }) => sum + (memory_bytes ?? 0), 0) / all.length / MIB,
-    // if `kind` is write, reads are assumed to be as fast
-    requestsPerS: {
-      read: meanOver((_, i) => rateOf(atEnd[i])),
-      write: meanOver((_, i) => rateOf(writeSlices[i])),
-    },
   };
   for (const role of ['leader', 'follower', 'node'] as const) {
     if (!all[0]?.roles[role]) continue;
@@ -72,9 +67,6 @@ export async function warmUpWithFaults(
 ): Promise<void> {
   await together(all, kind, design, READS_MS.withFaults);
 }
-
-const rateOf = (slice: MeasuredSlice | undefined): number | undefined =>
-  slice && (1e9 * slice.ok) / (slice.end_ns - slice.start_ns);
 
 function together(all: readonly LoadedCluster[], kind: OperationType, design: Design, msOfEach: number) {
   const order = { kind, workers: maxWorkers(design), ms: msOfEach * all.length };

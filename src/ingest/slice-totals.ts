@@ -153,10 +153,10 @@ function areCpusSaturated({ run, nodeCount }: SlicedRun, sums: SliceSums): boole
 
 /** Without writes, a follower has nothing to replicate. */
 function targetsIdleFollower(run: Row<'runs'>, { operationType }: SliceSums): boolean {
-  return run.target_role === 'follower' && operationType === 'read' && !clientSettings(run).mix;
+  return run.target_role === 'follower' && operationType === 'read' && !clientSettings(run).mix?.write;
 }
 
-function clientSettings(run: Row<'runs'>): { mix?: unknown; policy?: string } {
+function clientSettings(run: Row<'runs'>): { mix?: { write?: number }; policy?: string } {
   return JSON.parse(run.client_settings ?? '{}');
 }
 

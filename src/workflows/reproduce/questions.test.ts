@@ -50,13 +50,10 @@ test.for([
 });
 
 test('each role that pinned hogs hit has one of the study’s CPUs', async () => {
-  assert.match(
-    await previewOf('faults: [cpu-contention-pinned]'),
-    /leader pinned to CPU 4 in every run, follower pinned to CPU 6/,
-  );
+  assert.match(await previewOf('faults: [cpu-contention-pinned]'), /leader on CPU 4 .*, follower on CPU 6 /);
   assert.match(
     await previewOf('cpus: 3\nfaults: [{ kind: cpu-contention-pinned, target: follower }]'),
-    /voters, follower pinned to CPU 4 in every run, the rest on CPUs 6,5:/,
+    /voters, follower on CPU 4 \(also in the baseline\), the rest on CPUs 6,5:/,
   );
 });
 
@@ -75,6 +72,11 @@ test.for([
       'dqlite, network latency 5 ms': { network_latency_ms: 5 },
       'dqlite, network latency 50 ms': { network_latency_ms: 50 },
     },
+  ],
+  ['nodes: { count: [5] }', { dqlite: { count: 5, voters: 5 } }],
+  [
+    'nodes: { count: [3, 5], voters: 3 }',
+    { 'dqlite, 3 nodes': { count: 3, voters: 3 }, 'dqlite, 5 nodes': { count: 5, voters: 3 } },
   ],
   ['nodes: { snapshot_threshold: [512] }', { dqlite: { snapshot_threshold: 512 } }],
 ] as const)('%s sets the nodes of the baseline, the faults and the crash', async ([text, expected]) => {
@@ -121,15 +123,14 @@ test('without the crash, the systems are still prepared and measured', async () 
 });
 
 test.for([
-  // a request takes 0.975 / 800 + 0.025 / 80 s, so 653 fit in a second
-  ['', { read: 800, write: 80 }, 330],
-  ['', { read: 9000, write: 300 }, 1000],
-  ['crash: { client: { rate: 1000 } }', { read: 800, write: 80 }, 1000],
+  ['', 653, 330],
+  ['', 1300, 1000],
+  ['crash: { client: { rate: 1000 } }', 653, 1000],
 ] as const)(
-  'with "%s" and a baseline of %o, the crash has %i requests/s',
-  async ([crash, requestsPerS, rate]) => {
+  'with "%s" and a capacity of %i, the crash has %i requests/s',
+  async ([crash, capacity, rate]) => {
     const campaign = await campaignOf(`nodes: [3, 5]\n${crash}`);
-    const note = lowerCrashRate(campaign, subjectsOf(campaign)[1]!, { requestsPerS });
+    const note = await lowerCrashRate(campaign, subjectsOf(campaign)[1]!, async () => capacity);
     const rates = Object.fromEntries(campaign.runs.map((run) => [run.nodeSettings?.count, run.client?.rate]));
     assert.deepEqual(rates, { 3: 1000, 5: rate });
     assert.equal(note?.includes('gets 330 instead of 1000') ?? false, rate === 330);
@@ -169,7 +170,10 @@ test.for([
     'client: { value_bytes: [1, 2, 3, 4, 5, 6] }\nnodes: { tcp_retries2: [1, 2, 3, 4, 5, 6] }',
     /36 combinations/,
   ],
-  ['systems: [postgres]\nnodes: [3, 5]\ncrash: false', /nodes: 5 does not work with PostgreSQL/],
+  [
+    'systems: [postgres]\nnodes: [3, 5]\ncrash: false',
+    /run:\n +nodes: 5 does not work with PostgreSQL, which has 3 nodes: .*PostgreSQL$/,
+  ],
   ['preload: false', /needs kind: write/],
   ['preload: false\nclient: { mix: mixed }', /needs kind: write/],
 ] as const)('%s is refused', async ([text, message]) => {
