@@ -5,7 +5,8 @@ import type { Subject } from './subjects.js';
 
 /** Above this fraction of the healthy cluster's throughput, requests queue even without a fault. */
 const MAX_LOAD = 0.8;
-const LOWERED_LOAD = 0.5;
+/** The requests of an outage queue up. At this load, they are served in a third of its time. */
+const LOWERED_LOAD = 0.25;
 
 /**
  * Lowers the default rate of a subject's crash runs if it is too high. Returns a sentence that says so.

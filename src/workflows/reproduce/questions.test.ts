@@ -123,7 +123,7 @@ test('without the crash, the systems are still prepared and measured', async () 
 });
 
 test.for([
-  ['', 653, 330],
+  ['', 653, 160],
   ['', 1300, 1000],
   ['crash: { client: { rate: 1000 } }', 653, 1000],
 ] as const)(
@@ -133,7 +133,7 @@ test.for([
     const note = await lowerCrashRate(campaign, subjectsOf(campaign)[1]!, async () => capacity);
     const rates = Object.fromEntries(campaign.runs.map((run) => [run.nodeSettings?.count, run.client?.rate]));
     assert.deepEqual(rates, { 3: 1000, 5: rate });
-    assert.equal(note?.includes('gets 330 instead of 1000') ?? false, rate === 330);
+    assert.equal(note?.includes('gets 160 instead of 1000') ?? false, rate === 160);
   },
 );
 
