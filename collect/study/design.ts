@@ -32,6 +32,11 @@ export interface Design {
   readonly preload?: false;
 }
 
+/** The scenarios that measure a study's outages. */
+export function scenariosOf({ crash }: Design): string[] {
+  return crash ? ['reproduce/leader-killed'] : [];
+}
+
 /** The load generator has so many connections. */
 export function maxWorkers({ workers, curve, writeCurve, dqlite }: Design): number {
   return Math.max(workers, ...curve, ...writeCurve, ...dqlite.writeCurve);

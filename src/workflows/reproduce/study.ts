@@ -4,6 +4,7 @@ import { isAbsolute, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { systemOf } from '../../../collect/model/system.js';
 import { designOf, type Study } from '../../../collect/study/configurations.js';
+import { scenariosOf } from '../../../collect/study/design.js';
 import { UNSTORED_FAULTS } from '../../../collect/study/earlier-design.js';
 import { UserError } from '../../common/errors.js';
 import { DATABASE_NAMES } from '../../vocabulary/database-names.js';
@@ -52,15 +53,12 @@ export interface Selection {
   readonly faults: readonly FaultKind[];
 }
 
-const LEADER_CRASH = 'reproduce/leader-killed';
-
 export const isOnlyDqlite = ({ names }: Systems): boolean => names.every((name) => name === 'dqlite');
 
 /** What a study asks of its machines. */
 export function selectionOf(study: Study): Selection {
   const levels = [...(study.faults ?? []), ...designOf(study).dqlite.readFaults];
-  const scenarios = designOf(study).crash ? [LEADER_CRASH] : [];
-  return { scenarios, faults: [...new Set(levels.map(({ kind }) => kind))] };
+  return { scenarios: scenariosOf(designOf(study)), faults: [...new Set(levels.map(({ kind }) => kind))] };
 }
 
 /** @throws UserError if the file and the options ask for another study than the one that has begun. Only `trials` may differ */
