@@ -48,7 +48,13 @@ describe('Go', () => {
         '-e',
         `DATABASE=${folderNameOf(database)}`,
       ];
-      const command = ['sh', '/client/test.sh', '-v', '-run', 'TestThe(Reply|Reason|Leader)|NeverCalledFailed'];
+      const command = [
+        'sh',
+        '/client/test.sh',
+        '-v',
+        '-run',
+        'TestThe(Reply|Reason|Leader)|NeverCalledFailed',
+      ];
       const args = ['run', ...options, await buildStageOf(database), ...command];
       const { exitCode, all } = await execa('docker', args, { reject: false, all: true });
       assert.equal(exitCode, 0, all);
