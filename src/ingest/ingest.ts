@@ -149,11 +149,13 @@ async function writeTables(
   const { sampleEvery } = options;
   const events = runs.flatMap((run) => run.events);
   const evidence = runs.flatMap((run) => run.evidence);
+  const outages = runs.flatMap(({ row, outage }) => (outage ? { run_id: row.run_id, ...outage } : []));
   const samples = runs.flatMap((run) => (sampleEvery ? thinSamples(run.samples, sampleEvery) : run.samples));
 
   await writeCsvTable(folder, 'runs', rowsOf(runs));
   await writeCsvTable(folder, 'sources', sources);
   if (totals.length > 0) await writeCsvTable(folder, 'run_totals', totals);
+  if (outages.length > 0) await writeCsvTable(folder, 'stated_outages', outages);
   if (slices.length > 0) await writeCsvTable(folder, 'slices', slices);
   await writeCsvTable(folder, 'events', events);
   await writeCsvTable(folder, 'evidence', evidence);

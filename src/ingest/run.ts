@@ -7,7 +7,7 @@ import type { Log } from './logs/log.js';
 import type { Series } from './series/run.js';
 import type { StatedRun } from './stated-run.js';
 import type { StatedTimes } from './stated-time.js';
-import type { Total } from './totals/run.js';
+import type { StatedOutage, Total } from './totals/run.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */
 export interface RunToIngest {
@@ -24,6 +24,8 @@ export interface RunToIngest {
   told?: StatedRun;
   /** Its throughput over time, if it was imported as that. */
   series?: Series;
+  /** Its outage, if it was imported as a number. */
+  outage?: StatedOutage;
   /** Whether the run took turns with others. Its totals then come from the requests in its capture. */
   isSliced?: true;
   /** When the fault came and went, if the user told. */

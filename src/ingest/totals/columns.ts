@@ -12,6 +12,7 @@ import {
   type Description,
   descriptionIn,
   headingNamed,
+  isOutage,
   isPlainLatency,
   isResult,
   isStatisticOrTime,
@@ -41,6 +42,8 @@ export interface Columns {
   unused: string[];
   /** The heading that says which runs succeeded. */
   status?: string;
+  /** The headings of measured outages. Beside a throughput or a latency, they may turn out to be parameters. */
+  outages: string[];
 }
 
 /** These names only have our meaning beside another column of `performance`. A `block` may also be a size. */
@@ -141,8 +144,11 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     free.add(severity);
     delete described.severity;
   }
+  const outages = [...free].filter(isOutage);
+  if (!measures.some(({ name }) => isResult(name))) for (const heading of outages) take(heading);
   const firstResult = grid.headings.findIndex(
     (heading) =>
+      (outages.includes(heading) && !free.has(heading)) ||
       countsSuccesses(heading) ||
       measures.some((column) => column.heading === heading && isResult(column.name)),
   );
@@ -164,7 +170,8 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     others: candidates.map((name) => ({ name, isAmongResults: isAmongResults(name) })),
     toldParameters,
     status,
-    unused: [...free].filter((heading) => !candidates.includes(heading)),
+    outages,
+    unused: [...free].filter((heading) => !candidates.includes(heading) && !outages.includes(heading)),
   };
 }
 

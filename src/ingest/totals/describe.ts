@@ -119,9 +119,9 @@ function describeRun(
   options: Options,
   hasSummaries: boolean,
 ): RunToIngest {
-  const { settings: own, totals, tool, failure, lacksRate, series, faultQuestion } = location.run;
+  const { settings: own, totals, tool, failure, lacksRate, series, outage, faultQuestion } = location.run;
   // where other runs reached their summary, progress lines alone are those of a run that broke off
-  const isMeasured = totals.length > 0 || (series && !failure && !(tool && hasSummaries));
+  const isMeasured = totals.length > 0 || outage || (series && !failure && !(tool && hasSummaries));
   const mapped = findSettings(location, mapping);
   const told = { ...options.shared, ...(!mapped && options.unmapped), ...own, ...mapped };
   // one row of a mapping cannot tell the faults of all rows of a table
@@ -161,6 +161,7 @@ function describeRun(
     },
     told,
     ...(series && { series }),
+    ...(outage && { outage }),
     totals: totals.map((one) => ({
       ...one,
       seconds: one.seconds ?? told.duration_s ?? null,

@@ -48,7 +48,9 @@ export function withParameters(grid: Grid, columns: Columns): { columns: Columns
   if (areBlocksConfigurations(grid, rows, parameters, first ? unitPairs(first, measures, 'ms') : []))
     parameters.push(DATA_BLOCK);
   const used = measures.filter(({ heading }) => !parameters.includes(heading));
-  const extra = others.filter(({ name }) => !used.some(({ heading }) => heading === name));
+  const outages = columns.outages.filter((heading) => !parameters.includes(heading));
+  const taken = [...used.map(({ heading }) => heading), ...outages];
+  const extra = others.filter(({ name }) => !taken.includes(name));
   // in a long table, other metrics may have rows of their own
   const isElsewhere = ({ name }: ExtraColumn) => grid.rows.every(({ fields }) => !(name in fields));
   const results = extra.filter(
@@ -59,6 +61,7 @@ export function withParameters(grid: Grid, columns: Columns): { columns: Columns
     columns: {
       ...columns,
       measures: used,
+      outages,
       others: extra.filter((column) => !results.includes(column)),
       unused: [...columns.unused, ...results.map(({ name }) => name)],
     },

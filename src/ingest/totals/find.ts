@@ -49,7 +49,15 @@ const UNCOUNTED_FAILURES_NOTE =
 function readToolOutput(path: string, root: string): TotalsFile {
   const runs = readSummaries(readHead(path));
   const includesFailures = runs.some(({ series }) => series?.includesFailures);
-  return { path, root, runs, notes: includesFailures ? [UNCOUNTED_FAILURES_NOTE] : [] };
+  return {
+    path,
+    root,
+    runs,
+    notes: [
+      ...new Set(runs.flatMap(({ notes = [] }) => notes)),
+      ...(includesFailures ? [UNCOUNTED_FAILURES_NOTE] : []),
+    ],
+  };
 }
 
 function tablesAmong(paths: readonly string[], root: string, told: Told): TotalsFile[] {

@@ -133,6 +133,12 @@ export function isPlainLatency(heading: string): boolean {
 export const isResult = (heading: string): boolean =>
   ['throughput', ...LATENCIES].includes(measureIn(heading)?.name ?? '');
 
+/** The headings of an outage that was measured, by its column in `stated_outages`. */
+export const OUTAGE_HEADINGS = { outage_s: ['outage_s', 'disruption_s'], failover_s: ['failover_s'] };
+
+export const isOutage = (heading: string): boolean =>
+  Object.values(OUTAGE_HEADINGS).flat().includes(plainName(heading));
+
 const STATISTIC_OR_TIME = whole(
   'p\\d+|\\d+th|percentile|std|stdd?ev|sd|stderr|ci\\d*|variance|slowest|fastest|timestamp|date|datetime|started|finished',
 );

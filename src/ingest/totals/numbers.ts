@@ -5,12 +5,12 @@ import { groupBy } from '../../common/group.js';
 import { numberIn } from '../../common/read-table.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
-import { unitIn } from '../logs/column-names.js';
+import { plainName, unitIn } from '../logs/column-names.js';
 import { UNIT_NS } from '../logs/layout.js';
 import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
-import { LATENCIES } from './headings.js';
-import { NOT_MEASURED, type Total, type TotalKind } from './run.js';
+import { LATENCIES, OUTAGE_HEADINGS } from './headings.js';
+import { NOT_MEASURED, type StatedOutage, type Total, type TotalKind } from './run.js';
 import { meansFailed } from './status.js';
 
 /** Reads a number of at least 0. `text` is the part of the cell that has it. */
@@ -82,6 +82,21 @@ export function totalsIn(
     const note = failed_per_s === null && value('errors') ? 'some requests failed' : null;
     return { ...NOT_MEASURED, kind, seconds, throughput_per_s, failed_per_s, mean_ms, p50_ms, p99_ms, note };
   });
+}
+
+/** Undefined if the row has neither an outage nor a failover time. */
+export function outageIn(
+  row: GridRow,
+  headings: readonly string[],
+  read: NumberReader,
+): StatedOutage | undefined {
+  const secondsIn = (names: readonly string[]) => {
+    const heading = headings.find((name) => names.includes(plainName(name)));
+    return heading && !meansFailed(row.fields[heading]) ? read(row, heading) : null;
+  };
+  const outage_s = secondsIn(OUTAGE_HEADINGS.outage_s);
+  const failover_s = secondsIn(OUTAGE_HEADINGS.failover_s);
+  return (outage_s ?? failover_s) === null ? undefined : { outage_s, failover_s };
 }
 
 /** Without the rounding, 719 µs would be 0.7190000000000001 ms. */

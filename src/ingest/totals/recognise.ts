@@ -8,7 +8,15 @@ import { EXAMPLE_ROWS, type Head, objectIn } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
 import { csvTables, headerlessTable, jsonTable } from '../logs/tables.js';
-import { descriptionIn, headingNamed, isPlainLatency, isResult, longColumns, measureIn } from './headings.js';
+import {
+  descriptionIn,
+  headingNamed,
+  isOutage,
+  isPlainLatency,
+  isResult,
+  longColumns,
+  measureIn,
+} from './headings.js';
 import { jsonRecords, parseJson } from './json-records.js';
 
 export interface TotalsTable extends Table {
@@ -25,7 +33,7 @@ const toldResults = (told: Told): string[] =>
 export const resultTest =
   (told: Told) =>
   (heading: string): boolean =>
-    isResult(heading) || toldResults(told).some((name) => headingNamed([heading], name));
+    isResult(heading) || isOutage(heading) || toldResults(told).some((name) => headingNamed([heading], name));
 
 /** Returns how to read a text as a table with a row for each run. Undefined if it is none. */
 export function totalsTableIn(head: Head, told: Told): TotalsTable | undefined {
@@ -113,6 +121,7 @@ export function hasTotals({ columns }: Table, told: Told): boolean {
   const namesEachRow = settings.some(
     ({ examples }) => new Set(examples).size > Math.max(1, examples.length / 2),
   );
+  if (headings.some(isOutage) && !has('outcome')) return true;
   if (!hasTimes)
     return (
       statistics.length > 0 ||

@@ -18,11 +18,14 @@ export function withoutSumRows(grid: Grid): Grid {
 }
 
 /** A row with parameters but no numbers is a run that failed. A footnote, or an operation that a workload lacks, is none. */
-export function isRun({ fields, hasGap }: GridRow, { measures, described, others }: Columns): boolean {
+export function isRun(
+  { fields, hasGap }: GridRow,
+  { measures, described, others, outages }: Columns,
+): boolean {
   const cells = measures
     .filter(({ name }) => isResult(name) || name === 'count')
     .map(({ heading }) => fields[heading]);
-  if (cells.some(Boolean)) return true;
+  if (cells.some(Boolean) || outages.some((heading) => fields[heading])) return true;
   const measuredOthers = others.some(
     ({ name, isAmongResults }) => isAmongResults && Number(fields[name]) > 0,
   );

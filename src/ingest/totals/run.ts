@@ -5,6 +5,7 @@ import type { StatedRun } from '../stated-run.js';
 
 /** What a run achieved with one kind of request. */
 export type Total = Omit<Row<'run_totals'>, 'run_id'>;
+export type StatedOutage = Omit<Row<'stated_outages'>, 'run_id'>;
 export type TotalKind = Total['kind'];
 
 /** A run of which no single requests are known: a row of a table, a time series, or the summary of a load tool. */
@@ -16,6 +17,7 @@ export interface TotalsRun {
   /** Empty if the run failed, or if they follow from its series. */
   totals: Total[];
   series?: Series;
+  outage?: StatedOutage;
   /** What its file tells. `fault` is missing if the file does not tell that. */
   settings: StatedRun;
   /** Set if a column says that the fault changes within its series. Only a stated time for each fault settles that. */
@@ -24,6 +26,8 @@ export interface TotalsRun {
   failure?: string;
   /** Whether it had a target rate, which its file does not state. */
   lacksRate?: boolean;
+  /** What the user should know about how its file was read. */
+  notes?: string[];
   /** Whether it only filled the store. */
   isLoadPhase?: boolean;
 }

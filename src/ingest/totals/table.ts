@@ -15,12 +15,13 @@ import { type Grid, type GridRow, readGrid } from './grid.js';
 import { isPlainLatency, isResult } from './headings.js';
 import { pivoted } from './long-table.js';
 import { fillMergedCells } from './merged-cells.js';
-import { numberReader, roleOf, totalsIn } from './numbers.js';
+import { numberReader, outageIn, roleOf, totalsIn } from './numbers.js';
 import { factName, isToldBaseline, settingsIn, textOf } from './row-settings.js';
 import {
   addsUp,
   isSumRedundant,
   kindNamed,
+  type StatedOutage,
   type Total,
   type TotalKind,
   type TotalsRun,
@@ -31,6 +32,7 @@ import { failedKindsIn, isMarkedFailed, isRun, withoutSumRows } from './run-rows
 interface ReadRow {
   row: GridRow;
   totals: Total[];
+  outage?: StatedOutage;
   failedKinds: TotalKind[];
   settings: StatedRun;
 }
@@ -49,7 +51,7 @@ export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; 
     );
   const measures = usedMeasures(grid, columns);
   const rows = readRows(grid, { ...columns, measures }, told);
-  if (rows.every(({ totals }) => totals.length === 0))
+  if (rows.every(({ totals, outage }) => totals.length === 0 && !outage))
     throw new UserError(`${grid.path} has no row with a throughput or a latency`);
   const trailing = columns.others
     .filter(({ isAmongResults }) => isAmongResults)
@@ -134,7 +136,9 @@ function readRows(grid: Grid, columns: Columns, told: Told): ReadRow[] {
     // inserts are no trials of updates, and an unknown operation is no sum of the others
     const isUnknown = kindOf(op) === ANY_REQUEST && !kindNamed(op);
     if (isUnknown || opsByKind.get(kindOf(op))?.length !== 1) settings.facts = { ...settings.facts, op };
-    return { row, totals, settings, failedKinds: failedKindsIn(row, columns, kindOf(op), totals) };
+    const outage = isMarkedFailed(row, columns) ? undefined : outageIn(row, columns.outages, read);
+    const failedKinds = outage && totals.length === 0 ? [] : failedKindsIn(row, columns, kindOf(op), totals);
+    return { row, totals, outage, settings, failedKinds };
   });
 }
 
@@ -170,9 +174,11 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
         `${first.row.place(columns.described.kind ?? 'kind')}: both this column and the headings tell reads from writes. Add --columns kind=none`,
       );
     const failure = failureOf(own, columns);
+    const outage = own.find((row) => row.outage)?.outage;
     return {
       runName: hasIds ? idOf(first) : `line-${first.row.line}`,
       totals,
+      ...(outage && { outage }),
       ...(failure && { failure }),
       settings: first.settings,
     };
@@ -182,10 +188,10 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
 function failureOf(rows: readonly ReadRow[], columns: Columns): string | undefined {
   const [kind, otherKind] = new Set(rows.flatMap(({ failedKinds }) => failedKinds));
   if (kind && kind !== ANY_REQUEST && !otherKind) return operationFailure(kind);
-  if (rows.some(({ totals }) => totals.length > 0)) return undefined;
+  if (rows.some(({ totals, outage }) => totals.length > 0 || outage)) return undefined;
   return rows.some(({ row }) => isMarkedFailed(row, columns))
     ? `as its column ${columns.status} says`
-    : 'its row has no throughput or latency';
+    : `its row has no ${columns.outages.join(' or ') || 'throughput or latency'}`;
 }
 
 function columnNotes(columns: Columns, measures: readonly MeasureColumn[]): string[] {

@@ -18,6 +18,8 @@ export interface Summary {
   workers?: number | null;
   /** The options of the tool that change its load. */
   options?: Record<string, string | undefined>;
+  /** What the user should know about how its file was read. */
+  notes?: string[];
   /** Whether it only filled the store. */
   isLoadPhase?: boolean;
 }
