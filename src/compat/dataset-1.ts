@@ -19,6 +19,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
     TABLES.run_totals,
     TABLES.slices,
     TABLES.series,
+    TABLES.stated_outages,
   ])
     await defineTable(duck, folder, table);
   await defineTable(duck, folder, RUNS_1, 'runs_1');

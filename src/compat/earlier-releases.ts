@@ -22,7 +22,7 @@ const oneOf =
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
   '0.5.0': {
-    tables: ['series'],
+    tables: ['series', 'stated_outages'],
     columns: { runs: ['machines'], performance: ['block_id', 'label'] },
     values: { 'service_levels.served': oneOf('') },
   },

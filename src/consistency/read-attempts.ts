@@ -44,9 +44,13 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
 }
 
 async function runsWithTotals(duck: Duck, folder: string): Promise<string[]> {
-  if (!existsSync(join(folder, TABLES.run_totals.file))) return [];
-  await defineTable(duck, folder, TABLES.run_totals);
-  const rows = await runSql<{ run_id: string }>(duck, 'select distinct run_id from run_totals');
+  const tables = [TABLES.run_totals, TABLES.stated_outages];
+  if (!tables.some(({ file }) => existsSync(join(folder, file)))) return [];
+  for (const table of tables) await defineTable(duck, folder, table);
+  const rows = await runSql<{ run_id: string }>(
+    duck,
+    'select run_id from run_totals union select run_id from builtin.stated_outages',
+  );
   return rows.map(({ run_id }) => run_id);
 }
 

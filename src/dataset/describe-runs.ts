@@ -39,7 +39,7 @@ export function describeRuns(
 /** Returns the description of a dataset in which some runs have only totals. Empty for any other dataset. */
 export function descriptionWithTotals(
   runs: readonly Row<'runs'>[],
-  totals: readonly Row<'run_totals'>[],
+  totals: readonly Pick<Row<'runs'>, 'run_id'>[],
   seriesCount: number,
 ): Partial<DatasetMetadata> {
   if (totals.length === 0) return {};

@@ -21,7 +21,13 @@ const SESSION_SETTINGS: Settings = {
  * Users' scripts may create tables of these names, which earlier releases left free. Ours are in the schema `builtin`, so that a user's
  * table hides them from the user's queries. Our queries name that schema.
  */
-export const IN_BUILTIN_SCHEMA = ['series', 'series_summary', 'overrun_windows', 'corrected_windows'];
+export const IN_BUILTIN_SCHEMA = [
+  'series',
+  'series_summary',
+  'overrun_windows',
+  'corrected_windows',
+  'stated_outages',
+];
 
 /** Opens an in-memory DuckDB. It neither downloads nor loads extensions. `using duck = …` closes it at the end of the block. */
 export async function openDuck(options: Settings = {}): Promise<Duck> {

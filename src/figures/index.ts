@@ -1,5 +1,6 @@
 // The list of figures. The build adds a user's own files in this folder through parts/added.ts.
 
+import { statedOutageByRun } from '../results/derived/impacts.js';
 import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
@@ -19,6 +20,7 @@ import { added } from './parts/added.js';
 import { type FigureAlias, withAliases } from './parts/aliases.js';
 import type { Figure, Queryable } from './parts/figure.js';
 import published from './published.js';
+import statedOutages from './stated-outages.js';
 import timeline from './timeline.js';
 import witness from './witness.js';
 
@@ -49,6 +51,7 @@ export const figures: readonly Figure[] = withAliases([...BUILT_IN, ...added].fl
 export async function figuresOf(data: Queryable): Promise<Figure[]> {
   const takenNames = new Set(figures.map(({ name }) => name));
   const candidates = await datasetSpecificFigures(data);
+  if ((await statedOutageByRun(data)).size > 0) candidates.push(statedOutages);
   const additional = candidates.filter(({ name }) => !takenNames.has(name));
   return [...figures, ...additional].sort((a, b) => aliasesLast(a, b) || byPageOrder(a, b));
 }

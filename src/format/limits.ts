@@ -8,7 +8,7 @@ import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './caveats.js';
 import { formatInterval, formatShortBaseline } from './interval.js';
 import { MEASURES, type MeasureName } from './measures.js';
-import { formatOutageOfRun, formatWindow } from './outage.js';
+import { formatOutageOfRun, formatStatedOutage, formatWindow } from './outage.js';
 import { labelledText, type Reading, runReading } from './readings.js';
 import { formatReturn, formatStillWorse } from './recovery.js';
 import { formatGap } from './series.js';
@@ -93,7 +93,7 @@ function* problemsOf(
   intervals: readonly OutageInterval[] = [],
 ): Generator<string> {
   if (run.status === 'failed') return yield cannotTell('the run failed');
-  if (run.only_totals) return yield cannotTell('only its totals are known');
+  if (run.only_totals) return yield* problemsOfTotals(run, limits);
   const { maxDisruptionS, maxDowntimeS, maxLost } = limits;
   const lost = runReading(run, 'lost_writes');
   const losesTooMany = lost && maxLost !== undefined && lost.value > maxLost;
@@ -130,6 +130,17 @@ function* problemsOf(
   yield* listOf(formatStillWorse(run));
   yield* problemsOfReturn(run, limits);
   yield* doubts.map(cannotTell);
+}
+
+/** A stated outage is taken at its word, and shows nothing else. */
+function* problemsOfTotals(run: LimitedRun, limits: Limits): Generator<string> {
+  const stated = formatStatedOutage(run);
+  if (!stated) return yield cannotTell('only its totals are known');
+  const { maxDisruptionS = Infinity, maxDowntimeS, maxLost, lateAfterS } = limits;
+  if (run.disruption_s !== null && run.disruption_s > maxDisruptionS)
+    yield `${formatStatedOutage({ disruption_s: run.disruption_s })}, expected at most ${maxDisruptionS} s`;
+  else if (run.disruption_s === null || (maxDowntimeS ?? maxLost ?? lateAfterS) !== undefined)
+    yield cannotTell(`only this is known: ${stated}`);
 }
 
 /** A time at zero proves an outage. Throughput above zero does not disprove one, so a series never passes. */

@@ -1,5 +1,11 @@
 import { orEmpty, type Queryable } from '../results/core/query.js';
-import { type Impact, impacts, isUnrecovered, outageS } from '../results/derived/impacts.js';
+import {
+  type Impact,
+  impacts,
+  isUnrecovered,
+  outageS,
+  statedOutageByRun,
+} from '../results/derived/impacts.js';
 import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { seriesByRun } from '../results/runs/series-summary.js';
 import { formatLostWrites } from './impact.js';
@@ -11,9 +17,12 @@ import { SERIES_NOTE } from './series.js';
 
 const TOTALS_NOTE = `The dataset has only totals, so outages and lost writes are ${NOT_MEASURED}.`;
 
+export const STATED_NOTE = `Outages and failover times that were imported as numbers are as stated. Recovery and lost writes of those runs are ${NOT_MEASURED}.`;
+
 /** Says what is not measured for lack of single requests. */
 export async function unmeasuredNotes(data: Queryable): Promise<string[]> {
   if ((await seriesByRun(data)).size > 0) return [SERIES_NOTE];
+  if ((await statedOutageByRun(data)).size > 0) return [STATED_NOTE];
   return (await hasOnlyTotals(data)) ? [TOTALS_NOTE] : [];
 }
 

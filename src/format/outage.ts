@@ -1,7 +1,7 @@
 import { sumOf } from '../results/core/interval.js';
 import { endsWithLift, type Impact, isUnrecovered, wasDownBefore } from '../results/derived/impacts.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
-import type { RunValues } from './measures.js';
+import { MEASURES, type RunValues } from './measures.js';
 import { joinWithCommas } from './phrases.js';
 import {
   meanAndRangeText,
@@ -115,6 +115,15 @@ export function formatOutageOfRun(run: RunValues, limit?: number): string | unde
   const told = `${formatDepth([run])} for ${valueText(length, limit)}`;
   if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_RECOVERED}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
+}
+
+/** Returns `outage 1.45 s, failover time 1.2 s (as stated)`, for a run without requests. Undefined if it states neither. */
+export function formatStatedOutage({ disruption_s, failover_s }: RunValues): string | undefined {
+  const times = joinWithCommas(
+    disruption_s != null && `${MEASURES.disruption_s.label} ${disruption_s} s`,
+    failover_s != null && `${MEASURES.failover_s.label} ${failover_s} s`,
+  );
+  return times ? `${times} (as stated)` : undefined;
 }
 
 /** Warns that not all of a disruption may be the fault's work. Undefined after a healthy start, and where the first answer says it. */

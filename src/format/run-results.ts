@@ -3,7 +3,7 @@ import type { Row } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
 import { hasTotals } from '../results/core/run-filters.js';
 import { faultWindows } from '../results/derived/fault-windows.js';
-import { impactByRun, isUnrecovered, type RunImpact } from '../results/derived/impacts.js';
+import { impactByRun, isUnrecovered, type RunImpact, statedOutageByRun } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
 import { seriesByRun } from '../results/runs/series-summary.js';
 import { formatCommonestError } from './causes.js';
@@ -16,6 +16,7 @@ import {
   formatWindow,
   withThreshold,
 } from './outage.js';
+import { STATED_NOTE } from './outage-table.js';
 import { joinWithCommas } from './phrases.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
 import { formatReturn, formatSlower, formatStillWorse, whyNotShownBack } from './recovery.js';
@@ -49,12 +50,14 @@ export async function formatRunResults(data: Queryable): Promise<string> {
     ];
     answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
   }
-  if (series.size > 0) answers.push(`${SERIES_NOTE}\n`);
-  else if (await hasTotals(data))
-    answers.push(
-      `${capitalize(NOT_MEASURED)}, because only totals are known: outage, failover time, lost writes, consistency.\n`,
-    );
-  return answers.join('');
+  return answers.join('') + (await unmeasuredLine(data));
+}
+
+async function unmeasuredLine(data: Queryable): Promise<string> {
+  if ((await seriesByRun(data)).size > 0) return `${SERIES_NOTE}\n`;
+  if ((await statedOutageByRun(data)).size > 0) return `${STATED_NOTE}\n`;
+  if (!(await hasTotals(data))) return '';
+  return `${capitalize(NOT_MEASURED)}, because only totals are known: outage, failover time, lost writes, consistency.\n`;
 }
 
 const faultTimeWords = ({ inject_at_s }: Row<'runs'>): string =>

@@ -10,6 +10,7 @@ import { type Catalog, hasRows, untilSuccess } from '../dataset/catalog.js';
 import { defineTable } from '../dataset/views.js';
 import { copiedRuns } from '../results/core/copies.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
+import { ONLY_TOTALS } from '../results/core/run-filters.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
 import { withSilentSeconds } from '../results/seconds.js';
@@ -18,7 +19,7 @@ import { declareTidyTables } from './tidy-tables.js';
 
 /** The full name finds all runs, even if a temporary table hides those of other databases. */
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
-  AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM run_totals)`;
+  AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AND NOT ${ONLY_TOTALS}`;
 
 /** These count late requests. */
 const OF_LATENESS: readonly Result[] = [RESULTS.seconds, RESULTS.impact];

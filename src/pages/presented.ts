@@ -4,7 +4,14 @@ import { allRuns } from '../results/runs/run.js';
 import { databaseKey } from '../vocabulary/databases.js';
 
 /** `node-…` take the place of the five plots where the role of the node is unknown. */
-const OTHERS = ['published', 'node-throughput', 'node-latency', 'severity-levels', 'at-a-glance'];
+const OTHERS = [
+  'published',
+  'node-throughput',
+  'node-latency',
+  'severity-levels',
+  'at-a-glance',
+  'stated-outages',
+];
 
 /**
  * The built-in figures that the terminal and index.html present. The rest are diagnostics.

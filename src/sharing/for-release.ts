@@ -39,6 +39,8 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
   const { resources } = await readDataPackage(folder);
   const advice = 'pack without --for, and ask the receiver to upgrade';
   const unknownTables = resources.map(({ name }) => name).filter(unknown.table);
+  if (unknownTables.includes('stated_outages'))
+    throw new UserError(`${release} cannot read stated outages: ${advice}`);
   if (unknownTables.includes('series')) {
     const [run] = await withDataset(folder, (data) => data.query<{ run_id: string }>(SERIES_WITHOUT_TOOL));
     if (run)

@@ -14,6 +14,7 @@ import { impactTable } from './impact.js';
 import { meansTable, ratiosTable } from './performance.js';
 import { seriesTable } from './series.js';
 import { setupTable } from './setup.js';
+import { statedOutagesTable } from './stated-outages.js';
 import type { FindingsTable } from './table.js';
 
 /** The tables of dataset pages and reports, by name. */
@@ -23,6 +24,7 @@ export const FINDINGS_TABLES = {
   performance: meansTable,
   recovery: impactTable, // pages have this name in their markers
   series: seriesTable,
+  'stated-outages': statedOutagesTable,
   severities: {
     title: 'Late requests by fault severity',
     about:

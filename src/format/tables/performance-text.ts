@@ -4,6 +4,7 @@ import { number } from '../../common/quantities.js';
 import type { Row } from '../../dataset/schema.js';
 import { copiedRuns } from '../../results/core/copies.js';
 import type { Queryable } from '../../results/core/query.js';
+import { statedOutageByRun } from '../../results/derived/impacts.js';
 import { countExcluded, type ExclusionCause } from '../../results/performance/excluded-runs.js';
 import {
   type ConfigurationSummary,
@@ -22,6 +23,7 @@ import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
 import { byRoleAndFault, formatFailed, hasRatios } from './performance.js';
 import { seriesTables } from './series.js';
+import { statedOutagesSummary } from './stated-outages.js';
 import type { FindingsRow } from './table.js';
 
 /** Returns the tables of `summary`: outages, throughput, latency and failed runs, and then the runs that are in no mean. */
@@ -29,6 +31,7 @@ export async function performanceText(data: Queryable, format: TableFormat = 'ta
   const all = (await configurationSummaries(data)).toSorted(byRoleAndFault);
   const tables = [
     await outageTable(data),
+    await statedOutagesSummary(data),
     ...(await seriesTables(data)),
     throughputTable(all),
     latencyTable(all),
@@ -36,10 +39,10 @@ export async function performanceText(data: Queryable, format: TableFormat = 'ta
   ];
   const remarks = [
     ...(await unmeasuredNotes(data)),
-    ...(await leftOutLines(
-      data,
-      all.flatMap(({ rows }) => rows),
-    )),
+    ...(await leftOutLines(data, [
+      ...all.flatMap(({ rows }) => rows),
+      ...(await statedOutageByRun(data)).values(),
+    ])),
   ];
   const { table, remark } = TABLE_FORMATS[format];
   return [...tables.filter(({ rows }) => rows.length > 0).map(table), ...remarks.map(remark)].join('\n');

@@ -80,7 +80,7 @@ async function withPictures(page: string, data: Dataset, attachments?: Attachmen
     if (name.startsWith(FIGURE_MARKER_PREFIX)) return draw(name.slice(FIGURE_MARKER_PREFIX.length));
     if (name !== OPENING) return undefined;
     const timeline = (await seriesByRun(data)).size > 0 ? await draw('timeline') : '';
-    return [timeline, await drawSubject()].filter(Boolean).join('\n\n');
+    return [await draw('stated-outages'), timeline, await drawSubject()].filter(Boolean).join('\n\n');
   });
 }
 

@@ -14,7 +14,7 @@ import {
   NOT_MEASURED,
   TIMES,
 } from '../../format/measures.js';
-import { formatOutageOrGap } from '../../format/outage.js';
+import { formatOutageOrGap, formatStatedOutage } from '../../format/outage.js';
 import { faultLabel, formatEvidence, joinWithCommas, LATENCY_LABELS, number } from '../../format/phrases.js';
 import { bareText, costReading } from '../../format/readings.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
@@ -24,9 +24,10 @@ import { orEmpty } from '../../results/core/query.js';
 import { isOwnLoad, isStated, repeats2022 } from '../../results/core/run-filters.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
-import { impactByRun } from '../../results/derived/impacts.js';
+import { impactByRun, statedOutageByRun } from '../../results/derived/impacts.js';
 import { queryTrials } from '../../results/derived/trials.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
+import { runIdsOf, statedOutages } from '../../results/performance/stated-outages.js';
 import { configurationSummaries, measuredSummaries } from '../../results/performance/summaries.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
@@ -53,14 +54,17 @@ const DETAIL_TABLES = ['performance', 'severities', 'writes'] as const;
 export async function reportSections(data: Dataset, onBroken?: () => void): Promise<Section[]> {
   const figures = await pageFigures(data, onBroken);
   const hasSeries = (await seriesByRun(data)).size > 0;
-  const main = figures.filter(({ name }) => FIVE_PLOTS.includes(name) || (hasSeries && name === 'timeline'));
+  const mainNames = ['stated-outages', ...FIVE_PLOTS, ...(hasSeries ? ['timeline'] : [])];
+  const main = figures.filter(({ name }) => mainNames.includes(name));
+  const mainTitle = main.some(({ name }) => name === 'stated-outages') ? 'Results' : 'Throughput and latency';
   const beside2022 = figures.filter(({ name }) => name === 'published');
   const others = figures.filter((figure) => !main.includes(figure) && !beside2022.includes(figure));
   const runs = tableWithMarks(await runTable(data), await footnotesOf(data));
   const sections: Section[] = [
     await tableSection(data, 'recovery'),
     await tableSection(data, 'series'),
-    { id: 'figures', title: 'Throughput and latency', figures: main },
+    await tableSection(data, 'stated-outages'),
+    { id: 'figures', title: mainTitle, figures: main },
     await tableSection(data, 'faults'),
     await tableSection(data, 'consistency'),
     { id: 'more', title: main.length > 0 ? 'More figures' : 'Figures', figures: others },
@@ -126,17 +130,24 @@ async function runTableRows(data: Dataset): Promise<object[]> {
   const joinOrNull = (...parts: Parameters<typeof joinWithCommas>) => joinWithCommas(...parts) || null;
   const runs = await allRuns(data);
   const releaseOf = releaseLabels(runs);
+  const stated = await statedOutageByRun(data);
+  const statedIn = new Map(
+    (await statedOutages(data)).flatMap((configuration) =>
+      runIdsOf(configuration).map((id) => [id, configuration]),
+    ),
+  );
   const hasMeasures = !(await hasOnlyTotals(data));
   const leaderless = await leaderlessRuns(data);
   return runs
     .toSorted((a, b) => naturalOrder(a.run_id, b.run_id))
     .map((run) => {
       const impact = impacts.get(run.run_id);
+      const statedImpact = stated.get(run.run_id);
       const circumstances = { ...run, leaderless: leaderless.has(run.run_id) };
       const cellOf = (name: MeasureName) => {
         if (name === 'lost_writes' && impact?.lost_writes === 0 && impact.unreadable_writes)
           return unreadableText([impact]);
-        const reading = costReading(impact, name);
+        const reading = costReading(impact ?? statedImpact, name);
         return reading ? new ShownNumber(reading.value, bareText(reading)) : missingCell(name, circumstances);
       };
       const cells = (names: readonly MeasureName[]) =>
@@ -144,12 +155,14 @@ async function runTableRows(data: Dataset): Promise<object[]> {
       return {
         run: run.run_id,
         scenario: run.scenario,
-        fault: faultLabel(trials.get(run.run_id) ?? run),
+        fault: faultLabel(statedIn.get(run.run_id) ?? trials.get(run.run_id) ?? run),
         target: run.target_role === 'none' ? null : run.target_role,
         workers: run.workers,
         workload: run.workload,
         release: releaseOf(run),
-        'what clients saw': impact && formatOutageOrGap(impact),
+        'what clients saw': statedImpact
+          ? formatStatedOutage(statedImpact)
+          : impact && formatOutageOrGap(impact),
         ...cells(TIMES),
         recovered: impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
         ...cells(COUNTS),

@@ -13,6 +13,7 @@ export interface OpeningOptions {
 }
 
 const INSTEAD_OF_OVERVIEW = [
+  'stated-outages',
   'leader-throughput',
   'follower-throughput',
   'leader-latency',

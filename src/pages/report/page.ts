@@ -68,6 +68,7 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
   const tables = [
     await tableSection(data, 'recovery'),
     await tableSection(data, 'series'),
+    await tableSection(data, 'stated-outages'),
     await tableSection(data, 'setting'),
   ];
   // escaped, so that no text in the data can end the script element

@@ -12,6 +12,7 @@ import { meanOutage } from '../../format/readings.js';
 import { orEmpty, type Queryable } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/run-filters.js';
 import { type Impact, impactByRun, impacts } from '../../results/derived/impacts.js';
+import { statedOutages } from '../../results/performance/stated-outages.js';
 import { measuredSummaries } from '../../results/performance/summaries.js';
 import { allRuns } from '../../results/runs/run.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
@@ -67,7 +68,7 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
   ];
   const counted = new Set(groups.flatMap(({ runs }) => runs.map(({ id }) => id)));
   // totals, and runs below their limit, are in the means of `performance` alone
-  for (const mean of await measuredSummaries(data)) {
+  for (const mean of [...(await statedOutages(data)), ...(await measuredSummaries(data))]) {
     const rest = mean.trials.filter(({ run_id }) => !counted.has(run_id));
     if (rest.length > 0)
       groups.push({ label: configurationLabel(mean), shelf: otherShelf, summary: '', runs: entries(rest) });

@@ -3,12 +3,13 @@ import { UserError } from '../../common/errors.js';
 import type { Row } from '../../dataset/schema.js';
 import { leadersIn } from '../../figures/parts/single-run/run.js';
 import { formatRunOutcome } from '../../format/impact.js';
+import { formatStatedOutage } from '../../format/outage.js';
 import { formatFaultVariant, joinWithCommas, round } from '../../format/phrases.js';
 import { seriesSentences } from '../../format/series.js';
 import { countText } from '../../format/units.js';
 import type { Queryable } from '../../results/core/query.js';
 import { isStated } from '../../results/core/run-filters.js';
-import { impactByRun, type RunImpact } from '../../results/derived/impacts.js';
+import { impactByRun, type RunImpact, statedOutageByRun } from '../../results/derived/impacts.js';
 import {
   KEPT_SLOWEST,
   type RunEvent,
@@ -71,7 +72,10 @@ export async function runViews(
   const courses = await runsOverTime(data, ids, maxRequests);
   const series = await seriesByRun(data);
   const views = ids.map((id, i) => viewOf(runs.get(id)!, impacts.get(id), courses[i]!));
+  const stated = await statedOutageByRun(data);
   for (const { id, notes } of views) {
+    const outage = formatStatedOutage(stated.get(id) ?? {});
+    if (outage) notes.push(`This run has no single requests, only its ${outage}.`);
     const summary = series.get(id);
     if (summary) notes.push(...seriesSentences(summary), SERIES_HINT);
   }

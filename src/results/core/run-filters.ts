@@ -31,10 +31,13 @@ export const NOT_REPLACED = 'repeated IS NOT TRUE';
 /** SQL that excludes calibration runs. They only measure the highest throughput, so that other runs can be given a share of it as load. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
-/** SQL for whether a run has totals, and perhaps a time series, in place of requests. It is in `performance`, but in no result of requests. */
-export const ONLY_TOTALS = '(run_id IN (SELECT run_id FROM run_totals))';
+/** SQL for whether a run has totals, a time series or a stated outage in place of requests. It is in no result of requests. */
+export const ONLY_TOTALS =
+  '(run_id IN (SELECT run_id FROM run_totals UNION SELECT run_id FROM builtin.stated_outages))';
 
-export const hasTotals = cached(async (data) => (await data.query('FROM run_totals LIMIT 1')).length > 0);
+export const hasTotals = cached(
+  async (data) => (await data.query(`FROM runs WHERE ${ONLY_TOTALS} LIMIT 1`)).length > 0,
+);
 
 export const COUNTS_AS_TRIAL = `status = 'complete' AND NOT ${ONLY_TOTALS} AND ${NOT_REPLACED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 

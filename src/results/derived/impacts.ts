@@ -37,6 +37,14 @@ export const impactByRun = cached(async (data): Promise<ReadonlyMap<string, RunI
   return new Map(rows.map((row) => [row.run_id, row]));
 });
 
+/** The runs whose outage or failover time was imported as a number. All their other measures are null. */
+export const statedOutageByRun = cached(async (data): Promise<ReadonlyMap<string, RunImpact>> => {
+  const rows = await data.query<RunImpact>(
+    'FROM impact SEMI JOIN builtin.stated_outages USING (run_id) SEMI JOIN runs USING (run_id)',
+  );
+  return new Map(rows.map((row) => [row.run_id, row]));
+});
+
 /** How long the clients of each configuration were without service, and what they lost. */
 export const impacts = cached(async (data): Promise<Impact[]> => {
   const byRun = await impactByRun(data);

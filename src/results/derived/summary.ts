@@ -1,7 +1,9 @@
 import type { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Op } from '../../vocabulary/outcomes.js';
 import type { Queryable } from '../core/query.js';
+import { ONLY_TOTALS } from '../core/run-filters.js';
 import { SUMMARY_SHARES } from '../latencies.js';
+import { statedOutageByRun } from './impacts.js';
 
 /**
  * The reads, or the writes, of a whole run, with the time before its fault and the phase that fills the store. Figures show the table
@@ -64,6 +66,13 @@ export const SUMMARY_WITH_TOTALS_SQL = `
   SELECT run_id, scenario, ${OP}, throughput_per_s, mean_ms, p50_ms, p99_ms FROM (${WHOLE_RUN_TOTALS_SQL}) JOIN runs USING (run_id)
   ORDER BY run_id, op`;
 
+/** A dataset with stated outages has two more columns, and a row for each run that has nothing else. */
+export async function summarySqlOf(data: Queryable): Promise<string> {
+  if ((await statedOutageByRun(data)).size === 0) return SUMMARY_WITH_TOTALS_SQL;
+  return `FROM (${SUMMARY_WITH_TOTALS_SQL})
+    FULL JOIN (SELECT stated.*, scenario FROM builtin.stated_outages stated JOIN runs USING (run_id)) USING (run_id, scenario) ORDER BY run_id, op`;
+}
+
 /** Summarises the reads and the writes of each whole run, in the order of run_id. Failed runs are left out. */
 export function summary(dataset: Queryable): Promise<SummaryRow[]> {
   return dataset.query<SummaryRow>(SUMMARY_SQL);
@@ -72,6 +81,6 @@ export function summary(dataset: Queryable): Promise<SummaryRow[]> {
 /** Returns the runs without any requests or totals; `status_reason` may say why. The table `errors` counts all requests, successful ones too. */
 export function runsWithoutOperations(dataset: Queryable) {
   return dataset.query<{ run_id: string; status_reason: string | null }>(
-    'SELECT run_id, status_reason FROM runs WHERE run_id NOT IN (SELECT run_id FROM errors UNION SELECT run_id FROM run_totals) ORDER BY run_id',
+    `SELECT run_id, status_reason FROM runs WHERE run_id NOT IN (SELECT run_id FROM errors) AND NOT ${ONLY_TOTALS} ORDER BY run_id`,
   );
 }

@@ -3,6 +3,7 @@
 import { addTo, groupBy } from '../../common/group.js';
 import type { Queryable } from '../core/query.js';
 import { configurationKey, sessionOf } from '../derived/configurations.js';
+import { statedOutageByRun } from '../derived/impacts.js';
 import type { Trial } from '../derived/trials.js';
 import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
@@ -10,12 +11,14 @@ import { machineByRun } from './machines.js';
 import { configurationNames, type PlaceNames, placeNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
 
-interface NamedConfiguration
+export interface NamedConfiguration
   extends MeasuredConfiguration,
     Pick<PerformanceRow, 'setting' | 'rate' | 'variant'> {
   /** The campaign or machine. Null unless the dataset has the same configuration from several of them. */
   origin: string | null;
   places?: PlaceNames;
+  rows: PerformanceRow[];
+  excluded: ExcludedRun[];
 }
 
 /** One operation type of a configuration, such as its reads, with every run that was attempted. */
@@ -23,10 +26,18 @@ export interface AttemptedConfiguration extends NamedConfiguration {
   kind: PerformanceRow['kind'];
   /** `rows[i]` belongs to `trials[i]`. Both lists are empty if every run is excluded. */
   rows: PerformanceRow[];
-  excluded: ExcludedRun[];
 }
 
 export async function attemptedConfigurations(data: Queryable): Promise<AttemptedConfiguration[]> {
+  const stated = await statedOutageByRun(data);
+  // its failed runs would seem to be all of its runs. `statedOutages` counts them
+  const hasOnlyOutages = ({ rows, trials }: NamedConfiguration) =>
+    rows.length === 0 && trials.some(({ run_id }) => stated.has(run_id));
+  const all = await namedConfigurations(data);
+  return all.filter((configuration) => !hasOnlyOutages(configuration)).flatMap(splitByOperationType);
+}
+
+export async function namedConfigurations(data: Queryable): Promise<NamedConfiguration[]> {
   const excludedByConfiguration = await groupExcludedRuns(data);
   const configurations = [...excludedByConfiguration.keys()];
   const originOf = sourceNames(configurations);
@@ -35,13 +46,21 @@ export async function attemptedConfigurations(data: Queryable): Promise<Attempte
   const performanceRows = await data.query<PerformanceRow>('FROM performance');
   const rowsByRun = groupBy(performanceRows, (row) => row.run_id);
 
-  return [...excludedByConfiguration].flatMap(([configuration, excluded]) => {
+  return [...excludedByConfiguration].map(([configuration, excluded]) => {
     const rows = configuration.trials.flatMap((trial) => rowsByRun.get(trial.run_id) ?? []);
     // A configuration that has rows keeps the names that it has in `performance`.
     const { setting, rate, variant } = rows[0] ?? namesOf(configuration);
     const places = placesOf(configuration);
-    const named = { ...configuration, setting, rate, variant, places, origin: originOf(configuration) };
-    return splitByOperationType(named, rows, excluded);
+    return {
+      ...configuration,
+      setting,
+      rate,
+      variant,
+      places,
+      origin: originOf(configuration),
+      rows,
+      excluded,
+    };
   });
 }
 
@@ -87,11 +106,8 @@ function pooledSessionFinder(
   return (run, machine) => pooledSessions.get(sessionKey(run, machine)) ?? sessionOf(run);
 }
 
-function splitByOperationType(
-  configuration: NamedConfiguration,
-  allRows: readonly PerformanceRow[],
-  allExcluded: readonly ExcludedRun[],
-): AttemptedConfiguration[] {
+function splitByOperationType(configuration: NamedConfiguration): AttemptedConfiguration[] {
+  const { rows: allRows, excluded: allExcluded } = configuration;
   const operationTypes = new Set([...allRows, ...allExcluded].map(({ kind }) => kind));
   return [...operationTypes].map((kind) => {
     const rows = allRows.filter((row) => row.kind === kind);

@@ -1,16 +1,23 @@
 // The values of each run that `compare` tests: its row of `performance`, and its outage.
 
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { cached, orEmpty, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
 import { KINDS, type Kind, type ServiceLevel, serviceLevelFinder } from '../derived/find-service-levels.js';
-import { impactByRun, type RunImpact } from '../derived/impacts.js';
+import { impactByRun, type RunImpact, statedOutageByRun } from '../derived/impacts.js';
 import { leaderLosses, losesLeaderOrPeer, type TrialRecovery } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { POSSIBLE_GAPS_SQL } from '../series/summary-table.js';
 import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from './measured.js';
 import { hasOutage } from './notes.js';
-import { type ConfigurationSummary, configurationSummaries, countUnbounded } from './summaries.js';
+import { runIdsOf, statedOutages } from './stated-outages.js';
+import {
+  averageTrials,
+  type ConfigurationSummary,
+  configurationSummaries,
+  countUnbounded,
+} from './summaries.js';
 import type { LatencyStatistic, PerformanceRow } from './table.js';
 
 const LATENCY_METRICS = ['mean_ms', 'median_ms', 'p99_ms'] as const;
@@ -31,6 +38,10 @@ export interface MeasuredValues extends Record<TimeMetric, number | null> {
   /** In an open loop, the fraction of requests that succeeded within 1 s of when they were due. */
   onTime: number | null;
   lost_writes: number | null;
+  /** Only a stated failover time is compared. */
+  failover_s?: number | null;
+  /** Whether its outage and failover time were imported as numbers. */
+  isStated?: boolean;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
   censored: readonly TimeMetric[];
   /** For a time series: the precision of its gap. */
@@ -61,7 +72,25 @@ interface RunResults {
 export const runMetrics = cached(async (data): Promise<MeasuredValues[]> => {
   const results = await readRunResults(data);
   const summaries = await configurationSummaries(data);
-  return summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);
+  const runs = summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);
+  const byRun = await statedOutageByRun(data);
+  for (const stated of await statedOutages(data)) {
+    const runIds = new Set(runIdsOf(stated));
+    // the outage of a run with totals goes with its last operation type
+    const ofTotals = runs.findLast(({ run_id }) => runIds.has(run_id))?.configuration;
+    const summary = ofTotals ?? averageTrials({ ...stated, kind: ANY_REQUEST });
+    if (!ofTotals) runs.push(...failedRuns(summary));
+    for (const trial of stated.trials) {
+      const { disruption_s = null, failover_s = null } = byRun.get(trial.run_id) ?? {};
+      const times = { disruption_s, failover_s, isStated: true };
+      const run = runs.find(
+        ({ run_id, configuration }) => run_id === trial.run_id && configuration === summary,
+      );
+      if (run) Object.assign(run, times);
+      else runs.push({ ...withoutValues(summary, trial, summary.kind), ...times });
+    }
+  }
+  return runs;
 });
 
 async function readRunResults(data: Queryable): Promise<RunResults> {
@@ -221,20 +250,23 @@ function failedRuns(summary: ConfigurationSummary): MeasuredValues[] {
   const runs: MeasuredValues[] = [];
   for (const { run, kind, cause } of summary.excluded) {
     if (cause === 'unconfirmed') continue;
-    runs.push({
-      served: null,
-      onTime: null,
-      lost_writes: null,
-      ...eachOf(TIME_METRICS, () => null),
-      censored: [],
-      configuration: summary,
-      run_id: run.run_id,
-      block: run.in_block,
-      kind,
-      failure: cause,
-    });
+    runs.push({ ...withoutValues(summary, run, kind), failure: cause });
   }
   return runs;
+}
+
+function withoutValues(summary: ConfigurationSummary, run: Trial, kind: Kind): MeasuredValues {
+  return {
+    served: null,
+    onTime: null,
+    lost_writes: null,
+    ...eachOf(TIME_METRICS, () => null),
+    censored: [],
+    configuration: summary,
+    run_id: run.run_id,
+    block: run.in_block,
+    kind,
+  };
 }
 
 function eachOf<M extends TimeMetric, T>(metrics: readonly M[], compute: (metric: M) => T): Record<M, T> {

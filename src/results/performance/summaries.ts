@@ -66,7 +66,7 @@ export function isMeasured({ rows }: Pick<ConfigurationSummary, 'rows'>): boolea
   return rows.length > 0;
 }
 
-function averageTrials(configuration: AttemptedConfiguration): ConfigurationSummary {
+export function averageTrials(configuration: AttemptedConfiguration): ConfigurationSummary {
   const means = eachStatistic((statistic) => meanOverTrials(configuration.rows, statistic));
   return {
     ...configuration,

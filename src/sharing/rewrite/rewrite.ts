@@ -106,13 +106,16 @@ export async function rewrite(folders: readonly string[], out: string, options: 
         await writeFile(join(folder, TABLES.run_totals.file), toCsv('run_totals', totals));
       const slices = await copyRows('slices', chosen);
       if (slices.length > 0) await writeFile(join(folder, TABLES.slices.file), toCsv('slices', slices));
+      const outages = await copyRows('stated_outages', chosen);
+      if (outages.length > 0)
+        await writeFile(join(folder, TABLES.stated_outages.file), toCsv('stated_outages', outages));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
       await storeResults(duck, folder, summarizeTrials, { keptRuns: copiedResults });
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
       const description = {
         ...describe(sources, runs),
-        ...descriptionWithTotals(runs, totals, withSeries.length),
+        ...descriptionWithTotals(runs, [...totals, ...outages], withSeries.length),
       };
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)

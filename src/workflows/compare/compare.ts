@@ -78,7 +78,7 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   const losesAlone = findings.unmatchedLosses > 0 && !sides[0].runs.some(({ lost_writes }) => lost_writes);
   const isWorse = losesAlone || [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   return {
-    text: formatFindings(findings, options) + unmatched,
+    text: formatFindings(findings, options) + statedNote(sides) + unmatched,
     coverage: formatCoverage(sides[0], findings),
     isTested: isWorse || judgements.some(({ ratios }) => ratios.some(isTested)),
     isWorse,
@@ -133,6 +133,11 @@ function formatFindings(findings: Findings, { margin, allRows, data }: CompareOp
     unmatchedLosses,
   });
   return `${heading}\n${report}${formatOpenLoopNote(withEffect)}`;
+}
+
+function statedNote(sides: Pair<LoadedSide>): string {
+  const names = sides.filter(({ runs }) => runs.some(({ isStated }) => isStated)).map(({ name }) => name);
+  return names.length > 0 ? `The outages and failover times of ${names.join(' and ')} are as stated.\n` : '';
 }
 
 function formatOpenLoopNote(conditions: readonly CommonCondition[]): string {

@@ -127,9 +127,9 @@ function relativeCell(ratio: JudgedRatio | undefined, side: 'A' | 'B'): string {
 }
 
 function outageTable(rows: Rows): Record<string, string>[] {
-  const shown = (['disruption_s', 'first_write_s', 'longest_gap_s', 'lost_writes'] as const).filter((name) =>
-    rows.some((row) => ratioIn(row, name)),
-  );
+  const shown = (
+    ['disruption_s', 'failover_s', 'first_write_s', 'longest_gap_s', 'lost_writes'] as const
+  ).filter((name) => rows.some((row) => ratioIn(row, name)));
   return rows.map((row) => ({
     configuration: row.condition,
     ...Object.fromEntries(shown.map((name) => [MEASURES[name].column, ratioCell(ratioIn(row, name))])),

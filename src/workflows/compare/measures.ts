@@ -12,6 +12,7 @@ export const MEASURES = {
   median_ms: { column: 'p50', worseIf: 'more', floor: 0.001 },
   p99_ms: { column: 'p99', worseIf: 'more', floor: 0.001 },
   first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
+  failover_s: { column: 'failover time', worseIf: 'more', floor: 0.1 },
   back_s: { column: 'recovery', worseIf: 'more', floor: 1 },
 } as const;
 
@@ -27,7 +28,10 @@ export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
 export interface Point
-  extends Pick<MeasuredValues, ComparedMetric | 'kind' | 'block' | 'failure' | 'step_s' | 'possible_gap_s'> {
+  extends Pick<
+    MeasuredValues,
+    ComparedMetric | 'kind' | 'block' | 'failure' | 'step_s' | 'possible_gap_s' | 'isStated'
+  > {
   side: 'A' | 'B';
   censored?: MeasuredValues['censored'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
@@ -46,8 +50,13 @@ export function runsOf(points: readonly Point[], side: Point['side'], isBaseline
 export const isCensored = ({ censored = [] }: Point, measure: ComparedMetric): boolean =>
   censored.some((name) => name === measure);
 
+/** A stated outage does not depend on the latency threshold of 1 s. */
+const STATED_FLOOR_S = 1e-6;
+
 /** A time series does not resolve a gap that is shorter than its step. */
 export function floorOf(points: readonly Point[], measure: ComparedMetric): number {
+  const isStated = points.every((point) => point.isStated || point.failure || point.isBaseline);
+  if (isStated && (measure === 'disruption_s' || measure === 'failover_s')) return STATED_FLOOR_S;
   const steps = measure === 'longest_gap_s' ? points.map(({ step_s }) => step_s ?? 0) : [];
   return Math.max(MEASURES[measure].floor, ...steps);
 }

@@ -13,6 +13,8 @@ export interface TrialCell {
   text: string;
   /** The parts of the bar, from the left. */
   segments: readonly { length: number; series: LegendEntry }[];
+  /** The ends of the error bar. */
+  interval?: readonly [low: number, high: number];
   trials: readonly number[];
   /** The trials that ended before recovery. */
   lowerBounds: readonly number[];
@@ -44,6 +46,13 @@ export const NOT_RECOVERED: LegendEntry = {
   style: { shape: 'triangle-right', color: '$ink', size: 34 },
 };
 
+const ERROR_BAR = { color: '$ink' };
+const HALF_LINE_PX = 0.35;
+/** More points than this would merge into a slanted line if they were spread in the order of their values. */
+const MAX_ORDERED_TRIALS = 30;
+const FAINT_TRIAL: LegendEntry = { ...TRIAL, style: { ...TRIAL.style, size: 3, opacity: 0.35 } };
+const GOLDEN_RATIO = 1.618034;
+
 export const NUMBER_GAP_PX = 4;
 const REMARK_GAP_PX = 6;
 /** How far a remark may reach into the gap before the next column. */
@@ -69,8 +78,8 @@ export function withRoomForTrials(cell: TrialCell): TrialCell {
   return { ...cell, paddingPx: Math.max(0, spreadPx - SPREAD_PX) / 2 };
 }
 
-export function maxValueOf({ segments, trials, lowerBounds }: TrialCell): number {
-  return Math.max(sumOf(segments.map(({ length }) => length)), ...trials, ...lowerBounds);
+export function maxValueOf({ segments, trials, lowerBounds, interval }: TrialCell): number {
+  return Math.max(sumOf(segments.map(({ length }) => length)), ...trials, ...lowerBounds, interval?.[1] ?? 0);
 }
 
 /** The legend entries of the bars and points that these cells have. */
@@ -89,7 +98,11 @@ export function drawCell(cell: TrialCell, column: PlacedColumn, top: number): Dr
   const middle = top + LINE_PX / 2;
   const number: TextLine = { text: cell.text, dx: column.xOf(0) - NUMBER_GAP_PX, dy: middle, align: 'right' };
   return {
-    shapes: [...drawBar(cell, column, middle), ...drawTrials(cell, column, middle)],
+    shapes: [
+      ...drawBar(cell, column, middle),
+      ...drawTrials(cell, column, middle),
+      ...drawInterval(cell, column, middle),
+    ],
     texts: [...(cell.text ? [number] : []), ...drawRemarks(cell, column, top)],
   };
 }
@@ -107,6 +120,26 @@ function drawBar({ segments }: TrialCell, { xOf }: PlacedColumn, middle: number)
   });
 }
 
+/** Its lines are rectangles, which lie above the bar. Its caps reach beyond the points. */
+function drawInterval(
+  { interval, paddingPx = 0 }: TrialCell,
+  { xOf }: PlacedColumn,
+  middle: number,
+): Shape[] {
+  if (!interval) return [];
+  const box = (from: number, to: number, halfHeight: number): Shape => ({
+    type: 'rect',
+    style: ERROR_BAR,
+    position: {
+      x: xOf(from) - HALF_LINE_PX,
+      x2: xOf(to) + HALF_LINE_PX,
+      y: middle - halfHeight,
+      y2: middle + halfHeight,
+    },
+  });
+  return [box(...interval, HALF_LINE_PX), ...interval.map((end) => box(end, end, LINE_PX / 2 + paddingPx))];
+}
+
 function drawTrials(
   { trials, lowerBounds, paddingPx = 0 }: TrialCell,
   { xOf }: PlacedColumn,
@@ -120,6 +153,10 @@ function drawTrials(
   });
   return [
     ...overlappingGroups(trials, xOf).flatMap((group) => {
+      if (group.length > MAX_ORDERED_TRIALS)
+        return group.map((value, i) =>
+          point(FAINT_TRIAL, value, middle + (spreadPx - PX_PER_TRIAL) * (((i * GOLDEN_RATIO) % 1) - 0.5)),
+        );
       const stepPx = Math.min(PX_PER_TRIAL, spreadPx / group.length);
       return group.map((value, i) => point(TRIAL, value, middle + stepPx * (i - (group.length - 1) / 2)));
     }),

@@ -1,0 +1,69 @@
+import { naturalOrder } from '../../common/natural-order.js';
+import { number } from '../../common/quantities.js';
+import type { Queryable } from '../../results/core/query.js';
+import {
+  STATED_MEASURES,
+  type StatedMeasure,
+  type StatedOutages,
+  statedOutages,
+} from '../../results/performance/stated-outages.js';
+import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
+import { configurationLabel } from '../labels.js';
+import { plusMinus } from '../mean.js';
+import { headingWithUnit } from '../measures.js';
+import { joinWithCommas } from '../phrases.js';
+import type { CaptionedTable } from './formats.js';
+import type { FindingsRow, FindingsTable } from './table.js';
+
+const CAPTION =
+  'Outages, as stated: mean ± 95% confidence interval, and the range. Failed runs are not averaged.';
+
+export const statedOutagesTable: FindingsTable = {
+  title: 'Outage and failover time',
+  about: CAPTION,
+  rows: async (data) => inOrder(await statedOutages(data)).map(statedRow),
+};
+
+export async function statedOutagesSummary(data: Queryable): Promise<CaptionedTable> {
+  return { name: 'stated-outages', caption: CAPTION, rows: await statedOutagesTable.rows(data), notes: [] };
+}
+
+function statedRow(configuration: StatedOutages): FindingsRow {
+  const cells = STATED_MEASURES.map((name) => [headingWithUnit(name), statedCell(configuration, name)]);
+  return {
+    configuration: configurationLabel(configuration),
+    n: configuration.trials.length,
+    failed: configuration.failed.length || null,
+    ...Object.fromEntries(cells),
+  };
+}
+
+/** Returns `1.50 ± 0.25 (1.4 to 1.6)`. */
+export function statedCell(configuration: StatedOutages, measure: StatedMeasure): string | null {
+  const time = configuration.times[measure];
+  if (!time) return null;
+  const [min, max] = [Math.min(...time.values), Math.max(...time.values)];
+  const range = min < max ? ` (${number(min)} to ${number(max)})` : '';
+  return joinWithCommas(plusMinus(time) + range, inSomeTrials(configuration, measure));
+}
+
+/** Returns `in 4 of 5 trials` if the others do not state the measure. */
+export function inSomeTrials({ times, trials }: StatedOutages, measure: StatedMeasure): string | false {
+  const count = times[measure]?.trials ?? 0;
+  return count > 0 && count < trials.length && `in ${count} of ${trials.length} trials`;
+}
+
+/** Sorts by system, fault and parameters. */
+export function inOrder(all: readonly StatedOutages[]): StatedOutages[] {
+  // with equally many decimals, 0.25 comes before 0.5
+  const nameOf = ({ setting }: StatedOutages) =>
+    setting.replace(/\d+(\.\d+)?/g, (text) => Number(text).toFixed(9));
+  return all.toSorted(
+    (a, b) =>
+      naturalOrder(a.database ?? '', b.database ?? '') ||
+      Number(b.fault === NO_FAULT) - Number(a.fault === NO_FAULT) ||
+      naturalOrder(a.fault, b.fault) ||
+      severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
+      naturalOrder(nameOf(a), nameOf(b)),
+  );
+}

@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { runsWithoutKeys } from '../../consistency/read-attempts.js';
+import { readDataPackage } from '../../dataset/datapackage.js';
+import { describeRuns } from '../../dataset/describe-runs.js';
+import { figuresOf } from '../../figures/index.js';
+import { judgeLimits, type Limits } from '../../format/limits.js';
+import { performanceText } from '../../format/tables/performance-text.js';
+import { ingest } from '../../ingest/ingest.js';
+import { withDataset } from '../../open/dataset.js';
+import { reportSections } from '../../pages/report/content.js';
+import { summarySqlOf } from '../../results/derived/summary.js';
+import { requireReadableBy } from '../../sharing/for-release.js';
+import { rewrite } from '../../sharing/rewrite/rewrite.js';
+import { compare } from '../../workflows/compare/compare.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+
+async function imported(context: TestContext, ...lines: string[]): Promise<string> {
+  const folder = temporaryFolder(context);
+  const [path, out] = [join(folder, 'trials.csv'), join(folder, 'data')];
+  writeFileSync(path, `${lines.join('\n')}\n`);
+  await ingest({ paths: [path], out });
+  return out;
+}
+
+const BY_TIMEOUT = [
+  'fault,timeout_s,trial,outage_s',
+  ...['crash,0.5,1,4', 'crash,0.5,2,', 'crash,0.5,3,6'],
+  ...['crash,0.25,1,1', 'crash,0.25,2,2', 'crash,0.25,3,3'],
+];
+
+test('a stated outage is in impact, and nothing else is known of its run', async (context) => {
+  const folder = await imported(
+    context,
+    'fault,trial,outage_s,failover_s',
+    'crash,1,1.5,1.2',
+    'crash,2,,0.9',
+  );
+  const unknown = { recovered: null, lost_writes: null, failed: null };
+  await withDataset(folder, async (data) => {
+    await data.query('CREATE TABLE stated_outages AS SELECT 1 AS mine');
+    assert.deepEqual(
+      await data.query(
+        'SELECT disruption_s, failover_s, recovered, lost_writes, failed FROM impact ORDER BY run_id',
+      ),
+      [
+        { disruption_s: 1.5, failover_s: 1.2, ...unknown },
+        { disruption_s: null, failover_s: 0.9, ...unknown },
+      ],
+    );
+    assert.deepEqual(await data.query('FROM performance'), []);
+    assert.match(await performanceText(data), /1\.50, in 1 of 2 trials/);
+    assert.deepEqual(
+      await data.query(`SELECT outage_s, throughput_per_s FROM (${await summarySqlOf(data)})`),
+      [
+        { outage_s: 1.5, throughput_per_s: null },
+        { outage_s: null, throughput_per_s: null },
+      ],
+    );
+  });
+  assert.deepEqual(await runsWithoutKeys(folder), []);
+});
+
+test('the summary has the means in numeric order, and counts the failed run', async (context) => {
+  const text = await withDataset(await imported(context, ...BY_TIMEOUT), performanceText);
+  // t(2) = 4.303, so the margin of 1, 2 and 3 is 4.303 / √3
+  assert.match(text, /timeout_s=0\.25 +3 +– +2\.00 ± 2\.48 \(1 to 3\)\n.*timeout_s=0\.5 +2 +1 +5\.00 ±/);
+  assert.match(text, /Left out, 1 run \(failed/);
+  assert.doesNotMatch(text, /only totals|Failed runs: how often/);
+});
+
+test('the first figure shows the trials by parameter, and the failed runs', async (context) => {
+  const folder = await imported(context, ...BY_TIMEOUT, 'crash,2,1,', 'crash,2,2,');
+  await withDataset(folder, async (data) => {
+    const [first] = await figuresOf(data);
+    assert.equal(first?.name, 'stated-outages');
+    const spec = JSON.stringify(first.spec(await first.query(data, {})));
+    for (const text of ['Crash, by timeout_s', '2.00', '5.00', '1 of 3 runs failed', '2 of 2 runs failed'])
+      assert.ok(spec.replace(/\s/g, ' ').includes(`"text":"${text}"`), text);
+  });
+});
+
+test('without a fault column, the report does not say that there was no fault', async (context) => {
+  const folder = await imported(context, 'trial,failover_s', '1,0.2', '2,0.4');
+  const report = JSON.stringify(await withDataset(folder, reportSections));
+  assert.match(report, /Fault not stated/);
+  assert.match(report, /failover time 0\.4 s \(as stated\)/);
+  assert.doesNotMatch(report, /No fault/);
+});
+
+test('a stated outage is held against the limit on outages, and passes no other', async (context) => {
+  const folder = await imported(context, 'fault,trial,outage_s', 'crash,1,1.5', 'crash,2,2.04');
+  const problemsWith = async (limits: Limits) =>
+    (await withDataset(folder, (data) => judgeLimits(data, limits))).problems;
+  assert.deepEqual(await problemsWith({ maxDisruptionS: 3 }), []);
+  assert.deepEqual(await problemsWith({ maxDisruptionS: 2 }), [
+    'line-3: outage 2.04 s (as stated), expected at most 2 s',
+  ]);
+  assert.equal((await problemsWith({ maxDisruptionS: 3, maxLost: 0 })).length, 2);
+});
+
+test.for(['outage_s', 'failover_s'])(
+  'compare finds that %s tripled, far below a second',
+  async (column, context) => {
+    const side = (factor: number) =>
+      imported(
+        context,
+        `fault,trial,${column}`,
+        ...[10, 11, 9, 10.5, 9.5].map((ms, i) => `crash,${i + 1},${(factor * ms) / 1000}`),
+      );
+    const [fast, slow] = [await side(1), await side(3)];
+    const options = { margin: 0.1, out: temporaryFolder(context) };
+    const { isWorse, text } = await compare([fast, slow], options);
+    assert.ok(isWorse);
+    assert.match(text, /Crash +3\.0×/);
+    assert.match(text, /as\sstated/);
+    assert.equal((await compare([slow, fast], options)).isWorse, false);
+  },
+);
+
+test('a copy keeps stated outages, in a format that earlier releases refuse', async (context) => {
+  const copy = join(temporaryFolder(context), 'copy');
+  await rewrite([await imported(context, ...BY_TIMEOUT)], copy, {
+    describe: (_, runs) => describeRuns(runs),
+  });
+  assert.equal((await readDataPackage(copy)).format, 5);
+  const sums = await withDataset(copy, (data) =>
+    data.query(
+      'SELECT sum(outage_s) AS stated, sum(disruption_s) AS impact FROM stated_outages JOIN impact USING (run_id)',
+    ),
+  );
+  assert.deepEqual(sums, [{ stated: 16, impact: 16 }]);
+  await assert.rejects(requireReadableBy('0.5.0', copy), /0\.5\.0 cannot read stated outages/);
+});
