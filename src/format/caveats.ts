@@ -1,11 +1,12 @@
 import { counted } from '../common/counted.js';
 import { isOwnLoad } from '../results/core/run-filters.js';
+import { wasAlwaysSlow } from '../results/derived/impacts.js';
 import type { LimitedRun } from '../results/derived/limits.js';
 import { EDGES_S } from '../results/derived/plain-counts.js';
 import { NO_EFFECT_SEEN, NO_FAULT } from '../vocabulary/faults.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { MEASURES } from './measures.js';
-import { NOT_HEALTHY } from './outage.js';
+import { formatOutageOfRun, NOT_HEALTHY } from './outage.js';
 import { whyNotShownBack } from './recovery.js';
 import { SHORT_SECONDS, withUnit } from './units.js';
 
@@ -19,10 +20,13 @@ export const EVIDENCE = {
   complete: ({ status, status_reason }) =>
     status === 'partial' &&
     `the run is incomplete${status_reason ? `: ${status_reason.split('\n')[0]}` : ''}`,
-  'healthy before': ({ fault, healthy_before }) =>
-    fault !== NO_FAULT &&
-    healthy_before !== true &&
-    (healthy_before === false ? NOT_HEALTHY : 'no second before the fault shows that service was healthy'),
+  'healthy before': (run) => {
+    if (wasAlwaysSlow(run)) return `${formatOutageOfRun(run)}: if that is normal, raise it with --late-after`;
+    if (run.fault === NO_FAULT || run.healthy_before) return false;
+    return run.healthy_before === false
+      ? NOT_HEALTHY
+      : 'no second before the fault shows that service was healthy';
+  },
   'fault took effect': ({ fault, fault_confirmed, source }) =>
     // the fault of an imported run is as its owner states it
     fault !== NO_FAULT &&

@@ -1,8 +1,14 @@
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
-import { endsWithLift, type Impact, isUnrecovered, wasDownBefore } from '../results/derived/impacts.js';
+import {
+  endsWithLift,
+  type Impact,
+  isUnrecovered,
+  wasAlwaysSlow,
+  wasDownBefore,
+} from '../results/derived/impacts.js';
 import { FLAGS, type Flag } from '../vocabulary/flags.js';
 import { type MeasureName, NOT_MEASURED, type RunValues } from './measures.js';
-import { depthOf, NOT_RECOVERED, runsWithOutage, wereOnlySlow } from './outage.js';
+import { ALWAYS_SLOW, depthOf, NOT_RECOVERED, runsWithOutage, wereOnlySlow } from './outage.js';
 import {
   costReading,
   meanCell,
@@ -29,7 +35,7 @@ export const NOT_HEALTHY = 'down before';
 
 /** Returns `5.3 s` or `not recovered`. Empty if it is not measured. */
 export function shortRunOutage(run: RunValues): string {
-  if (wasDownBefore(run)) return NOT_HEALTHY;
+  if (wasDownBefore(run)) return wasAlwaysSlow(run) ? ALWAYS_SLOW : NOT_HEALTHY;
   const length = costReading(run, outageMeasureOf([run]));
   if (!length) return '';
   return isUnrecovered(run) ? NOT_RECOVERED : valueText(length);
@@ -53,7 +59,8 @@ export function shortOutage(one: Impact): ShortOutage {
     ofOthers && !mean
       ? [`in ${notBack.length} of ${runs.length}`, `otherwise ${valueText(ofOthers)}`]
       : [depthRemark(told), endsWithLift(one) && 'until lifted', inSome(NOT_RECOVERED, notBack)];
-  remarks.push(inSome(NOT_HEALTHY, runs.filter(wasDownBefore)));
+  const unhealthy = runs.filter(wasDownBefore);
+  remarks.push(inSome(unhealthy.every(wasAlwaysSlow) ? ALWAYS_SLOW : NOT_HEALTHY, unhealthy));
   return {
     mean: mean ? valueText(mean) : shortRunOutage(notBack[0] ?? runs[0]!) || NOT_MEASURED,
     range: mean ? rangeText(mean).replace(' to ', '–') : '',

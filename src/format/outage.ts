@@ -1,5 +1,11 @@
 import { sumOf } from '../results/core/interval.js';
-import { endsWithLift, type Impact, isUnrecovered, wasDownBefore } from '../results/derived/impacts.js';
+import {
+  endsWithLift,
+  type Impact,
+  isUnrecovered,
+  wasAlwaysSlow,
+  wasDownBefore,
+} from '../results/derived/impacts.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { MEASURES, type RunValues } from './measures.js';
 import { joinWithCommas } from './phrases.js';
@@ -20,6 +26,8 @@ export const NOT_RECOVERED = 'not recovered';
 const NOT_SHOWN_BACK = 'recovery unclear';
 export const DOWN_BEFORE = 'already down before the fault';
 export const NOT_HEALTHY = 'requests failed even before the fault';
+export const ALWAYS_SLOW = 'slow throughout';
+const THRESHOLD = 'the latency threshold';
 const UNTIL_LIFT = 'until the fault was lifted';
 
 /** From this share on, requests are down. A queue lets some through in time as it drains, so the share is seldom 1. */
@@ -110,6 +118,7 @@ export function formatDepth(runs: readonly RunValues[]): string {
  */
 export function formatOutageOfRun(run: RunValues, limit?: number): string | undefined {
   const length = runReading(run, 'disruption_s');
+  if (wasAlwaysSlow(run)) return alwaysSlowWords(run);
   if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
   if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : noOutageWords([run]);
   const told = `${formatDepth([run])} for ${valueText(length, limit)}`;
@@ -126,6 +135,12 @@ export function formatStatedOutage({ disruption_s, failover_s }: RunValues): str
   return times ? `${times} (as stated)` : undefined;
 }
 
+function alwaysSlowWords({ share_before, failed }: RunValues): string {
+  const percent = Math.floor(100 * (share_before ?? 1));
+  const requests = percent === 100 ? 'every request' : `${percent} % of the requests`;
+  return `${requests} ${failed ? 'failed or ' : ''}took over ${THRESHOLD}`;
+}
+
 /** Warns that not all of a disruption may be the fault's work. Undefined after a healthy start, and where the first answer says it. */
 export const formatSickness = (run: RunValues): string | undefined =>
   run.healthy_before === false && !wasDownBefore(run) ? NOT_HEALTHY : undefined;
@@ -140,7 +155,11 @@ function unfinishedWords(runs: readonly RunValues[], isShort: boolean): string {
     length > 0 && `${words} in ${length} of ${runs.length}${isShort ? '' : ' trials'}`;
   return joinWithCommas(
     inTrials(NOT_RECOVERED, runs.filter(isUnrecovered)),
-    inTrials(DOWN_BEFORE, runs.filter(wasDownBefore)),
+    inTrials(
+      DOWN_BEFORE,
+      runs.filter((run) => wasDownBefore(run) && !wasAlwaysSlow(run)),
+    ),
+    inTrials(ALWAYS_SLOW, runs.filter(wasAlwaysSlow)),
   );
 }
 
@@ -197,9 +216,9 @@ function noOutageWords(runs: readonly RunValues[]): string {
   return runs.some((run) => hasStalled(run, LATE_AFTER_S)) ? NO_LONG_OUTAGE : NO_OUTAGE;
 }
 
-/** Adds the threshold to any `no outage`. Only for stored results, because `check` and `failover` can judge by another. */
+/** Puts the threshold into the words. Only for stored results, because `check` and `failover` can judge by another. */
 export function withThreshold(words: string | undefined): string | undefined {
-  return words === NO_OUTAGE ? NO_LONG_OUTAGE : words;
+  return words === NO_OUTAGE ? NO_LONG_OUTAGE : words?.replace(THRESHOLD, `${LATE_AFTER_S} s`);
 }
 
 /** Returns `no response for 0.7 s` if responses stopped, but no trial had an outage. */

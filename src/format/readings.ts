@@ -1,6 +1,11 @@
 import { sumOf } from '../results/core/interval.js';
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
-import { type Impact, type ImpactEstimate, wasDownBefore } from '../results/derived/impacts.js';
+import {
+  type Impact,
+  type ImpactEstimate,
+  wasAlwaysSlow,
+  wasDownBefore,
+} from '../results/derived/impacts.js';
 import { type ImpactMetric, MEASURES, type MeasureName, type RunValues } from './measures.js';
 import { type Amount, COUNT, numberText, rounded, withUnit } from './units.js';
 
@@ -33,6 +38,7 @@ export function sumReading(runs: readonly RunValues[], name: MeasureName): Readi
 
 /** Like `runReading`, but a run in which nothing worked even before its fault has no time that tells what the fault cost. */
 export function costReading(run: RunValues | undefined, name: MeasureName): Reading | undefined {
+  if (run && wasAlwaysSlow(run) && name === 'longest_gap_s') return runReading(run, name);
   return run && wasDownBefore(run) && LAST_UNTIL_BACK.includes(name) ? undefined : runReading(run, name);
 }
 

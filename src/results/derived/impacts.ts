@@ -80,6 +80,10 @@ export const leaderOutages = cached(async (data): Promise<LeaderOutage[]> => {
 export const wasDownBefore = (run: Partial<RunImpact>): boolean =>
   run.healthy_before === false && run.disruption_s == null;
 
+/** The case of `wasDownBefore` that has no fault, and so no verdict on recovery: requests were slow from start to end. */
+export const wasAlwaysSlow = (run: Partial<RunImpact>): boolean =>
+  wasDownBefore(run) && run.recovered == null && run.share_before != null;
+
 /** Whether a run ended before service was back. */
 export const isUnrecovered = (run: Partial<RunImpact>): boolean =>
   run.recovered === false && !wasDownBefore(run);

@@ -56,6 +56,18 @@ export function beforeFault({ cells, faultS, lateAfterS }: Load): Before {
   };
 }
 
+/** Whether a tool's log has no fault, and no period in which its successes were in time. Nothing then shows what recovery would be. */
+export function isSlowThroughout({ cells, faultS, isOwn }: Load): boolean {
+  if (!isOwn || faultS !== null) return false;
+  const successes = cells
+    .map(({ second, offered, late, slow }) => ({ second, offered: offered - late + slow, late: slow }))
+    .filter(({ offered }) => offered > 0);
+  const seconds = [...groupBy(successes, ({ second }) => second).values()].map(tallyOf);
+  const periods = seconds.map((_, i) => tallyOf(seconds.slice(i, i + HEALTHY.seconds)));
+  const whole = periods.slice(0, Math.max(1, periods.length - HEALTHY.seconds + 1));
+  return whole.length > 0 && whole.every((period) => shareOf(period) > HEALTHY.maxLateShare);
+}
+
 /** Errors that go on as before the fault show the usual share better than the short time before it can. */
 export function withUsualErrors(before: Before, after: readonly Cell[]): Before {
   const byKind = groupBy(after, ({ kind }) => kind);

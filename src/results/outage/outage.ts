@@ -3,7 +3,7 @@ import { groupBy } from '../../common/group.js';
 import { BACK_FOR_S, type Ending } from '../../vocabulary/recovery.js';
 import { type Digest, digestColumns } from '../core/digest.js';
 import { sumOf } from '../core/interval.js';
-import { type Before, beforeFault, withUsualErrors } from './before.js';
+import { type Before, beforeFault, isSlowThroughout, withUsualErrors } from './before.js';
 import { type Cell, type Load, loadOf } from './load.js';
 import { compareEnd, MAX_STRAYS } from './recovered.js';
 import { withoutRoutineStalls } from './routine.js';
@@ -62,6 +62,7 @@ type OutageRow = {
 
 export function outageOf(load: Load, before: Before = beforeFault(load)): OutageRow {
   if (before.wasDown) return { recovered: false, healthy_before: false };
+  if (isSlowThroughout(load)) return { healthy_before: false, share_before: lateShareOf(load.cells) };
   const since = load.cells.filter(({ second, kind }) => second >= before.fromSecond && before.tells(kind));
   const { spans: lateSpans, ending, after } = judge(load, since, before);
   const spans = lateSpans.length > 0 ? lateSpans : shortSilence(load);
