@@ -2,6 +2,9 @@ import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
 import { numberAt, type Summary, type SummaryTool } from './summary.js';
 
+const SAMPLE_NOTE =
+  'only its summary is read, and not the per-second table of --sample. --query can read that table as a time series';
+
 export const etcd: SummaryTool = {
   name: 'etcd’s benchmark',
   // the summary of hey is alike, but has no full stops
@@ -20,7 +23,9 @@ export const etcd: SummaryTool = {
         last.totals.push(...totals);
       else runs.push({ totals, workers: numberAt(before, /--clients[= ](\d+)/) });
     }
-    return runs;
+    return text.includes('Sample in one second')
+      ? runs.map((run) => ({ ...run, notes: [SAMPLE_NOTE] }))
+      : runs;
   },
 };
 

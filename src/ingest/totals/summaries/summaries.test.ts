@@ -266,3 +266,15 @@ test('go-ycsb: a run without its header is a trial of its stated scenario', asyn
     ['calm,8,', 'calm,8,'],
   );
 });
+
+test('etcd: a note says that the table of --sample is not read', async (context) => {
+  const summary = 'Summary:\n  Total:\t4.0000 secs.\n  Requests/sec:\t250.0000\n';
+  const table =
+    '\nSample in one second (unix latency throughput):\nUNIX-SECOND,MIN-LATENCY-MS,AVG-LATENCY-MS,MAX-LATENCY-MS,AVG-THROUGHPUT\n1800000000,1ms,2ms,3ms,250\n';
+  const notesOf = async (text: string) => {
+    const { notes } = await discoverRuns({ paths: [writeFiles(context, { a: text })], fault: 'none' });
+    return notes.map(({ note }) => note).join();
+  };
+  assert.match(await notesOf(summary + table), /not the per-second table of --sample. --query/);
+  assert.doesNotMatch(await notesOf(summary), /--sample/);
+});
