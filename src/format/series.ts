@@ -10,8 +10,14 @@ import { numberText, type Unit } from './units.js';
 
 export const SERIES_NOTE = `A time series has no single requests, so partial outages, failover time, lost writes and consistency are ${NOT_MEASURED}.`;
 
+export const ENDED_EARLY = 'the load tool ended early';
+
 export function seriesSentences({ kinds, worst }: SeriesSummary): string[] {
-  const sentences = kinds.flatMap((row) => [throughputWords(row), formatGap(row)]);
+  const sentences = kinds.flatMap((row) => [
+    throughputWords(row),
+    ...(row.failure && !row.longest_gap_s ? [] : [formatGap(row)]),
+  ]);
+  if (worst.failure) sentences.unshift(`${ENDED_EARLY}: ${worst.failure}`);
   const missingS = Math.max(...kinds.map(({ missing_s }) => missing_s));
   if (missingS > 0)
     sentences.push(`rows are missing for ${seriesTime(missingS, worst)}, which does not count as zero`);

@@ -12,7 +12,8 @@ import type { FindingsRow, FindingsTable } from './table.js';
 
 const CAPTION =
   'Time series: throughput per second before, during and after the fault, and the longest time at zero from the fault on. The step is its precision.';
-const BOUND_NOTE = '≥ marks a lower bound: the series ends at zero, or missing rows may hide a longer time.';
+const BOUND_NOTE =
+  '≥ marks a lower bound: the series ends at zero or early, or missing rows may hide a longer time.';
 const MISSING_NOTE = 'Missing rows count neither as zero nor in a mean.';
 const PERCENTILES_NOTE =
   'Percentiles of intervals do not give those of a run. The figure timeline shows them.';

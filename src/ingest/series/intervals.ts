@@ -21,6 +21,8 @@ export interface Samples {
   /** Seconds from the start of the run, in order. */
   times: ArrayLike<number>;
   readings: readonly Readings[];
+  /** Whether each row covers all the time since the one before it. */
+  isGapless?: boolean;
 }
 
 /** @param fallbackStep the width of the interval of a single row */
@@ -28,7 +30,8 @@ export function intervalsOf(samples: Samples, stamp: Stamp, fallbackStep: number
   const { kind, times, readings } = withoutRepeatedTimes(withoutEmptyTotals(samples));
   const widths = widthsOf(times, stamp, fallbackStep);
   // a running total also counts what happened while rows were missing
-  if (runningTotalOf(samples) && times.length > 1) widths.set(differencesOf(times).map(toMicroseconds), 1);
+  const isGapless = samples.isGapless || runningTotalOf(samples);
+  if (isGapless && times.length > 1) widths.set(differencesOf(times).map(toMicroseconds), 1);
   const columns = new Map(readings.map((own) => [own.measure, ratesOf(own, times, widths)]));
   const rates = columns.get('throughput_per_s') ?? [];
   const kept = Float64Array.from(widths.keys()).filter((i) => at(widths, i) > 0 && at(rates, i) >= 0);

@@ -15,16 +15,30 @@ export interface Progress extends Partial<Record<OptionalMeasure, number | null>
   failures?: number | null;
   /** Whether its throughput includes an unknown number of failed requests. */
   includesFailures?: boolean;
+  /** Whether the clients only connected or closed. Such a line is no measurement. */
+  isIdle?: boolean;
+  /** Why the tool gave up, if it printed that before its next line. */
+  stop?: string | undefined;
 }
 
 /** Gives a run its series. Where the clock starts again, another run begins; a summary is that of the last. */
 export function withProgress(summary: Summary, lines: readonly Progress[]): Summary[] {
+  const runs = splitAtRestarts(lines);
+  const hasSummary = summary.totals.length > 0 || summary.failure !== undefined;
+  const found = (hasSummary ? runs.slice(-1) : runs).flatMap((own) => {
+    const series = seriesOf(own, summary);
+    // one more line may come while the tool ends
+    const failure = !hasSummary && own.slice(-2).find(({ stop }) => stop)?.stop;
+    const loadEndS = own.at(-1)?.isIdle && own.findLast(({ isIdle }) => !isIdle)?.endS;
+    return series ? { ...summary, series, ...(failure && { failure }), ...(loadEndS && { loadEndS }) } : [];
+  });
+  return found.length > 0 ? found : [summary];
+}
+
+export function splitAtRestarts<Line extends Progress>(lines: readonly Line[]): Line[][] {
   const ends = lines.map(({ endS }) => endS);
   const starts = [...ends.keys()].filter((i) => i === 0 || at(ends, i) < at(ends, i - 1));
-  const runs = starts.map((start, i) => lines.slice(start, starts[i + 1]));
-  const hasSummary = summary.totals.length > 0 || summary.failure !== undefined;
-  const found = (hasSummary ? runs.slice(-1) : runs).flatMap((own) => seriesOf(own, summary) ?? []);
-  return found.length > 0 ? found.map((series) => ({ ...summary, series })) : [summary];
+  return starts.map((start, i) => lines.slice(start, starts[i + 1]));
 }
 
 function seriesOf(lines: readonly Progress[], { totals }: Summary): Series | undefined {
@@ -33,8 +47,8 @@ function seriesOf(lines: readonly Progress[], { totals }: Summary): Series | und
   if (lines.length < MIN_ROWS || !step) return undefined;
   const isUnix = at(ends, 0) > 1e9;
   const zeroS = isUnix ? at(ends, 0) - step : 0;
-  const valuesOf = (name: Exclude<keyof Progress, 'includesFailures'>) =>
-    lines.map((line) => line[name] ?? Number.NaN);
+  const valuesOf = (name: OptionalMeasure | 'throughput_per_s' | 'failures') =>
+    lines.map((line) => (line.isIdle ? null : line[name]) ?? Number.NaN);
   const readings = [
     ...(['throughput_per_s', ...OPTIONAL_MEASURES] as const).map((measure) => ({
       measure,
@@ -46,7 +60,7 @@ function seriesOf(lines: readonly Progress[], { totals }: Summary): Series | und
   const times = ends.map((end) => toMicroseconds(end - zeroS));
   return {
     clock: { zeroNs: BigInt(Math.round(zeroS * 1e6)) * 1000n, isUnix },
-    kinds: [intervalsOf({ kind, times, readings }, 'end', step)],
+    kinds: [intervalsOf({ kind, times, readings, isGapless: true }, 'end', step)],
     includesFailures: lines.some((line) => line.includesFailures),
   };
 }

@@ -10,10 +10,12 @@ import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { findSettings, type Mapping } from '../mapping.js';
 import { IMPORTED_COLUMNS, type RunToIngest } from '../run.js';
+import { at } from '../series/numbers.js';
 import type { StatedRun } from '../stated-run.js';
 import { draftMapping } from './draft-mapping.js';
 import { meansNoFault, withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
+import type { Summary } from './summaries/summary.js';
 import { tellApart } from './tell-apart.js';
 
 interface Options {
@@ -119,9 +121,8 @@ function describeRun(
   options: Options,
   hasSummaries: boolean,
 ): RunToIngest {
-  const { settings: own, totals, tool, failure, lacksRate, series, outage, faultQuestion } = location.run;
-  // where other runs reached their summary, progress lines alone are those of a run that broke off
-  const isMeasured = totals.length > 0 || outage || (series && !failure && !(tool && hasSummaries));
+  const run: TotalsLocation['run'] & Pick<Summary, 'hasBanner' | 'loadEndS'> = location.run;
+  const { settings: own, totals, tool, lacksRate, series, outage, faultQuestion } = run;
   const mapped = findSettings(location, mapping);
   const told = { ...options.shared, ...(!mapped && options.unmapped), ...own, ...mapped };
   // one row of a mapping cannot tell the faults of all rows of a table
@@ -136,6 +137,9 @@ function describeRun(
   const { stated, facts, faultDetails, knownSettings, extraColumns, ...columns } = told;
   if (faultQuestion && (stated?.inject?.length ?? 0) < Math.max(1, faultQuestion.faultCount))
     throw faultQuestion.error;
+  const failure = run.failure ?? (run.hasBanner ? cutOffInFault(run, told) : undefined);
+  // where other runs reached their summary, progress lines alone are those of a run that broke off
+  const isMeasured = totals.length > 0 || outage || (series && !failure && !(tool && hasSummaries));
   const isPartOfRun = stated?.lift || stated?.inject?.some(({ text }) => !/^[0.]+\D*$/.test(text));
   const note = isPartOfRun ? 'of the whole run, although the fault lasted only for a part of it' : null;
   return {
@@ -146,7 +150,7 @@ function describeRun(
       fault: NO_FAULT,
       target_role: 'none',
       workload: OWN_WORKLOAD,
-      duration_s: Math.max(0, ...totals.map(({ seconds }) => seconds ?? 0)),
+      duration_s: run.loadEndS ?? Math.max(0, ...totals.map(({ seconds }) => seconds ?? 0)),
       driver_node: 'client',
       driver_role: 'client',
       database: NOT_KNOWN,
@@ -176,6 +180,16 @@ function describeRun(
     problems: [],
     notes: [],
   };
+}
+
+/** Without its summary, only a stated length or the lift shows that a tool outlived the fault. */
+function cutOffInFault({ tool, series }: TotalsLocation['run'], told: StatedRun): string | undefined {
+  const [intervals] = series?.kinds ?? [];
+  if (!intervals || (told.fault ?? NO_FAULT) === NO_FAULT) return undefined;
+  const last = intervals.time_s.length - 1;
+  const nextLineS = at(intervals.time_s, last) + 2 * at(intervals.width_s, last);
+  if (told.duration_s ? told.duration_s <= nextLineS : told.stated?.lift) return undefined;
+  return `the output of ${tool} has no summary. If you stopped it yourself, state its length with --duration`;
 }
 
 export function totalsRows(runs: readonly RunToIngest[]): Row<'run_totals'>[] {

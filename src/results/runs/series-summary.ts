@@ -11,7 +11,8 @@ export interface SeriesSummary {
 }
 
 export const seriesSummaryRows = cached((data) =>
-  data.query<SeriesSummaryRow>('FROM builtin.series_summary ORDER BY run_id, kind'),
+  data.query<SeriesSummaryRow>(`FROM builtin.series_summary
+    LEFT JOIN (SELECT run_id, status_reason AS failure FROM runs WHERE status = 'failed') USING (run_id) ORDER BY run_id, kind`),
 );
 
 export const seriesByRun = cached(async (data): Promise<ReadonlyMap<string, SeriesSummary>> => {

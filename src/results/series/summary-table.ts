@@ -22,7 +22,11 @@ export const SERIES_SUMMARY = {
     amount('mean_ms?', 'ms', 'Mean latency of the whole run'),
     amount('fault_s?', 's', 'When the first fault began; null if that is not stated'),
     amount('before_per_s?', '1/s', 'Mean throughput of the intervals that lie wholly before the first fault'),
-    amount('during_per_s?', '1/s', 'The same within a fault'),
+    amount(
+      'during_per_s?',
+      '1/s',
+      'The same within a fault; null if the load tool ended early, before the fault did',
+    ),
     amount('after_per_s?', '1/s', 'The same after the last fault was lifted'),
     amount(
       'longest_gap_s?',
@@ -32,12 +36,18 @@ export const SERIES_SUMMARY = {
     amount('gap_start_s?', 's', 'When that time began'),
     amount('longest_run_gap_s?', 's', 'Like longest_gap_s, for all operation types of the run at once'),
     boolean('ends_at_zero', 'Whether the last interval has no throughput'),
-    boolean('is_lower_bound', 'Whether the series ends at zero, or missing intervals may hide a longer gap'),
+    boolean(
+      'is_lower_bound',
+      'Whether the series ends at zero or early, or missing intervals may hide a longer gap',
+    ),
     varchar('throughput_unit?', 'The unit of the rates, such as MB/s; null for requests per second'),
   ],
 } as const satisfies TableDef;
 
-export type SeriesSummaryRow = RowOf<typeof SERIES_SUMMARY>;
+export type SeriesSummaryRow = RowOf<typeof SERIES_SUMMARY> & {
+  /** Why its load tool ended early. Only `seriesSummaryRows` has it. */
+  failure?: string | null;
+};
 
 export async function createSeriesSummary(catalog: Catalog): Promise<void> {
   await createTable(catalog.duck, SERIES_SUMMARY, 'builtin.series_summary');
@@ -57,12 +67,13 @@ const MEANS_SQL = `
   FROM (${PHASED_SERIES_SQL}) GROUP BY run_id, kind, fault_s, duration_s
   QUALIFY was_sent OR NOT bool_or(was_sent) OVER (PARTITION BY run_id)`;
 
-/** The times that no row covers. Less than half a step is the jitter of a clock. */
+/** The times that no row covers. Less than half a step is the jitter of a clock. Before its first row, a load tool connects. */
 const MISSING_SQL = `
   SELECT run_id, kind, from_s, least(next_s, duration_s) AS to_s FROM (
     SELECT run_id, kind, lag(time_s + width_s, 1, 0) OVER (PARTITION BY run_id, kind ORDER BY time_s) AS from_s, time_s AS next_s FROM builtin.series
     UNION ALL SELECT run_id, kind, max(time_s + width_s), 'infinity'::DOUBLE FROM builtin.series GROUP BY run_id, kind
-  ) JOIN means USING (run_id, kind) WHERE least(next_s, duration_s) - from_s > step_s / 2`;
+  ) JOIN means USING (run_id, kind) JOIN (SELECT run_id, client_version FROM runs) USING (run_id)
+  WHERE least(next_s, duration_s) - from_s > step_s / 2 AND NOT (client_version IS NOT NULL AND from_s = 0 AND next_s <= coalesce(fault_s, next_s))`;
 
 /** Joins adjacent spans of time, from the first fault on. */
 function joinedSpansSql(spans: string): string {
@@ -99,7 +110,7 @@ const RUN_GAPS_SQL = `
     WINDOW in_order AS (PARTITION BY run_id ORDER BY edge_s)
   ) JOIN (SELECT run_id, count(*) AS kinds FROM means GROUP BY run_id) USING (run_id, kinds) GROUP BY run_id`;
 
-const UNITS_SQL = `SELECT run_id, client_settings ->> '${UNIT_SETTING}' AS throughput_unit FROM runs`;
+const RUNS_SQL = `SELECT run_id, status = 'failed' AS ended_early, lift_at_s, client_settings ->> '${UNIT_SETTING}' AS throughput_unit FROM runs`;
 
 const SUMMARY_SQL = `
   WITH means AS MATERIALIZED (${MEANS_SQL}), missing AS MATERIALIZED (${MISSING_SQL}), gaps AS MATERIALIZED (${joinedSpansSql(ZEROS_SQL)}),
@@ -111,11 +122,12 @@ const SUMMARY_SQL = `
     SELECT run_id, kind, round(fsum(to_s - from_s), 6) AS uncovered_s FROM missing GROUP BY ALL
   )
   SELECT run_id, kind, step_s, seconds, coalesce(uncovered_s, 0) AS missing_s, mean_per_s AS throughput_per_s, mean_ms,
-    fault_s, before_per_s, during_per_s, after_per_s, gap_start_s, ends_at_zero,
+    fault_s, before_per_s, after_per_s, gap_start_s, ends_at_zero,
+    if(ended_early AND coalesce(lift_at_s, end_s) >= end_s, NULL, during_per_s) AS during_per_s,
     if(end_s > since_s, coalesce(gap_s, 0), NULL) AS longest_gap_s, if(end_s > since_s, coalesce(run_gap_s, 0), NULL) AS longest_run_gap_s,
-    ends_at_zero OR coalesce(possible_s, 0) > coalesce(gap_s, 0) AS is_lower_bound, throughput_unit
+    ends_at_zero OR ended_early OR coalesce(possible_s, 0) > coalesce(gap_s, 0) AS is_lower_bound, throughput_unit
   FROM means LEFT JOIN longest USING (run_id, kind) LEFT JOIN possible USING (run_id, kind) LEFT JOIN uncovered USING (run_id, kind)
-    LEFT JOIN (${RUN_GAPS_SQL}) USING (run_id) LEFT JOIN (${UNITS_SQL}) USING (run_id)
+    LEFT JOIN (${RUN_GAPS_SQL}) USING (run_id) LEFT JOIN (${RUNS_SQL}) USING (run_id)
   ORDER BY run_id, kind`;
 
 /** SQL for what `impact` has of a series. It cannot mark a gap as uncertain, so a gap that missing rows may extend is null. */

@@ -2,7 +2,7 @@
 
 import { spreadsheetCsv } from '../../../common/csv.js';
 import { joinWithCommas, number } from '../../../format/phrases.js';
-import { formatSeriesRate, gapText, seriesTime } from '../../../format/series.js';
+import { ENDED_EARLY, formatSeriesRate, gapText, seriesTime } from '../../../format/series.js';
 import type { ExcludedTrials } from '../../../results/performance/excluded-trials.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-series.js';
@@ -55,6 +55,7 @@ export function seriesOutcome(series: SeriesResult): string {
       rate(throughput_per_s, 'on average'),
     series.trials.some(({ longest_gap_s }) => longest_gap_s) ? `${gapRange(series)} s at zero` : '',
     missingWords(series),
+    endedEarlyWords(series),
   ];
   // a line only breaks at a comma
   return joinWithCommas(...parts).replace(/(?<!,) /g, '\u00a0');
@@ -65,6 +66,8 @@ export function precisionSentence(rows: readonly SeriesRow[]): string {
   const trials = rows.flatMap(({ series }) => series.trials);
   const step = `${stepRange(trials)} s`;
   const since = trials.some(({ fault_s }) => fault_s !== null) ? ' since the fault' : '';
+  if (trials.every(({ failure, longest_gap_s }) => failure && !longest_gap_s))
+    return 'Nothing is known of the time after the load tool ended.';
   if (!trials.some(({ longest_gap_s }) => longest_gap_s))
     return `No reported ${step} interval${since} is at zero.`;
   return `Time at zero is the longest stretch${since}, in steps of ${step}.`;
@@ -151,6 +154,12 @@ export function gapRange({ trials }: Pick<SeriesResult, 'trials'>): string {
 
 function stepRange(trials: readonly SeriesSummaryRow[]): string {
   return describeRange(trials.map(({ step_s }) => step_s));
+}
+
+export function endedEarlyWords({ trials }: Pick<SeriesResult, 'trials'>): string {
+  const { length } = trials.filter(({ failure }) => failure);
+  if (length === 0) return '';
+  return trials.length > 1 ? `${ENDED_EARLY} in ${length} of ${trials.length}` : ENDED_EARLY;
 }
 
 function missingWords({ trials }: SeriesResult): string {

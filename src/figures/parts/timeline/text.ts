@@ -25,7 +25,14 @@ import { type Choices, labelFor } from '../choices.js';
 import { allNames } from '../text/names.js';
 import { describeRange } from '../text/range.js';
 import { hasBacklogPeak, latenciesOf } from './marks.js';
-import { gapRange, isSeries, precisionSentence, type SeriesRow, seriesOutcome } from './series-numbers.js';
+import {
+  endedEarlyWords,
+  gapRange,
+  isSeries,
+  precisionSentence,
+  type SeriesRow,
+  seriesOutcome,
+} from './series-numbers.js';
 
 const LATENCY_NAMES = {
   mean_ms: 'mean latency',
@@ -51,11 +58,11 @@ export function faultHeading(configuration: Configuration, choices: Choices): st
   return joinWithCommas(name, isStated(configuration) && 'as stated');
 }
 
-/** A request log counts as a run without a fault unless its owner states one, but that does not prove that there was none. */
+export const NO_FAULT_STATED = 'No fault stated';
+
+/** A user's file counts as a run without a fault unless its owner states one, but that does not prove that there was none. */
 export function formatNoFault(run: Pick<Configuration, 'source' | 'workload' | 'fault'>): string | undefined {
-  return run.source === 'imported' && isOwnLoad(run) && run.fault === NO_FAULT
-    ? 'No fault stated'
-    : undefined;
+  return run.source === 'imported' && isOwnLoad(run) && run.fault === NO_FAULT ? NO_FAULT_STATED : undefined;
 }
 
 /** Returns `quorum, batch=8`: the imported parameters that differ among all. The name of a column of throughput is one of them. */
@@ -98,7 +105,8 @@ export function trialOutcome({ configuration, runId, impact, series }: TimelineR
     const hasGaps = series.trials.some(({ longest_gap_s }) => longest_gap_s);
     const gaps = hasGaps && joinWithCommas(...listed.map((trials) => gapRange({ trials })));
     const outcome = seriesOutcome({ ...series, trials: own, means: meanRates(own) });
-    return gaps ? `${outcome} (other trials: ${gaps} s)` : outcome;
+    const ofOthers = joinWithCommas(gaps && `${gaps} s`, endedEarlyWords({ trials: others }));
+    return ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome;
   }
   // above a curve that shows responses before the outage ends, “down” would look like a contradiction
   const outcome = outcomeOf({ ...configuration, runs: impact ? [impact] : [] }).replace(

@@ -15,13 +15,16 @@ export const pgbench: SummaryTool = {
 
 /** Reads the lines of --progress. Their failed and skipped transactions are counts. */
 function progressIn(text: string): Progress[] {
-  return [...text.matchAll(/^progress: ([\d.]+) s, ([\d.]+) tps.*/gm)].map(([line, end, rate]) => {
+  const lines = [...text.matchAll(/^progress: ([\d.]+) s, ([\d.]+) tps.*/gm)];
+  return lines.map(({ 0: line, 1: end, 2: rate, index }, i) => {
+    const [abort] = /client \d+ aborted.*/i.exec(text.slice(index, lines[i + 1]?.index)) ?? [];
     const [failed, skipped] = [numberAt(line, /(\d+) failed/), numberAt(line, /(\d+) skipped/)];
     return {
       endS: Number(end),
       throughput_per_s: Number(rate),
       failures: (failed ?? skipped) === null ? null : (failed ?? 0) + (skipped ?? 0),
       mean_ms: numberAt(line, /lat ([\d.]+) ms/),
+      stop: abort && `pgbench stopped: ${abort}`,
     };
   });
 }
@@ -43,7 +46,7 @@ function readRun(text: string): Summary {
   // up to PostgreSQL 13, a first line has the rate that includes the time to connect
   const firstRate = numberAt(text, /^tps = ([\d.]+) \(/m);
   const rate = numberAt(text, /^tps = ([\d.]+) \(excluding/m) ?? firstRate;
-  if (!rate || !firstRate) return { ...run, totals: [] };
+  if (!rate || !firstRate) return { ...run, totals: [], hasBanner: /^pgbench \(/m.test(text) };
   const [failed, skipped] = [count('failed transactions'), count('transactions skipped')];
   const unserved = (failed ?? 0) + (skipped ?? 0);
   const plannedS = numberOf(option('duration'));

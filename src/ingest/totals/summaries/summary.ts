@@ -11,6 +11,10 @@ export interface Summary {
   series?: Series;
   /** Why it has no totals, if the tool says so. */
   failure?: string;
+  /** Whether its file has the tool's first lines, which are printed to the same stream as a summary. */
+  hasBanner?: boolean;
+  /** When its last request ended, if closing its clients took longer. */
+  loadEndS?: number;
   /** The tool's own rate of successes and failures together, if `totals` are derived from its counts. */
   printedRate?: number;
   /** Whether it had a target rate, which it does not print. */

@@ -18,21 +18,22 @@ export const sysbench: SummaryTool = {
 
 /** Reads the lines of --report-interval, as versions 1.0 and 0.5 print them. */
 function progressIn(text: string): Progress[] {
-  return [...text.matchAll(/^\[ *([\d.]+)s ?\] th(?:rea)?ds: \d+,? [te]ps: ([\d.]+)[, ].*/gm)].map(
-    ([line, end, rate]) => {
-      const percentile = (percent: number) =>
-        numberAt(line, new RegExp(`lat \\(ms,${percent}(?:\\.0+)?%\\): ([\\d.]+)`)) ??
-        numberAt(line, new RegExp(`([\\d.]+)ms \\(${percent}%\\)`));
-      return {
-        endS: Number(end),
-        throughput_per_s: Number(rate),
-        failed_per_s: numberAt(line, /(?:err\/s|errors):? ([\d.]+)/),
-        p50_ms: percentile(50),
-        p95_ms: percentile(95),
-        p99_ms: percentile(99),
-      };
-    },
-  );
+  const lines = [...text.matchAll(/^\[ *([\d.]+)s ?\] th(?:rea)?ds: \d+,? [te]ps: ([\d.]+)[, ].*/gm)];
+  return lines.map(({ 0: line, 1: end, 2: rate, index }, i) => {
+    const [fatal] = /FATAL: .*/.exec(text.slice(index, lines[i + 1]?.index)) ?? [];
+    const percentile = (percent: number) =>
+      numberAt(line, new RegExp(`lat \\(ms,${percent}(?:\\.0+)?%\\): ([\\d.]+)`)) ??
+      numberAt(line, new RegExp(`([\\d.]+)ms \\(${percent}%\\)`));
+    return {
+      endS: Number(end),
+      throughput_per_s: Number(rate),
+      failed_per_s: numberAt(line, /(?:err\/s|errors):? ([\d.]+)/),
+      p50_ms: percentile(50),
+      p95_ms: percentile(95),
+      p99_ms: percentile(99),
+      stop: fatal && `sysbench stopped after ${Number(end)} s with ${fatal}`,
+    };
+  });
 }
 
 /** Each report of --report-checkpoints covers the time since the one before it, but its total time counts from the start. */
@@ -58,7 +59,7 @@ function joinCheckpoints(reports: readonly Summary[], checkpoints: number): Summ
 function readRun(text: string, options: string): Summary {
   const seconds = numberAt(text, /^ +(?:total time|time elapsed): +([\d.]+)s/m);
   const events = numberAt(text, /^ +total number of events: +(\d+)\n/m);
-  if (!seconds || events === null) return { totals: [] };
+  if (!seconds || events === null) return { totals: [], hasBanner: /^Number of threads: /m.test(options) };
   const percentile = (percent: number) =>
     numberAt(text, new RegExp(` ${percent}(?:\\.0+)?(?:th)? percentile: +([\\d.]+)`)) || null;
   const [reads, writes] = [numberAt(text, /^ +read: +(\d+)/m), numberAt(text, /^ +write: +(\d+)/m)];

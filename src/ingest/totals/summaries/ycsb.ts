@@ -1,11 +1,14 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
-import { type Progress, withProgress } from '../../series/progress.js';
+import { type Progress, splitAtRestarts, withProgress } from '../../series/progress.js';
 import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
 import { numberAt, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 /** These repeat other operations, or are no requests. */
 const NO_OPERATION = /^(Intended-|TX-|CLEANUP|VERIFY|READ-MODIFY-WRITE)/;
+
+/** A status line has this while operations are left. */
+const ESTIMATE = 'est completion in';
 
 export const ycsb: SummaryTool = {
   name: 'YCSB',
@@ -23,32 +26,57 @@ export const ycsb: SummaryTool = {
 /** Reads the lines of -s. Their rate includes the failed operations, and is left out until the first operation has ended. */
 function progressIn(text: string): Progress[] {
   const lines = text.matchAll(/\b(\d+) sec: (?:0 operations;|\d+ operations; ([\d.,]+) current ops\/sec).*/g);
-  const numberIn = (digits = '0') => Number(digits.replace(',', '.'));
-  return [...lines].map(([line, end, current]) => {
-    const operations = [
-      ...line.matchAll(/\[([\w-]+): Count=([1-9]\d*), Max=(\d+), Min=\d+, Avg=(\d+(?:[.,]\d+)?)/g),
-    ]
-      .map(([, name = '', count, max, mean]) => ({
-        name,
-        count: Number(count),
-        maxUs: Number(max),
-        meanUs: numberIn(mean),
-      }))
-      .filter(({ name }) => !NO_OPERATION.test(name));
-    const rate = numberIn(current);
-    if (operations.length === 0) return uncountedProgress(line, Number(end), rate);
-    const succeeded = operations.filter(({ name }) => !name.includes('-'));
-    const countOf = (some: typeof operations) => some.reduce((sum, { count }) => sum + count, 0);
-    const throughput_per_s = rate * (countOf(succeeded) / countOf(operations));
-    const waitedUs = succeeded.reduce((sum, { count, meanUs }) => sum + count * meanUs, 0);
-    return {
-      endS: Number(end),
-      throughput_per_s,
-      failed_per_s: rate - throughput_per_s,
-      mean_ms: waitedUs / countOf(succeeded) / 1000,
-      max_ms: Math.max(0, ...succeeded.map(({ maxUs }) => maxUs)) / 1000,
-    };
+  const all = [...lines].map(([line, end, current]) => ({
+    ...progressOf(line, Number(end), numberIn(current)),
+    line,
+  }));
+  return splitAtRestarts(all).flatMap(markIdle);
+}
+
+const numberIn = (digits = '0'): number => Number(digits.replace(',', '.'));
+
+/**
+ * YCSB also prints lines while its clients connect and close. They close once no operation is left, or for as long as CLEANUP took. Other
+ * zeros at the end are an outage.
+ */
+function markIdle(run: readonly (Progress & { line: string })[]): Progress[] {
+  const isEmpty = ({ throughput_per_s, failed_per_s }: Progress) => !throughput_per_s && !failed_per_s;
+  const lastBusy = run.findLastIndex((progress) => !isEmpty(progress));
+  const last = run.at(-1);
+  if (!last || lastBusy < 0) return [...run];
+  const closingFromS = last.endS - (numberAt(last.line, /\[CLEANUP: Count=\d+, Max=(\d+)/) ?? 0) / 1e6;
+  // without an operationcount, no line has an estimate
+  const hasCount = run.some(({ line }) => line.includes(ESTIMATE));
+  return run.map((progress, i) => {
+    const isDone = hasCount && !progress.line.includes(ESTIMATE);
+    const isClosing = i > lastBusy && (isDone || (run[i - 1]?.endS ?? 0) >= closingFromS);
+    return { ...progress, isIdle: isClosing || progress.line.includes(' sec: 0 operations;') };
   });
+}
+
+function progressOf(line: string, endS: number, rate: number): Progress {
+  const operations = [
+    ...line.matchAll(/\[([\w-]+): Count=([1-9]\d*), Max=(\d+), Min=\d+, Avg=(\d+(?:[.,]\d+)?)/g),
+  ]
+    .map(([, name = '', count, max, mean]) => ({
+      name,
+      count: Number(count),
+      maxUs: Number(max),
+      meanUs: numberIn(mean),
+    }))
+    .filter(({ name }) => !NO_OPERATION.test(name));
+  if (operations.length === 0) return uncountedProgress(line, endS, rate);
+  const succeeded = operations.filter(({ name }) => !name.includes('-'));
+  const countOf = (some: typeof operations) => some.reduce((sum, { count }) => sum + count, 0);
+  const throughput_per_s = rate * (countOf(succeeded) / countOf(operations));
+  const waitedUs = succeeded.reduce((sum, { count, meanUs }) => sum + count * meanUs, 0);
+  return {
+    endS,
+    throughput_per_s,
+    failed_per_s: rate - throughput_per_s,
+    mean_ms: waitedUs / countOf(succeeded) / 1000,
+    max_ms: Math.max(0, ...succeeded.map(({ maxUs }) => maxUs)) / 1000,
+  };
 }
 
 /** Without HdrHistogram, a line names the operations that ended in its interval, but does not count them. */
