@@ -34,6 +34,7 @@ import { axisNames, formatStatistic } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom, type Method, methodSentences } from './parts/text/captions.js';
 import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
+import { NO_FAULT_STATED } from './parts/timeline/text.js';
 
 export default figure<LoadPlot>({
   name: 'baseline',
@@ -95,11 +96,14 @@ function defaultSeriesLabels(plot: LoadPlot): string[] {
 /** Returns the heading, and then those of earlier releases, which the option `labels` still accepts. */
 function headingNames(plot: LoadPlot): Names {
   const subject = hasSeveralLoads(plot) ? formatSubject(plot) : formatStatistics(plot);
-  const heading = `${relabel(plot.choices, ...NO_FAULT_NAMES)}: ${subject}`;
+  const [noFault] = NO_FAULT_NAMES;
+  const name =
+    labelFor(plot.choices, [NO_FAULT_STATED, ...NO_FAULT_NAMES]) ??
+    (plot.statesNoFault ? NO_FAULT_STATED : noFault);
   const aliases = ['workers', 'load (% of capacity)', 'load (requests/s)'].map(
     (load) => `No fault: latency against throughput, by ${load}`,
   );
-  return [heading, ...aliases];
+  return [`${name}: ${subject}`, `${noFault}: ${subject}`, ...aliases];
 }
 
 /** Says what is plotted, such as `mean latency against throughput`. */
@@ -122,7 +126,9 @@ function baselineCaption(plot: LoadPlot): CaptionParts {
   const customHeading = choices.withoutTitle && labelFor(choices, headingNames(plot));
   const drawnKinds = kindsIn(plot.curves.flat()).filter((kind) => !isOnlyQuoted(plot, kind));
   const scope = quotedPoints(plot).length > 0 ? `, for ${drawnKinds.join('s and ')}s` : '';
-  const subject = customHeading || `${capitalize(formatSubject(plot))} without a fault${scope}`;
+  const subject =
+    customHeading ||
+    `${capitalize(formatSubject(plot))} without a ${plot.statesNoFault ? 'stated ' : ''}fault${scope}`;
   return {
     subject: `${subject}.`,
     method: describeMethod(plot),
@@ -153,7 +159,7 @@ export function baselineOffer(plot: LoadPlot): Offer {
     options: CHOICE_NAMES.filter((name) => name !== 'faults' && name !== 'shares'),
     faults: [],
     labels: [
-      NO_FAULT_NAMES,
+      plot.statesNoFault ? [NO_FAULT_STATED, ...NO_FAULT_NAMES] : NO_FAULT_NAMES,
       ...summaries.map(systemNames(summaries)),
       ...seriesLabels,
       ...sweepNames(sweepOf(plot)),

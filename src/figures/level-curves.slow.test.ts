@@ -179,3 +179,14 @@ test.for([0, 1, 2, 3])('random severities %i are drawn whole and legibly in a co
   const measured = rows.filter((row) => !row.includes('none') && (seed >= 2 || !row.includes(',,')));
   assert.equal(levelPanelsIn(spec).flatMap(({ points }) => points).length, measured.length);
 });
+
+test('totals are titled as a baseline only beside a fault', async (t) => {
+  const headingOf = async (table: string, labels?: Record<string, string>) => {
+    const spec = await specOf(await openTotals(t, table), 'baseline', { labels });
+    return /"([^"]+): throughput/.exec(JSON.stringify(spec))?.[1];
+  };
+  const unstated = 'system,throughput\na,100\nb,50';
+  assert.equal(await headingOf(unstated), 'No fault stated');
+  assert.equal(await headingOf(unstated, { 'No fault': 'Healthy' }), 'Healthy');
+  assert.equal(await headingOf('system,fault,throughput\na,none,100\nb,none,50\na,backup,9'), 'No fault');
+});

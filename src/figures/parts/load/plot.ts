@@ -28,6 +28,7 @@ import { amountText, type DrawnStatistic, requireMeasured, statisticsFor, THROUG
 import { caveats } from '../text/captions.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn, withoutRareWrites } from '../text/operation-types.js';
+import { formatNoFault } from '../timeline/text.js';
 import { type LoadSeries, loadPanels, loadText, variantOf } from './panels.js';
 import { variantOrder } from './parameter-rows.js';
 
@@ -40,6 +41,8 @@ export interface LoadPlot {
   leftOut: string[];
   /** Those that have no trial. */
   failed?: ConfigurationSummary[];
+  /** Whether all runs are a user's, and none has a fault. */
+  statesNoFault?: boolean;
 }
 
 /** Takes the latency that most loads have: one at which over 1 % of the requests fail has no p99, but a mean. */
@@ -77,6 +80,7 @@ export async function loadPlot(
     curves,
     latency,
     choices,
+    statesNoFault: (await allRuns(data)).every(formatNoFault),
     leftOut: [...new Set([...others.filter(isMeasured), ...incomplete].map(configurationLabel))],
     failed: others.filter((mean) => !isMeasured(mean) && mean.kind === (choices.kind ?? mean.kind)),
   };
