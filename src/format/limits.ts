@@ -134,7 +134,7 @@ function* problemsOf(
 
 /** A stated outage is taken at its word, and shows nothing else. */
 function* problemsOfTotals(run: LimitedRun, limits: Limits): Generator<string> {
-  const stated = formatStatedOutage(run);
+  const stated = run.is_stated && formatStatedOutage(run);
   if (!stated) return yield cannotTell('only its totals are known');
   const { maxDisruptionS = Infinity, maxDowntimeS, maxLost, lateAfterS } = limits;
   if (run.disruption_s !== null && run.disruption_s > maxDisruptionS)

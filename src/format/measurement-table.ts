@@ -12,14 +12,14 @@ const change = (values: readonly (number | null)[], format: (value: number) => s
 /** What `check` judges, with the cells of the table of `failover`, and a row for each run. */
 export async function measurementTable(data: Queryable, runId?: string): Promise<string> {
   const runs = (await limitedRuns(data, runId)).filter(
-    (run) => run.status !== 'failed' && (!run.only_totals || formatStatedOutage(run)),
+    ({ status, only_totals, is_stated }) => status !== 'failed' && (!only_totals || is_stated),
   );
   const hasReturns = runs.some(({ return_ending }) => return_ending !== null);
   const rows = runs.map(
     (run): Record<string, string> => ({
       run: run.run_id,
       [headingOf('disruption_s')]:
-        (run.only_totals ? formatStatedOutage(run) : formatOutageOfRun(run)) ?? NOT_MEASURED,
+        (run.is_stated ? formatStatedOutage(run) : formatOutageOfRun(run)) ?? NOT_MEASURED,
       'errors, before → after': change([run.share_before, run.share_after], percent),
       'latency, before → after': change([run.latency_before_ms, run.latency_after_ms], (ms) => `${ms} ms`),
       [headingOf('lost_writes')]:
