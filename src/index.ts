@@ -7,6 +7,7 @@ export type { Dataset, Parameter } from './dataset/open.js';
 export { listDatasets } from './dataset/places.js';
 export { type Data, defaultDataset, openDataset } from './notebook/data/data.js';
 export { type Frame, frame } from './notebook/data/frame.js';
+export { sql } from './notebook/data/sql.js';
 export { OPS, OUTCOMES } from './vocabulary/outcomes.js';
 
 // Plots and notebook output

@@ -3,6 +3,7 @@
 import type { Command, Option } from 'commander';
 import { UserError } from '../common/errors.js';
 import { isLog } from '../dataset/places.js';
+import type { QueryOptions } from '../ingest/query/find.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
 import { DATABASE_OPTION } from './options.js';
@@ -12,7 +13,10 @@ export { isLog };
 
 export const FILE_HEADING = 'If --data is a results file:';
 
-export interface DataOptions {
+/** The value of --data if only --query is given, so that no command falls back to its default dataset. */
+export const ONLY_QUERY = 'the query';
+
+export interface DataOptions extends QueryOptions {
   data?: string;
   database?: string;
 }
@@ -31,23 +35,25 @@ export interface ChosenData extends Disposable {
  * name, which is removed when the returned value is disposed of.
  */
 export async function chooseData(options: DataOptions): Promise<ChosenData> {
+  if (options.data === ONLY_QUERY) return ingestTemporarily(undefined, options);
   if (isLog(options.data)) return ingestTemporarily(options.data, options);
   rejectFileOptions(options);
   return { data: dataOrExample(options.data), database: options.database, [Symbol.dispose]() {} };
 }
 
-async function ingestTemporarily(path: string, options: DataOptions): Promise<ChosenData> {
+async function ingestTemporarily(path: string | undefined, options: DataOptions): Promise<ChosenData> {
   // These modules are imported on demand, so that other commands start faster.
   const { interruptible } = await import('../common/interrupt.js');
   const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
   const { withDataset } = await import('../open/dataset.js');
   const { formatRunResults } = await import('../format/run-results.js');
 
-  const names = givenFileOptions(options).map((option) => option.attributeName());
+  const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
-  const { folder, notes, remove } = await interruptible((signal) =>
+  const { folder, reading, notes, remove } = await interruptible((signal) =>
     temporaryDataset(path, ingestOptions, signal),
   );
+  printAside(reading);
   for (const note of notes) printAside(`note: ${note}\n`);
   try {
     const resultsText = await withDataset(folder, formatRunResults);
@@ -74,7 +80,14 @@ function givenFileOptions(options: DataOptions): Option[] {
 /** Adds --data and --database, and the options that describe a results file. */
 export function addDataOptions(command: Command, defaultHelp = DEFAULT_DATA_HELP): Command {
   addDataOption(command, defaultHelp);
-  return addLogOptions(command, FILE_HEADING);
+  return addFileOptions(command);
+}
+
+/** Adds the options that describe a results file, for a command that has --data. */
+export function addFileOptions(command: Command): Command {
+  addLogOptions(command, FILE_HEADING);
+  command.options.find(({ long }) => long === '--query')?.implies({ data: ONLY_QUERY });
+  return command;
 }
 
 /** Adds only --data and --database. */

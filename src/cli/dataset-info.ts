@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { adaptCommands } from '../common/adapt-commands.js';
 import { TERMINAL_COLUMNS, textTable } from '../common/table.js';
 import { readDataPackage, type StudyEntry } from '../dataset/datapackage.js';
@@ -27,6 +28,9 @@ export async function datasetInfo(folder: string): Promise<string> {
         textTable(filledColumns(rows), fitRows(rows, TERMINAL_COLUMNS, ['scenario']).flat()),
       ),
       studyCommands(folder, description.studies),
+      ...(description.queries ?? []).map(
+        (query) => `Imported with this query:\n${stripVTControlCharacters(query).trim()}\n`,
+      ),
     ];
     return sections.filter(Boolean).join('\n');
   });

@@ -1,4 +1,5 @@
 import type { Dataset } from '../dataset/open.js';
+import { isQueryFile } from '../dataset/places.js';
 import { contentChecksum } from '../dataset/source.js';
 import { type ChosenData, chooseData, type DataOptions } from './data-or-log.js';
 import { cancelRecording, recordInputs } from './figures-repeat.js';
@@ -13,7 +14,8 @@ export function dataPool() {
   return {
     choose(options: DataOptions) {
       recordInputs(options.data);
-      if ('mapping' in options) cancelRecording(); // it may name files anywhere
+      // these may name files anywhere
+      if ('mapping' in options || options.query || isQueryFile(options.data ?? '')) cancelRecording();
       return once(sources, JSON.stringify(options), () => chooseData(options));
     },
     checksum(folder: string) {

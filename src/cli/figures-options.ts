@@ -5,6 +5,7 @@ import type { Style } from '../notebook/display/style.js';
 export interface FiguresOptions extends FigureOptions, Style {
   paper?: string;
   data?: string;
+  query?: string;
   out?: string;
   only?: string[];
   spec?: string;

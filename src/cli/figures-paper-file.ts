@@ -8,7 +8,7 @@ import { fileErrorMessage } from '../common/file-errors.js';
 import { readInput } from '../common/inputs.js';
 import { validateJson } from '../common/parse-json.js';
 import { parseYaml } from '../common/parse-yaml.js';
-import { datasetToRead, isShippedName } from '../dataset/places.js';
+import { datasetToRead, isQueryFile, isShippedName } from '../dataset/places.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
 import { checkOptions, STYLE_OPTIONS } from '../figures/parts/options.js';
 import type { Style } from '../notebook/display/style.js';
@@ -17,6 +17,7 @@ import { recordInputs, recordOutputFolder } from './figures-repeat.js';
 export interface PaperOptions extends FigureOptions, Style {
   figure?: string;
   data?: string;
+  query?: string;
 }
 
 export interface Paper {
@@ -43,6 +44,7 @@ const OPTIONS = z
   .looseObject({
     figure: z.string(),
     data: z.string(),
+    query: z.string(),
     width: z.string(`expected ${STYLE_OPTIONS.width.expected}`),
   })
   .partial();
@@ -94,8 +96,9 @@ async function readOptions(file: string, name: string, entry: z.output<typeof EN
     value,
   ]);
   const options: PaperOptions = validateJson(Object.fromEntries(pairs), file, OPTIONS, [name]);
+  if (options.query && isQueryFile(options.query)) options.query = beside(file, options.query);
   return locateErrors(file, name, () => {
-    checkOptions(options, ['figure', 'data']);
+    checkOptions(options, ['figure', 'data', 'query']);
     const { figure, data, font, palette } = options;
     if (figure && isFigureFile(figure)) options.figure = beside(file, figure);
     if (data) options.data = dataPath(file, data);

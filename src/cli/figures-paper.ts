@@ -1,7 +1,7 @@
 // Draws the figures of a paper's file. Nothing is written until all of them are drawn.
 
 import { existsSync } from 'node:fs';
-import { basename, parse } from 'node:path';
+import { basename, dirname, parse } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import type { Dataset } from '../dataset/open.js';
 import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
@@ -18,6 +18,7 @@ import { commonOffer } from '../figures/parts/text/remaining-labels.js';
 import { readStyle } from '../notebook/display/style.js';
 import { databasesOf } from '../results/core/one-database.js';
 import { changesWarning } from '../sharing/verify/checksums.js';
+import { ONLY_QUERY } from './data-or-log.js';
 import { type DataPool, dataPool } from './figure-data.js';
 import { captionsWarning, describeOutcome, describeUnchanged, refuseDifferences } from './figure-outcomes.js';
 import { isFigureFile, locateErrors, type PaperOptions, readPaper } from './figures-paper-file.js';
@@ -37,7 +38,9 @@ export async function drawPaper(file: string, options: { out?: string; check?: t
   await using pool = dataPool();
   const entries: PaperFigure[] = [];
   for (const [name, own] of paper.figures)
-    entries.push(await locateErrors(file, name, () => prepareEntry(name, own, paper.defaults, pool)));
+    entries.push(
+      await locateErrors(file, name, () => prepareEntry(name, own, paper.defaults, pool, dirname(file))),
+    );
   await locateErrors(file, 'defaults', () =>
     refuseUnused(
       paper.defaults,
@@ -75,15 +78,21 @@ async function prepareEntry(
   own: PaperOptions,
   defaults: PaperOptions,
   pool: DataPool,
+  paperFolder: string,
 ): Promise<PaperFigure> {
   const {
     figure: wanted = name,
-    data,
+    data: _data,
+    query: _query,
     ...given
   } = { ...defaults, ...own, labels: { ...defaults.labels, ...own.labels } };
+  // a figure's own data replaces a default query, and the other way round
+  const { query, data = query && ONLY_QUERY } = (own.data ?? own.query) ? own : defaults;
   const source = await pool.choose({
     data: data ?? shippedDataOf(wanted, given.run),
     database: given.database,
+    query,
+    queryFolders: [paperFolder],
   });
   const dataset = await pool.open(source.data, source.database);
   const found = await (isFigureFile(wanted) ? figureInFile(wanted) : figureByName(wanted, dataset));

@@ -129,8 +129,10 @@ async function drawFromSpecFile(
 }
 
 async function drawOnEveryChange(files: readonly string[], options: FiguresOptions): Promise<void> {
-  if (isLog(options.data))
-    throw new UserError(`--watch needs a dataset. Make one: npm run ingest -- ${options.data} --out DATASET`);
+  if (options.query || isLog(options.data))
+    throw new UserError(
+      `--watch needs a dataset. Make one: npm run ingest -- ${options.query ? '--query SQL' : options.data} --out DATASET`,
+    );
   await using datasets = dataPool();
   const { data, database } = await chooseDataOrDefault(datasets, files, options);
   await datasets.open(data, database); // fail now if the dataset cannot be opened

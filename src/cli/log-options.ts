@@ -10,6 +10,10 @@ const addTime = (time: string, earlier?: string): string =>
 export function logOptions(): readonly Option[] {
   return new Command()
     .option(
+      '--query <sql>',
+      'read files with one SQL select, or a .sql file with one, whose columns have the standard names of docs/measurements.md. It may call the given file “data”',
+    )
+    .option(
       '--mapping <file>',
       'a CSV file that describes runs without a capture, with a row for each folder or file. Columns: folder, scenario, and optionally database, fault, target_role, inject_at_s, lift_at_s, severity, severity_unit, workers, duration_s, workload',
     )

@@ -5,7 +5,7 @@ import { fileErrorMessage } from '../common/file-errors.js';
 import { withOwnInputs } from '../common/inputs.js';
 import { Interrupted } from '../common/interrupt.js';
 import { type Output, withOutput } from '../common/output.js';
-import { AmbiguousColumns } from '../ingest/ambiguous-columns.js';
+import { ImportRefusal } from '../ingest/import-refusal.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { Exit, printAside } from './terminal.js';
 
@@ -20,10 +20,7 @@ export function runCommand(program: Command, args: readonly string[], output: Ou
     } catch (error) {
       if (error instanceof Exit) return error.status;
       if (error instanceof CommanderError) return error.exitCode; // commander has printed its message, or the help
-      printError(
-        error instanceof AmbiguousColumns ? error.withCommands(args) : error,
-        args.includes('--debug'),
-      );
+      printError(error instanceof ImportRefusal ? error.withCommand(args) : error, args.includes('--debug'));
       return error instanceof Interrupted ? error.status : 1;
     }
   });

@@ -10,9 +10,13 @@ export class UserError extends Error {
 }
 
 /** Returns the name in `knownNames` with the smallest edit distance to `word`, or undefined if none is similar. */
-export function closestName(word: string, knownNames: readonly string[]): string | undefined {
+export function closestName(
+  word: string,
+  knownNames: readonly string[],
+  maxDistance = Math.max(2, Math.floor(word.length / 2)),
+): string | undefined {
   const [best = ''] = sortBySimilarity(word, knownNames);
-  const isNear = editDistance(word, best) <= Math.max(2, Math.floor(word.length / 2));
+  const isNear = editDistance(word, best) <= maxDistance;
   return isNear && best ? best : undefined;
 }
 

@@ -32,6 +32,7 @@ export interface DatasetMetadata extends Partial<Licensing> {
   id?: string | undefined;
   provenance?: unknown;
   studies?: readonly StudyEntry[];
+  queries?: readonly string[];
 }
 
 export const README_FILE = 'README.md';
@@ -70,6 +71,8 @@ const packageSchema = z.looseObject({
     .optional(),
   /** Study files are not among `resources`, where earlier releases accept only tables. */
   studies: z.array(studySchema).optional(),
+  /** The SQL with which runs were imported. It is only a record, and is never run. */
+  queries: z.array(z.string()).optional(),
   resources: z.array(
     z.looseObject({
       name: z.string(),
@@ -130,7 +133,7 @@ function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
 }
 
 /** These are left out if they are empty, because the standard refuses empty lists. */
-const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts', 'studies'];
+const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts', 'studies', 'queries'];
 
 export function dataPackageText(content: object): string {
   const entries = Object.entries(content).filter(

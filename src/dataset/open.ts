@@ -178,6 +178,11 @@ function expandTableName(sql: string): string {
   return /^\s*\w+\s*$/.test(sql) ? `from ${sql}` : sql;
 }
 
+/** @internal */
+export async function queryRows<R extends object>(duck: Duck, query: ColumnQuery): Promise<R[]> {
+  return toRows<R>(await streamColumns(duck, query));
+}
+
 async function streamColumns({ connection }: Duck, query: ColumnQuery): ReturnType<typeof readColumns> {
   const { sql, parameters = {}, maxRows = Infinity, missingNumber = null } = query;
   const values = parameters as Record<string, DuckDBValue>;

@@ -31,6 +31,8 @@ export function isLog(data: string | undefined): data is string {
   return !isDataset(data) && readdirSync(data).length > 0;
 }
 
+export const isQueryFile = (path: string): boolean => /^[^\n']*\.sql$/i.test(path);
+
 export function findDataset(folder: string): string | undefined {
   const path = candidatePaths(folder).find(isDataset);
   if (!path) refuseArchive(folder);

@@ -5,7 +5,7 @@ import { UserError } from '../common/errors.js';
 import { groupBy } from '../common/group.js';
 import type { StudyFile } from '../dataset/files.js';
 import { readCapture } from './capture.js';
-import { filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { type FoundRuns, filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { findStudies } from './find-studies.js';
 import { describeImportedRun } from './imported.js';
 import { markIncomplete } from './incomplete-runs.js';
@@ -13,12 +13,14 @@ import type { LogOptions } from './logs/index.js';
 import { parseLogOptions } from './logs/options.js';
 import { type Mapping, pathSuffixes, readMapping } from './mapping.js';
 import { checkParts } from './parts.js';
+import { findRunsOfQuery, hasQuery, type QueryOptions } from './query/find.js';
 import type { RunToIngest } from './run.js';
 import { type RunOptions, settingsOfOptions } from './stated-run.js';
 import { describeTotals } from './totals/describe.js';
+import { tellApart } from './totals/tell-apart.js';
 import { rejectUnusedOptions } from './unused-options.js';
 
-export interface DiscoveryOptions extends LogOptions, RunOptions {
+export interface DiscoveryOptions extends LogOptions, RunOptions, QueryOptions {
   /**
    * Folders with runs, request logs, tables with a row for each run, time series, summaries of load tools,
    * and Jepsen histories.
@@ -39,7 +41,7 @@ export interface IngestNote {
   note: string;
 }
 
-export interface Discovery {
+export interface Discovery extends Pick<FoundRuns, 'columns' | 'query'> {
   /** Sorted by name. */
   runs: RunToIngest[];
   studyFiles: StudyFile[];
@@ -53,13 +55,18 @@ export interface Discovery {
 /** The settings of imported runs that the user gave as options, such as --fault. */
 type StatedSettings = ReturnType<typeof settingsOfOptions>;
 
-export async function discoverRuns(options: DiscoveryOptions): Promise<Discovery> {
+/** @param scratch a folder for the result of a query */
+export async function discoverRuns(options: DiscoveryOptions, scratch = ''): Promise<Discovery> {
   const stated = settingsOfOptions(options);
-  const { locations, ignored, notes } = await findRuns(options.paths, options);
+  const found = hasQuery(options)
+    ? await findRunsOfQuery(options, scratch)
+    : await findRuns(options.paths, options);
+  const { locations, ignored, notes, columns, query } = found;
   const { mapping, notes: mappingNotes } = loadMapping(options.mapping, locations);
   rejectUnusedOptions(options, locations, mapping);
 
   const runsWithRequests = await describeRunsWithRequests(locations, mapping, stated);
+  if (query) tellApart(runsWithRequests, []);
   const totals = describeRunsWithTotals(locations, mapping, stated, options);
   const runs = [...runsWithRequests, ...totals.runs];
   runs.sort((a, b) => (a.row.run_id < b.row.run_id ? -1 : 1));
@@ -74,9 +81,11 @@ export async function discoverRuns(options: DiscoveryOptions): Promise<Discovery
   const discovery: Discovery = {
     runs,
     studyFiles: [...studies.values()],
-    files: [...runFiles, ...studies.keys()],
+    files: [...runFiles, ...studies.keys(), ...(query?.files ?? [])],
     ignored: ignored.filter((path) => !studies.has(path)),
     notes,
+    columns,
+    query,
   };
   return options.mapping ? withMappingAsInput(discovery, resolve(options.mapping)) : discovery;
 }

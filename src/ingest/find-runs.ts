@@ -4,23 +4,18 @@ import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { normalizeText } from '../common/read-table.js';
-import { STUDY_FILE } from '../dataset/files.js';
+import { PACKAGE_FILE, STUDY_FILE } from '../dataset/files.js';
 import type { Op } from '../vocabulary/outcomes.js';
+import { classify, type InputFile, whyNoLog } from './classify.js';
+import type { ColumnUse } from './column-use.js';
 import { type FoundHistory, historiesAmong, isHistory, runsOfHistories } from './histories/find.js';
-import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js';
+import { type FoundLog, logsAmong, runsOfLogs, withOtherThreads } from './logs/find.js';
 import { objectIn } from './logs/head.js';
 import type { Log } from './logs/log.js';
-import { type LogOptions, parseLogOptions } from './logs/options.js';
-import { askAboutSeries, unreadSeriesNotes } from './series/find.js';
-import {
-  notesOfFiles,
-  runsOfTotals,
-  type TotalsLocation,
-  totalsAmong,
-  withoutLoadPhases,
-} from './totals/find.js';
-import { unreadableFile } from './totals/refusal.js';
+import { type LogOptions, parseLogOptions, type Told } from './logs/options.js';
+import { runsOfTotals, type TotalsLocation, totalsAmong, withoutLoadPhases } from './totals/find.js';
 import type { TotalsFile } from './totals/run.js';
+import { UnclearFile } from './unclear-file.js';
 
 /** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, a Jepsen history, or totals. */
 export type RunLocation = {
@@ -70,15 +65,24 @@ export function comparablePath(path: string): string {
   return posix.normalize(normalizeText(path).replaceAll('\\', '/'));
 }
 
+export interface FoundRuns {
+  locations: RunLocation[];
+  /** Files that belong to no run. */
+  ignored: string[];
+  notes: { about: string; note: string }[];
+  columns: ColumnUse[];
+  query?: { text: string; files: string[] };
+}
+
 /** Logs are only looked for in a folder that has no other runs, so that a stray table beside captures does not become a run. Totals come last. */
-export async function findRuns(paths: readonly string[], options: LogOptions = {}) {
+export async function findRuns(paths: readonly string[], options: LogOptions = {}): Promise<FoundRuns> {
   const told = parseLogOptions(options);
   const locations: RunLocation[] = [];
   const logs: FoundLog[] = [];
   const histories: FoundHistory[] = [];
   const totals: TotalsFile[] = [];
   const otherFiles: string[] = [];
-  const notes: { about: string; note: string }[] = [];
+  const notes: FoundRuns['notes'] = [];
   for (const path of paths) {
     const root = resolve(path);
     const stats = statSync(root, { throwIfNoEntry: false });
@@ -94,13 +98,13 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
       continue;
     }
     if (stats.isFile()) {
-      const found = await logsOfFile(root, told);
-      if ('refusal' in found) {
-        const refused = [{ ...found, path: root }];
-        const [file] = await totalsAmong(refused, dirname(root), told);
-        if (!file) throw (await askAboutSeries(refused, told)) ?? unreadableFile(root, found, told);
-        totals.push(file);
-      } else logs.push(...found);
+      const input = await classify(root, told);
+      const files = input.kind === 'log' ? await withOtherThreads(input.file, told) : [];
+      logs.push(...files.map((file) => ({ file, root: dirname(root) })));
+      if (input.kind === 'log') continue;
+      const [file] = await totalsAmong([input], dirname(root), told);
+      if (!file) throw unreadableFile(input);
+      totals.push(file);
       continue;
     }
     const [runCount, others] = [locations.length, [] as string[]];
@@ -111,30 +115,14 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     const foundHistories = historiesAmong(files, root);
     histories.push(...foundHistories);
     if (foundHistories.length > 0) continue;
-    const { found, refused } = await logsAmong(files, root, told);
-    if (found.length === 0) {
-      const foundTotals = await totalsAmong(refused, root, told);
-      notes.push(...(await unreadSeriesNotes(refused, foundTotals, told)));
-      totals.push(...foundTotals);
-      const empty = refused.filter(({ refusal }) => refusal.startsWith('is empty'));
-      notes.push(...empty.map((one) => ({ about: one.path, note: 'left out: it is empty' })));
-      if (foundTotals.length > 0) continue;
-      const question = await askAboutSeries(refused, told);
-      if (question) throw question;
-      const reasons = refused
-        .sort((a, b) => Number(b.isOfTool ?? false) - Number(a.isOfTool ?? false))
-        .slice(0, 3);
-      throw new UserError(
-        `${path} contains no run: expected ${EXPECTED}${ignoredFileHints(others)}${reasons.map((one) => `\n${unreadableFile(one.path, one, told).message}`).join('')}`,
-      );
-    }
-    logs.push(...found);
-    // a file with the ending of a log may be a run that the user expects, so its reason is told
-    const endings = new Set(found.map(({ file }) => extname(file.path)));
-    for (const one of refused.filter(
-      (one) => endings.has(extname(one.path)) && !/mapping/i.test(basename(one.path)),
-    ))
-      notes.push({ about: one.path, note: `left out: it ${one.refusal.split('\n')[0]}` });
+    const inputs = await classifyFiles(files, root, told);
+    const foundLogs = logsAmong(inputs);
+    const foundTotals = foundLogs.length > 0 ? [] : await totalsAmong(inputs, root, told);
+    const readPaths = [...foundLogs, ...foundTotals].map((file) => file.path);
+    if (readPaths.length === 0) throw noRunError(path, others, inputs);
+    logs.push(...foundLogs.map((file) => ({ file, root })));
+    totals.push(...foundTotals);
+    notes.push(...leftOutNotes(inputs, readPaths));
   }
   const measured = withoutLoadPhases(totals);
   locations.push(
@@ -142,11 +130,66 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     ...runsOfHistories(histories),
     ...runsOfTotals(measured),
   );
-  notes.push(...notesOfFiles(measured));
+  notes.push(...measured.flatMap((file) => file.notes.map((note) => ({ about: file.path, note }))));
   const logPaths = new Set(
     [...logs.map(({ file }) => file), ...histories, ...totals].map(({ path }) => path),
   );
-  return { locations, ignored: otherFiles.filter((path) => !logPaths.has(path)), notes };
+  const columns = totals.flatMap((file) => file.columns ?? []);
+  return { locations, ignored: otherFiles.filter((path) => !logPaths.has(path)), notes, columns };
+}
+
+/** Leaves out hidden files, documents, and the tables of datasets. */
+async function classifyFiles(paths: readonly string[], root: string, told: Told): Promise<InputFile[]> {
+  const isInDataset = (folder: string): boolean =>
+    existsSync(join(folder, PACKAGE_FILE)) || (folder.length > root.length && isInDataset(dirname(folder)));
+  const inputs: InputFile[] = [];
+  for (const path of paths) {
+    const isHidden = relative(root, path)
+      .split(sep)
+      .some((name) => /^(\.|~\$|node_modules$)/.test(name));
+    if (!isHidden && !/\.(md|ipynb)$/i.test(path) && !isInDataset(dirname(path)))
+      inputs.push(await classify(path, told));
+  }
+  return inputs;
+}
+
+/** A time series, an empty file, or a file with the ending of those that were read, may be a run that the user expects. */
+function leftOutNotes(inputs: readonly InputFile[], readPaths: readonly string[]): FoundRuns['notes'] {
+  const endings = new Set(readPaths.map((path) => extname(path)));
+  return inputs.flatMap((input) => {
+    const { path, kind } = input;
+    const isExpected = kind === 'series' || kind === 'empty' || endings.has(extname(path));
+    if (kind === 'log' || !isExpected || readPaths.includes(path) || /mapping/i.test(basename(path)))
+      return [];
+    const advice = kind === 'series' || kind === 'totals' ? '. To read it, give it without the others' : '';
+    return { about: path, note: `left out: it ${whyNoLog(input)}${advice}` };
+  });
+}
+
+function unreadableFile(input: Exclude<InputFile, { kind: 'log' }>, prefix = ''): UserError {
+  const { path } = input;
+  if (input.kind === 'summary')
+    return new UnclearFile(
+      path,
+      `${prefix}${path} is the output of ${input.tool}, but ends before its totals: save all that it prints, or repeat the run`,
+    );
+  const message = `${prefix}${path} ${whyNoLog(input)}`;
+  const isBinary = input.kind === 'unreadable' && input.isBinary;
+  return isBinary ? new UserError(message) : new UnclearFile(path, message);
+}
+
+/** Explains the file that most likely has results: one of a load tool, or else the largest. */
+function noRunError(folder: string, files: readonly string[], inputs: readonly InputFile[]): UserError {
+  const problem = `${folder} contains no run: expected ${EXPECTED}${ignoredFileHints(files)}`;
+  const rankOf = (input: InputFile) => {
+    if (input.kind !== 'unreadable') return input.kind === 'summary' ? Infinity : 0;
+    if (input.isBinary) return 1;
+    return input.isOfTool ? Infinity : statSync(input.path).size;
+  };
+  const [likeliest] = inputs.filter((input) => input.kind !== 'log').sort((a, b) => rankOf(b) - rankOf(a));
+  return likeliest
+    ? unreadableFile(likeliest, `${problem}. A query can read several files, as in 'FOLDER/*.csv'\n`)
+    : new UserError(problem);
 }
 
 const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, tables with a row for each run, time series, summaries of load tools, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;

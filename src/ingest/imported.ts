@@ -30,14 +30,17 @@ export function describeImportedRun(
     (told.unmapped.fault ? told.unmapped : undefined) ??
     (location.kind === 'log' ? packedSettings(location.log) : undefined);
   const labelled = labelledSettings(location, mapping, given);
-  const settings = labelled?.fault ? labelled : given;
-  const { stated, facts, ...columns } = { ...told.shared, ...given, ...labelled };
+  const settings = labelled?.fault ? { ...given, ...labelled } : given;
+  const allStated = { ...told.shared, ...given, ...labelled };
+  const { stated, facts, extraColumns, ...columns } = allStated;
   const isOwnLoad = location.kind !== 'benchmark';
   const log = location.kind === 'log' ? location.log : undefined;
   // a log that stands alone is taken to have no fault; beside mapped ones, it must not become their baseline by accident
   const isUnknown =
     !settings &&
-    (!isOwnLoad || (log !== undefined && (mapping.size > 0 || (log.runName !== undefined && !log.labels))));
+    (!isOwnLoad ||
+      (log !== undefined &&
+        (mapping.size > 0 || (log.runName !== undefined && !log.labels && !log.settings))));
   const files = isOwnLoad ? [] : location.files;
   const row: Row<'runs'> = {
     ...IMPORTED_COLUMNS,
@@ -69,6 +72,7 @@ export function describeImportedRun(
     log,
     history: location.kind === 'history' ? folder : undefined,
     stated,
+    ...(log?.settings && { told: allStated }),
     clientFolder: null,
     checksums: new Map(),
     events: [],

@@ -2,8 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { removeAbandonedScratch } from '../common/files.js';
+import { join, sep } from 'node:path';
+import { counted } from '../common/counted.js';
+import { UserError } from '../common/errors.js';
+import { scratchFolder } from '../common/files.js';
 import { addTo, groupBy } from '../common/group.js';
 import { refuseOverwrite, registerInputs } from '../common/inputs.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
@@ -28,11 +30,14 @@ import { numberTrials } from './imported.js';
 import { markIncomplete } from './incomplete-runs.js';
 import { keptLicence } from './kept-licence.js';
 import { readRequests } from './read-requests.js';
+import { describeReading } from './reading.js';
+import { refusalFor } from './refusal.js';
 import type { RunToIngest } from './run.js';
 import { completeSeriesRuns } from './series/write.js';
 import { readSlices, type SliceRows } from './slices.js';
 import { thinSamples } from './thin-samples.js';
 import { totalsRows, totalsSources } from './totals/describe.js';
+import { UnclearFile } from './unclear-file.js';
 
 export { discoverRuns };
 
@@ -60,6 +65,8 @@ export interface IngestReport {
   onlyTotals?: string[];
   /** Those among them that also have a time series, if there are any. */
   withSeries?: string[];
+  /** How imported files were read, for the terminal. */
+  reading?: string;
   /** Files that belong to no run. */
   ignored: string[];
   /** Remarks, each with the run, campaign, folder or file that it is about. */
@@ -92,9 +99,25 @@ interface Measurements extends SliceRows {
  * whatever was at `out` is unchanged.
  */
 export async function ingest(options: IngestOptions): Promise<IngestReport> {
+  using scratch = await scratchFolder();
+  // the result of a query is a file in this folder
+  const withoutScratch = (text: string) => text.replaceAll(scratch.path + sep, '');
+  try {
+    const report = await ingestInto(options, scratch.path);
+    return {
+      ...report,
+      notes: report.notes.map(({ about, note }) => ({ about: withoutScratch(about), note })),
+    };
+  } catch (error) {
+    if (error instanceof UserError && error.message.includes(scratch.path))
+      throw new UserError(withoutScratch(error.message), { cause: error });
+    throw error instanceof UnclearFile ? await refusalFor(error) : error;
+  }
+}
+
+async function ingestInto(options: IngestOptions, scratch: string): Promise<IngestReport> {
   const metadata = parseMetadata(options);
-  await removeAbandonedScratch();
-  const discovery = await discoverRuns(options);
+  const discovery = await discoverRuns(options, scratch);
   registerInputs(discovery.files);
   const replaceableFiles = await findReplaceableFiles(options.out);
   const outputPaths = replaceableFiles.map((file) => join(options.out, file));
@@ -107,7 +130,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     await writeTables(ingestion, measurements);
     await writeResults(ingestion, measurements);
     await writeMetadata(ingestion, measurements, metadata);
-    return createReport(ingestion, measurements);
+    return await createReport(ingestion, measurements);
   });
 }
 
@@ -128,7 +151,14 @@ async function findReplaceableFiles(out: string): Promise<string[]> {
 }
 
 /** Requests and time series are written straight into the dataset. The smaller tables are returned. */
-async function readMeasurements({ duck, runs, folder, notes, options }: Ingestion): Promise<Measurements> {
+async function readMeasurements({
+  duck,
+  runs,
+  folder,
+  notes,
+  columns,
+  options,
+}: Ingestion): Promise<Measurements> {
   const requests = await readRequests(duck, runs, folder, options.signal);
   const seriesNotes = await completeSeriesRuns(duck, runs, folder);
   const { slices, quantiles, sources: sliceSources } = await readSlices(duck, runs, options.signal);
@@ -136,6 +166,7 @@ async function readMeasurements({ duck, runs, folder, notes, options }: Ingestio
   // Reading the requests may have revealed more problems, such as a truncated file.
   markIncomplete(runs, options.partial);
   notes.push(...requests.notes, ...seriesNotes, ...duplicateRunNotes(requests.sources));
+  columns.push(...requests.columns);
 
   const importedSources = await totalsSources(runs.filter((run) => !run.isSliced));
   const sources = [...requests.sources, ...sliceSources, ...importedSources];
@@ -183,17 +214,19 @@ async function writeMetadata(
   { sources, totals }: Measurements,
   { title, contributors, licenses }: Metadata,
 ): Promise<void> {
-  const { runs, studyFiles, folder, notes } = ingestion;
+  const { runs, studyFiles, folder, notes, query } = ingestion;
   const { out } = ingestion.options;
   const previousLicence = licenses ? {} : await keptLicence(out, sources);
   if (previousLicence.note) notes.push({ about: out, note: previousLicence.note });
 
   const seriesCount = runs.filter((run) => run.series).length;
+  const withOutage = rowsOf(runs.filter((run) => run.outage));
   const description = {
     ...describeRuns(rowsOf(runs), { title, contributors }),
-    ...descriptionWithTotals(rowsOf(runs), totals, seriesCount),
+    ...descriptionWithTotals(rowsOf(runs), [...totals, ...withOutage], seriesCount),
     licenses,
     ...previousLicence.kept,
+    queries: query && [query.text],
     studies: await writeStudyFiles(folder, studyFiles, (study) => wouldReplaceUserFile(ingestion, study)),
   };
   await writeDataPackage(folder, description, STORED_TABLES);
@@ -206,13 +239,24 @@ function wouldReplaceUserFile({ options, replaceableFiles }: Ingestion, study: S
   return isUserFile && !hasStudyFile(options.out, study);
 }
 
-function createReport({ runs, ignored, notes }: Ingestion, { sources }: Measurements): IngestReport {
-  const report: IngestReport = { runs: rowsOf(runs), sources, ignored, notes };
+async function createReport(ingestion: Ingestion, { sources }: Measurements): Promise<IngestReport> {
+  const { duck, runs, folder, ignored, notes, columns, query } = ingestion;
+  const report: IngestReport = { runs: rowsOf(runs), sources, ignored, notes: withoutRepeats(notes) };
+  const reading = await describeReading(duck, runs, folder, query ? [] : columns);
+  if (reading) report.reading = reading;
   const onlyTotals = runs.filter((run) => run.totals && !run.isSliced);
   if (onlyTotals.length > 0) report.onlyTotals = onlyTotals.map(({ row }) => row.run_id);
   const withSeries = runs.filter((run) => run.series);
   if (withSeries.length > 0) report.withSeries = withSeries.map(({ row }) => row.run_id);
   return report;
+}
+
+/** A note that several runs or files have is given once. */
+function withoutRepeats(notes: readonly IngestNote[]): IngestNote[] {
+  return [...groupBy(notes, ({ note }) => note)].map(([note, same]) => {
+    const [first = '', ...others] = new Set(same.map(({ about }) => about));
+    return { about: others.length > 0 ? `${first} and ${counted(others.length, 'other')}` : first, note };
+  });
 }
 
 /** Returns a note for each run whose files are copies of an earlier run's files. */

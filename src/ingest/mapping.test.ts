@@ -49,7 +49,7 @@ test('folders without a mapping, and folders with the same files, get a note', a
     ],
   );
   const said = notes.map(({ about, note }) => `${about}: ${note}`).join('\n');
-  assert.match(said, /a: no mapping/);
+  assert.match(said, /a and 1 other: no mapping/);
   assertTells(said, 'b:', 'same content as a', 'kept');
 });
 

@@ -29,6 +29,7 @@ export function readRequests(duck: Duck, runs: readonly RunToIngest[], folder: s
     return {
       sources: [...attempts.sources, ...logs.sources, ...histories.sources, ...benchmarkSources],
       notes: [...logs.notes, ...histories.notes],
+      columns: logs.columns,
     };
   });
 }

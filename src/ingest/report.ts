@@ -3,7 +3,7 @@ import { hasFlag, MAX_LOAD_LAG_MS } from '../vocabulary/flags.js';
 import type { IngestReport } from './ingest.js';
 
 export function describeIngest(
-  { runs, sources, ignored, notes, onlyTotals = [], withSeries = [] }: IngestReport,
+  { runs, sources, ignored, notes, onlyTotals = [], withSeries = [], reading }: IngestReport,
   out: string,
 ): string {
   const sum = (column: 'lines' | 'lines_kept' | 'lines_layout' | 'lines_cut' | 'lines_refused'): number =>
@@ -11,6 +11,7 @@ export function describeIngest(
   const count = (status: string): number => runs.filter((run) => run.status === status).length;
   const format = (value: number): string => value.toLocaleString('en-US');
   const lines = notes.map(({ about, note }) => `note: ${about}: ${note}`);
+  if (reading) lines.unshift(reading.trimEnd());
   const setBackRuns = runs.filter((run) => hasFlag(run, 'clock_stepped_back'));
   if (setBackRuns.length > 0)
     lines.push(
@@ -36,7 +37,7 @@ export function describeIngest(
     );
   if (totalsCount > withSeries.length)
     lines.push(
-      `only the totals of ${counted(totalsCount - withSeries.length, 'run')} are known, so outage and lost writes are not measured`,
+      `only the totals of ${counted(totalsCount - withSeries.length, 'run')} are known, so lost writes are not measured, nor outages unless they are stated`,
     );
   if (totalsCount < runs.length)
     lines.push(

@@ -1,35 +1,41 @@
 import { basename, join, resolve } from 'node:path';
 import { scratchFolder } from '../common/files.js';
+import { isQueryFile } from '../dataset/places.js';
 import { type IngestOptions, ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
 import type { RunOptions } from './stated-run.js';
 
 /** How to read a results file, and what the file does not say about its runs. */
-export interface ResultsOptions extends LogOptions, RunOptions, Pick<IngestOptions, 'mapping'> {}
+export interface ResultsOptions
+  extends LogOptions,
+    RunOptions,
+    Pick<IngestOptions, 'mapping' | 'query' | 'queryFolders'> {}
 
 export interface TemporaryDataset {
   folder: string;
   /** What the user should know about how the results were read. */
+  reading: string;
   notes: string[];
   remove(): void;
 }
 
-/** Ingests a file or a folder of results into a dataset of the same name. */
+/** Ingests a file or a folder of results into a dataset of the same name. A query needs no path. */
 export async function temporaryDataset(
-  path: string,
+  path: string | undefined,
   options: ResultsOptions,
   signal?: AbortSignal,
 ): Promise<TemporaryDataset> {
   const { path: scratch, [Symbol.dispose]: remove } = await scratchFolder();
-  const folder = join(scratch, basename(resolve(path)).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
+  const name = path ?? (options.query && isQueryFile(options.query) ? options.query : 'query');
+  const folder = join(scratch, basename(resolve(name)).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
   try {
-    const report = await ingest({ ...options, paths: [path], out: folder, signal });
+    const report = await ingest({ ...options, paths: path ? [path] : [], out: folder, signal });
     const failedRuns = report.runs.filter(({ status }) => status === 'failed');
     const notes = [
       ...report.notes.map(({ about, note }) => `${about}: ${note}`),
       ...failedRuns.map(({ run_id, status_reason }) => `${run_id}: failed: ${status_reason}`),
     ];
-    return { folder, notes, remove };
+    return { folder, reading: report.reading ?? '', notes, remove };
   } catch (error) {
     remove();
     throw error;

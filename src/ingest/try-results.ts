@@ -4,6 +4,7 @@ import { scratchFolder } from '../common/files.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
 import { findRuns } from './find-runs.js';
+import { ImportRefusal } from './import-refusal.js';
 import { ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
 import { writtenKeys } from './logs/written-keys.js';
@@ -31,9 +32,11 @@ export async function tryResults(
   const out = join(scratch.path, 'dataset');
   const { runs, notes } = await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch(
     (cause) => {
-      if (!(cause instanceof UserError) || !/--(columns|values)/.test(cause.message)) throw cause;
+      const isUnclear = cause instanceof ImportRefusal;
+      if (!isUnclear && !(cause instanceof UserError && /--(columns|values)/.test(cause.message)))
+        throw cause;
       const advice = 'In a stack, --columns and --values are the fields columns and values of load';
-      throw new UserError(`${cause.message}\n${advice}`, { cause });
+      throw new UserError(`${isUnclear ? cause.problem : cause.message}\n${advice}`, { cause });
     },
   );
   using duck = await openDuck();

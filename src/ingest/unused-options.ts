@@ -6,6 +6,7 @@ import type { LogOptions } from './logs/index.js';
 import { parseLogOptions } from './logs/options.js';
 import { findSettings, type Mapping } from './mapping.js';
 import type { RunOptions } from './stated-run.js';
+import { UnclearFile } from './unclear-file.js';
 
 type ImportOptions = LogOptions & RunOptions;
 
@@ -51,7 +52,16 @@ export function rejectUnusedOptions(
 }
 
 function rejectUnusedTotalsColumns(options: LogOptions, locations: readonly RunLocation[]): void {
-  const [column] = Object.keys(parseLogOptions(options).totalsColumns ?? {});
+  const { totalsColumns = {} } = parseLogOptions(options);
+  const summary = locations.find(
+    (location) => location.kind === 'totals' && location.run.tool && !location.run.series,
+  );
+  if (totalsColumns['time'] && summary)
+    throw new UnclearFile(
+      summary.folder,
+      `--columns time=… finds no table in ${summary.folder}, the output of a load tool`,
+    );
+  const [column] = Object.keys(totalsColumns);
   if (column && !locations.some(({ kind }) => kind === 'totals'))
     throw new UserError(
       `--columns: ${column} is for a table with a row for each run, but there is none: leave it out`,
@@ -63,7 +73,7 @@ function hasTimestamps(location: RunLocation): boolean {
 }
 
 /** Turns `injectAt` into `--inject-at`. */
-function flagOf(optionName: string): string {
+export function flagOf(optionName: string): string {
   const dashedName = optionName.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   return `--${dashedName}`;
 }

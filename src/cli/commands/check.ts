@@ -5,9 +5,9 @@ import { adaptCommands } from '../../common/adapt-commands.js';
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
-import { datasetToRead } from '../../dataset/places.js';
 import { findModel, MODELS } from '../../vocabulary/models.js';
 import type { HistoryOptions } from '../check-histories.js';
+import { addFileOptions, chooseData, type DataOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import {
   BUILD,
@@ -28,12 +28,12 @@ import { Exit, print, printAside } from '../terminal.js';
 const MODEL_NAMES = MODELS.map((model) => model.replace(' ', '-'));
 
 export const check: DefineCommand = (program) => {
-  program
+  const checkCommand = program
     .command('check')
     .description(
       'check whether clients saw consistent data, in each run or in a Jepsen history, and whether writes were lost',
     )
-    .option('--data <dir>', 'folder of the dataset')
+    .option('--data <dir>', 'folder of the dataset, or a file or folder of results')
     .option('--run <id>', 'check only this run')
     .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
@@ -100,9 +100,11 @@ For a dataset, lost writes are reported with any verdict, and a table counts the
 The exit status is 1 if any run or history is invalid, or if a run exceeds a limit or cannot show that it keeps it.
 See docs/reference/check.md for how runs are judged.`,
     )
-    .action(async (paths: string[], given: Partial<CheckOptions> & HistoryOptions, command: Command) => {
+    .action(async (paths: string[], given: GivenOptions, command: Command) => {
       if (given.data === undefined) return checkFiles(paths, given, command);
-      const options = { ...given, data: datasetToRead(given.data) } as CheckOptions;
+      using chosen = await chooseData(given);
+      if (chosen.database) program.error('--database is for a results file. In a dataset, choose a --run');
+      const options = { ...given, data: chosen.data } as CheckOptions;
       const [dir, extra] = paths;
       if (given.expect !== undefined || given.out !== undefined)
         program.error(
@@ -115,8 +117,8 @@ See docs/reference/check.md for how runs are judged.`,
         program.error('--late-after only matters to a limit: add one, such as --max-disruption 15s');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(options.data);
-      if (options.export !== undefined) return exportHistories(options, dir);
-      if (options.reduce) return reduceInvalidRun(options, dir);
+      if (options.export !== undefined) return await exportHistories(options, dir);
+      if (options.reduce) return await reduceInvalidRun(options, dir);
       if (dir !== undefined)
         program.error(`unexpected argument ${dir}: leave it out, or add --export or --reduce to write there`);
       const { checkDataset } = await import('../../consistency/check-dataset.js');
@@ -136,7 +138,9 @@ See docs/reference/check.md for how runs are judged.`,
         throw new UserError(
           'nothing could be checked. For such runs, give a limit, such as --max-disruption 15s',
         );
-      const hasTotals = existsSync(join(options.data, TABLES.run_totals.file));
+      const hasTotals = [TABLES.run_totals, TABLES.stated_outages].some(({ file }) =>
+        existsSync(join(options.data, file)),
+      );
       const seriesRuns = await printSeriesRuns(options);
       if (hasTotals && checkedRuns.length === 0 && !hasLimits)
         throw new UserError(
@@ -152,7 +156,10 @@ See docs/reference/check.md for how runs are judged.`,
         print(`\nNot passed: ${counted(invalid.length, 'run is', 'runs are')} invalid.\n`);
       if (!isWithinLimits || invalid.length > 0) throw new Exit(1);
     });
+  addFileOptions(checkCommand);
 };
+
+type GivenOptions = Partial<CheckOptions> & HistoryOptions & DataOptions;
 
 interface CheckOptions extends LimitOptions {
   data: string;

@@ -3,10 +3,9 @@ import { REFERENCE } from '../../dataset/places.js';
 import { CHOICE_NAMES } from '../../figures/parts/choices.js';
 import { CHOICE_OPTIONS, FIGURE_OPTIONS, flagOf } from '../../figures/parts/options.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
-import { addDataOption, FILE_HEADING } from '../data-or-log.js';
+import { addDataOption, addFileOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import type { FiguresOptions } from '../figures-options.js';
-import { addLogOptions } from '../log-options.js';
 import { type DefineCommand, parseCommaList } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
@@ -54,7 +53,7 @@ export const figures: DefineCommand = (program) => {
       await (options.check || options.watch ? run() : unlessRepeat(run));
     });
   addFigureOptions(command);
-  addLogOptions(command, FILE_HEADING);
+  addFileOptions(command);
   const inFile = command.options
     .map((one) => one.attributeName())
     .filter((name) => name !== 'out' && name !== 'check');

@@ -11,7 +11,7 @@ export const ingest: DefineCommand = (program) => {
       'make a dataset from runs that were recorded with collect, or from the logs or totals of your own load',
     )
     .argument(
-      '<paths...>',
+      '[paths...]',
       'folders written by collect (such as data/campaign); logs with a row for each request (a table in CSV, JSON Lines or Parquet, or from a load tool that docs/measurements.md lists), or folders of them; tables with a row for each run; summaries of YCSB, go-ycsb, memtier, pgbench, sysbench and etcd’s benchmark; Jepsen histories; folders with output files of dqlite-benchmark. Subfolders are included',
     )
     .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
@@ -32,6 +32,8 @@ export const ingest: DefineCommand = (program) => {
       ),
     )
     .action(async (paths: string[], options: Omit<IngestOptions, 'paths'> & { by?: string[] }) => {
+      if (paths.length === 0 && options.query === undefined)
+        command.error("missing required argument 'paths': give files or folders, or --query");
       const { ingest } = await import('../../ingest/ingest.js');
       const { describeIngest } = await import('../../ingest/report.js');
       const { interruptible } = await import('../../common/interrupt.js');

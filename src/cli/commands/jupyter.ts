@@ -1,7 +1,6 @@
 import { basename, dirname } from 'node:path';
-import { type DataOptions, FILE_HEADING } from '../data-or-log.js';
+import { addFileOptions, type DataOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
-import { addLogOptions } from '../log-options.js';
 import type { DefineCommand } from '../options.js';
 import { Exit, printAside } from '../terminal.js';
 import { NOTEBOOK_DATA_HELP, notebookData } from './notebooks.js';
@@ -58,7 +57,7 @@ export const jupyter: DefineCommand = (program) => {
       );
       throw new Exit(exitCode);
     });
-  addLogOptions(command, FILE_HEADING);
+  addFileOptions(command);
 };
 
 function startPageOptions(program: string, folder: string, notebook?: string): string[] {

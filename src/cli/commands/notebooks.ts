@@ -2,9 +2,9 @@ import { relative } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { isLog } from '../../dataset/places.js';
-import { type ChosenData, chooseData, type DataOptions, FILE_HEADING } from '../data-or-log.js';
+import { addFileOptions, type ChosenData, chooseData, type DataOptions, ONLY_QUERY } from '../data-or-log.js';
 import { examples } from '../examples.js';
-import { addLogOptions, logOptions } from '../log-options.js';
+import { logOptions } from '../log-options.js';
 import type { DefineCommand } from '../options.js';
 import { print } from '../terminal.js';
 
@@ -40,11 +40,12 @@ export const notebooks: DefineCommand = (program) => {
       }
       if (failures.length > 0) throw new UserError(failures.join('\n\n'));
     });
-  addLogOptions(command, FILE_HEADING);
+  addFileOptions(command);
 };
 
 /** Returns the dataset that --data or $DATASET names. Without either, returns undefined, and each notebook uses its own default. */
 export async function notebookData(options: DataOptions): Promise<ChosenData | undefined> {
+  if (options.data === ONLY_QUERY) return chooseData(options);
   const name = options.data || process.env['DATASET'];
   const data = name ? (await import('../../notebook/data/open-data.js')).resolveData(name) : undefined;
   const fileOption = logOptions().find((option) => option.attributeName() in options);

@@ -2,9 +2,8 @@ import { pdflatexWarning } from '../../common/latex.js';
 import type { TableFormat } from '../../format/tables/formats.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { studyByDefault } from '../data-or-example.js';
-import { chooseData, type DataOptions } from '../data-or-log.js';
+import { addFileOptions, chooseData, type DataOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
-import { addLogOptions } from '../log-options.js';
 import { choice, type DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
 
@@ -21,7 +20,7 @@ export const summary: DefineCommand = (program) => {
     .addOption(
       choice('--format <format>', 'output format', ['table', 'latex', 'markdown', 'csv', 'json'], 'table'),
     );
-  addLogOptions(command, 'If --data is no dataset:')
+  addFileOptions(command)
     .configureHelp(examples('npm run summary', 'npm run summary -- --data data/shipped/study --format latex'))
     .addHelpText(
       'after',
@@ -36,14 +35,13 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
   n_dropped         requests that were never sent
   throughput_per_s  successful requests per second, over the planned length of the whole run
   mean_ms, max_ms   latency of successful requests, measured from when they should have been sent
-  p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)`,
+  p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)
+A dataset with stated outages also has the columns outage_s and failover_s.`,
     )
     .action(async ({ format, ...options }: DataOptions & { format: TableFormat | 'csv' | 'json' }) => {
       const { withDataset } = await import('../../open/dataset.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
-      const { runsWithoutOperations, SUMMARY_WITH_TOTALS_SQL: sql } = await import(
-        '../../results/derived/summary.js'
-      );
+      const { runsWithoutOperations, summarySqlOf } = await import('../../results/derived/summary.js');
       const { spreadsheetCsv } = await import('../../common/csv.js');
       const { performanceText } = await import('../../format/tables/performance-text.js');
       using chosen = await chooseData({ ...options, data: options.data ?? studyByDefault('--data DIR') });
@@ -57,7 +55,10 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
       }
       const [rows, columns, emptyRuns] = await withDataset(
         data,
-        (dataset) => Promise.all([dataset.query(sql), dataset.columns(sql), runsWithoutOperations(dataset)]),
+        async (dataset) => {
+          const sql = await summarySqlOf(dataset);
+          return Promise.all([dataset.query(sql), dataset.columns(sql), runsWithoutOperations(dataset)]);
+        },
         database,
       );
       for (const { run_id, status_reason } of emptyRuns)

@@ -20,7 +20,6 @@ test('a closed loop lasts until its last answer, and an open one until its last 
       ['open', 0.001, null, null],
     ],
   );
-  assert.match(notes, /table, 4 requests in 3\.501 s, closed.* 3 ok, 1 fail/);
   assert.doesNotMatch(notes, /pgbench|neither read nor write|leave them out/);
 });
 

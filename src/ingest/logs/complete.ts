@@ -1,17 +1,18 @@
 import { counted } from '../../common/counted.js';
 import type { Flag } from '../../vocabulary/flags.js';
+import type { ColumnUse } from '../column-use.js';
 import type { RequestFacts } from '../complete-run.js';
 import type { RunToIngest } from '../run.js';
 import { type CommaEvidence, stateFault } from '../stated-fault.js';
 import { MIN_UNIX_NS } from './dates.js';
-import { type Fields, type Layout, type Role, TEXT_ROLES, TIME_ROLES } from './layout.js';
+import type { Layout } from './layout.js';
 import type { Totals } from './totals.js';
 
 /** Completes the row and the events of a run with what its requests show. */
 export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals, commas?: CommaEvidence) {
   const { row } = run;
   const { files, startNs: knownStartNs, runName, labels } = run.log!;
-  const { firstNs, lastDueNs, lastEndNs, requests, outcomes } = totals;
+  const { firstNs, lastDueNs, lastEndNs, requests } = totals;
   const { tool, fields, zone } = layout;
   const isUnix = firstNs >= MIN_UNIX_NS;
   const zeroNs = !isUnix && firstNs >= 0n && firstNs < 1_000_000_000n ? 0n : firstNs;
@@ -65,11 +66,6 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals,
       Number(((requests - 1) / (Number(lastDueNs - firstNs) / 1e9)).toPrecision(2)) || null;
   if (isUnix && zone !== 'none') row.started_at = new Date(Number(startNs / 1_000_000n)).toISOString();
   notes.push(...stateFault(run, { startNs, zeroNs, isUnix, zone }, commas));
-  const counts = Object.entries(outcomes).map(([name, n]) => `${n.toLocaleString('en-US')} ${name}`);
-  notes.unshift(
-    `${tool ?? 'a table'}, ${counted(requests, 'request')} in ${spanS} s, ${row.arrivals} loop: ${counts.join(', ')}`,
-    `read ${columnWords(fields)}`,
-  );
   if (fields.kind && totals.withoutKind > 0)
     notes.push(
       `${counted(totals.withoutKind, 'request is', 'requests are')} neither read nor write. To tell, name values of the column ${fields.kind.label}: --values read=VALUE+VALUE,write=VALUE`,
@@ -77,16 +73,10 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals,
   return { facts, offsetNs, notes };
 }
 
-const ROLE_WORDS: Partial<Record<Role, string>> = { due: 'due time', final: 'mark of final reads' };
-
-/** Such as `sent_s as the start (s), status as the outcome`. */
-function columnWords(fields: Fields): string {
-  const roles = [...TIME_ROLES, ...TEXT_ROLES].filter((role) => role !== 'run');
-  return roles
-    .flatMap((role) => {
-      const field = fields[role];
-      const unit = field && 'unit' in field && field.unit !== 'iso' ? ` (${field.unit})` : '';
-      return field ? `${field.label} as the ${ROLE_WORDS[role] ?? role}${unit}` : [];
-    })
-    .join(', ');
+export function columnUseOf({ fields: { run, ...fields }, unusedColumns = [] }: Layout): ColumnUse {
+  const used = Object.entries(fields).flatMap(([role, field]) => {
+    const unit = field && 'unit' in field && field.unit !== 'iso' ? `:${field.unit}` : '';
+    return field ? `${role}=${field.label}${unit}` : [];
+  });
+  return { used, unused: unusedColumns.filter((name) => !run?.label.split(', ').includes(name)) };
 }

@@ -117,7 +117,10 @@ test('the logs of a capture are one run, which begins when its load began', asyn
   });
   assert.deepEqual(column('dueNs'), [START_NS + 2_000_000_000n, START_NS + 3_000_000_000n]);
   assert.deepEqual([runs.length, runs[0]!.duration_s, facts[0]!.firstStartNs], [1, 20, START_NS]);
-  await assertUserError(read({ 'empty.csv': '', 'summary.txt': 'pgbench (17.2)\n' }), /summary\.txt .*--log/);
+  await assertUserError(
+    read({ 'empty.csv': '', 'summary.txt': 'pgbench (17.2)\n' }),
+    /summary\.txt .*how to log each request/,
+  );
   const idle = await read({ 'k6.csv': 'metric_name,timestamp,metric_value\nvus,1700000000,1\n' });
   assert.deepEqual([idle.requests, idle.lines], [[], [[2, 0, 2, 0]]]);
   await assertUserError(read({ 'empty.csv': '' }), /no file with requests/);

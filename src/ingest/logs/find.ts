@@ -1,19 +1,18 @@
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { CAPTURE } from '../../../collect/capture/format.js';
 import { UserError } from '../../common/errors.js';
 import { scratchFolder } from '../../common/files.js';
 import { groupBy } from '../../common/group.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
-import { PACKAGE_FILE } from '../../dataset/files.js';
+import { classify, type InputFile, whyNoLog } from '../classify.js';
 import { trueRunName } from '../packed-runs.js';
 import { runNamesOf } from '../run-names.js';
 import { unreadable } from './diagnose.js';
-import type { Refusal } from './layout.js';
 import type { Log } from './log.js';
 import { type LogOptions, parseLogOptions, type Told } from './options.js';
 import { plainFileOf } from './plain-file.js';
-import { type LogFile, recognise } from './recognise.js';
+import type { LogFile } from './recognise.js';
 import { runsInLog } from './runs-in-log.js';
 import { sourceSql } from './source-sql.js';
 import { splitLog } from './split.js';
@@ -33,35 +32,18 @@ export interface LogLocation {
   log: Log;
 }
 
-/** Recognises a file that the user named, and the files of its other threads. */
-export async function logsOfFile(path: string, told: Told): Promise<FoundLog[] | Refusal> {
-  const file = await recognise(path, told);
-  if ('refusal' in file) return file;
-  const root = dirname(path);
-  if (file.layout.tool !== 'pgbench') return [{ file, root }];
-  const threads = readdirSync(root)
-    .map((name) => join(root, name))
-    .filter((other) => firstThreadOf(other) === firstThreadOf(path));
-  return (await logsAmong(threads, root, told)).found;
+/** Returns a log that the user named, and the files of its other threads. */
+export async function withOtherThreads(file: LogFile, told: Told): Promise<LogFile[]> {
+  if (file.layout.tool !== 'pgbench') return [file];
+  const folder = dirname(file.path);
+  const threads = readdirSync(folder)
+    .map((name) => join(folder, name))
+    .filter((other) => firstThreadOf(other) === firstThreadOf(file.path));
+  return logsAmong(await Promise.all(threads.map((path) => classify(path, told))));
 }
 
-/** Recognises the logs among the files below `root`. The tables of a dataset are no logs. */
-export async function logsAmong(paths: readonly string[], root: string, told: Told) {
-  const found: FoundLog[] = [];
-  const refused: (Refusal & { path: string })[] = [];
-  const isInDataset = (folder: string): boolean =>
-    existsSync(join(folder, PACKAGE_FILE)) || (folder.length > root.length && isInDataset(dirname(folder)));
-  for (const path of paths) {
-    const isHidden = relative(root, path)
-      .split(sep)
-      .some((name) => /^(\.|~\$|node_modules$)/.test(name));
-    if (isHidden || /\.(md|ipynb)$/i.test(path) || isInDataset(dirname(path))) continue;
-    const file = await recognise(path, told);
-    if ('refusal' in file) refused.push({ ...file, path });
-    else found.push({ file, root });
-  }
-  return { found, refused };
-}
+export const logsAmong = (inputs: readonly InputFile[]): LogFile[] =>
+  inputs.flatMap((input) => (input.kind === 'log' ? input.file : []));
 
 /** pgbench calls the logs of its threads PREFIX.PID, PREFIX.PID.1 and so on. */
 function firstThreadOf(path: string): string {
@@ -157,14 +139,11 @@ export async function logOfCapture(
   const toldOf = (path: string) => (isOfToolkit(path) ? { ...parseLogOptions({}), isCaptured: true } : told);
   // the first file of a run tells its layout
   const ordered = paths.toSorted((a, b) => Number(isOfToolkit(a)) - Number(isOfToolkit(b)));
-  const all = await Promise.all(
-    ordered.map(async (path) => ({ path, ...(await recognise(path, toldOf(path))) })),
-  );
-  const files = withoutProbes(all.flatMap((one) => ('refusal' in one ? [] : [one])));
-  const refused = all.flatMap((one) =>
-    'refusal' in one && !one.refusal.startsWith('is empty') ? [one] : [],
-  );
-  if (files.length === 0 && refused[0]) throw new UserError(`${refused[0].path} ${refused[0].refusal}`);
+  const inputs = await Promise.all(ordered.map((path) => classify(path, toldOf(path))));
+  const files = withoutProbes(logsAmong(inputs));
+  const other = inputs.find((input) => input.kind !== 'empty');
+  if (files.length === 0 && other && other.kind !== 'log')
+    throw new UserError(`${other.path} ${whyNoLog(other)}`);
   return {
     files: files.map((file) => ({
       ...file,

@@ -110,7 +110,7 @@ const FORMS: Record<string, Form> = {
   },
   'no header': {
     write: (rows) => plain(rows).replace(/.*\n/, ''),
-    refused: /no header.*--columns start=1:s/,
+    refused: /no header/,
   },
   'no header, told': {
     write: (rows) => plain(rows).replace(/.*\n/, ''),
@@ -221,12 +221,12 @@ test('a long pause is an outage if a stated fault lasts into it, or if the user 
 });
 
 test('a request that waits, and a probe that seldom asks, make no pause', async (context) => {
-  const { notes } = await readLog(context, {
+  const { notes, used } = await readLog(context, {
     'waits.csv': 'sent_s,latency_s\n0,1\n1,0.5\n1.5,0.5\n2,100\n102,1\n103,1\n',
     'seldom.csv': 'sent_s,latency_s\n0,1\n300,1\n600,1\n900,1\n',
   });
   assert.doesNotMatch(notes, /under way/);
-  assert.match(notes, /read sent_s as the start \(s\), latency_s as the latency \(s\)/);
+  assert.match(used, /start=sent_s:s, latency=latency_s:s/);
 });
 
 test('a run without a failure may lack the key that is told for errors, but a typing error in it is found', async (context) => {

@@ -27,6 +27,8 @@ export function readHead(path: string): Head {
   return { path, bytes, lines, isGzip, encoding };
 }
 
+export const isParquet = ({ bytes }: Head): boolean => bytes.toString('latin1', 0, 4) === 'PAR1';
+
 function unpack(bytes: Buffer): Buffer {
   try {
     return gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH });

@@ -64,6 +64,9 @@ export interface Layout {
   /** The latency counts from `due` if there is one, and otherwise from `start`. */
   fields: Fields;
   otherColumns?: readonly OtherColumn[];
+  unusedColumns?: readonly string[];
+  /** Whether the user has named the column of outcomes or errors, or said that there is none. */
+  isOutcomeTold?: boolean;
   values: Values;
   /** SQL for whether a row is a request. Default: each row is one. */
   isRequest?: string;
@@ -107,6 +110,7 @@ export interface Refusal {
   refusal: string;
   /** Whether the file is known to be the output of a load tool. */
   isOfTool?: boolean;
+  isBinary?: boolean;
 }
 
 export function quoteName(name: string): string {

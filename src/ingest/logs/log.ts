@@ -1,3 +1,4 @@
+import type { StatedRun } from '../stated-run.js';
 import type { OtherColumn } from './layout.js';
 import type { LogFile } from './recognise.js';
 
@@ -8,6 +9,8 @@ export interface Log {
   runName?: string;
   /** Its values in the columns that separate the runs of its file, such as `trial`. */
   labels?: readonly RunLabel[];
+  /** What the other columns of a query say about it. */
+  settings?: StatedRun;
   /** Whether the user or a column says that this is one run, whatever pauses it has. */
   isOneRun?: boolean;
   /** When the load began, in ns of Unix time, if a capture tells. */

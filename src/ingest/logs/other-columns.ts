@@ -10,7 +10,6 @@ import type { Told } from './options.js';
 
 /** Fewer requests are no run. */
 export const MIN_REQUESTS = 3;
-export const UNUSED_NOTE = 'columns that are not used: ';
 
 /** Leaves out those whose first rows have too many values to be runs or outcomes. @throws UserError if `run=A+B` names no column */
 export function otherColumnsOf(
@@ -33,10 +32,10 @@ export function otherColumnsOf(
     const hasManyValues = new Set(examples).size > EXAMPLE_ROWS / MIN_REQUESTS;
     if (isNamedAs('ignore') || (hasManyValues && !isTold)) return [];
     const changes = examples.filter((value, i) => i > 0 && value !== examples[i - 1]).length;
-    const isSteady = role !== undefined || changes <= examples.length / MIN_REQUESTS;
+    const isSteady = role !== undefined || isVersion(name) || changes <= examples.length / MIN_REQUESTS;
     const mayNameRuns = isTold || (isSteady && told.columns.run?.name !== 'none');
     const isNumeric = examples.length > 0 && examples.every((value) => /^[-\d.,]+$/.test(value));
-    const mayBeOutcome = !isNumeric && !role && !told.columns.outcome && !told.columns.error;
+    const mayBeOutcome = !isNumeric && !role;
     return { label: name, sql, role, isTold, mayNameRuns, mayBeOutcome };
   });
 }
@@ -50,6 +49,9 @@ export function runColumnsIn(told: Told, columns: readonly Column[]): string[] {
 export const CLIENT =
   /(^|_)(client|worker|thread|conn|connection|session|user|vu|process|proc|[ptc]id|goroutine|producer|sender)(_?(id|no|name|idx|index))?$/;
 export const CONFIGURATION = /^(config|configuration|experiment|scenario|benchmark)(_(id|name))?$/;
+
+/** It may be that of the system, or of a key. */
+export const isVersion = (heading: string): boolean => plainName(heading) === 'version';
 
 /** What a heading would say about a run, as in a table of runs. */
 export function runRoleOf(heading: string): OtherColumn['role'] {

@@ -4,9 +4,11 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { type Duck, withSettings } from '../../dataset/duck.js';
 import type { Row } from '../../dataset/schema.js';
+import type { ColumnUse } from '../column-use.js';
 import type { RequestFacts } from '../complete-run.js';
 import { changedFileError, MAX_SPAN_DAYS, type RunToIngest, sourceRowOf } from '../run.js';
 import { stretchesOf } from './activity.js';
+import { columnUseOf } from './complete.js';
 import { measureFile } from './count-lines.js';
 import { requireGoodRows } from './diagnose.js';
 import { completeWithDoubts } from './doubts.js';
@@ -15,7 +17,7 @@ import type { PlainFile } from './plain-file.js';
 import { type Part, stage } from './stage.js';
 import { surveyed } from './survey.js';
 import { type Totals, totalsOf } from './totals.js';
-import { doubtUnusedFailures } from './unused-failures.js';
+import { requireNoHiddenFailures } from './unused-failures.js';
 import { addAttempts, type StagedRun, writeAttempts } from './write-attempts.js';
 
 const SETTINGS = {
@@ -36,7 +38,8 @@ export async function readLogs(
   const facts = new Map<string, RequestFacts>();
   const sources: Row<'sources'>[] = [];
   const notes: { about: string; note: string }[] = [];
-  if (runs.length === 0) return { facts, sources, notes };
+  const columns: ColumnUse[] = [];
+  if (runs.length === 0) return { facts, sources, notes, columns };
   const folder = `${path}.logs`;
   await mkdir(folder);
   await withSettings(duck, SETTINGS, async () => {
@@ -44,7 +47,7 @@ export async function readLogs(
     for (const file of runs.flatMap(({ log }) => log!.files))
       if (!files.has(file.path)) {
         const plain = await surveyed(duck, file, join(folder, String(files.size)));
-        plain.notes.push(...(await doubtUnusedFailures(duck, plain, join(folder, 'lenient'))));
+        await requireNoHiddenFailures(duck, plain, join(folder, 'lenient'));
         files.set(file.path, await withoutUnfitKeys(duck, plain, join(folder, 'lenient')));
       }
     const parts = runs
@@ -124,6 +127,7 @@ export async function readLogs(
         );
       }
       notes.push(...file.notes.map((note) => ({ about: file.path, note })));
+      columns.push(columnUseOf(file.layout));
     }
     signal?.throwIfAborted();
     await writeAttempts(duck, stagedRuns, join(folder, 'attempts.parquet'), hasKeys);
@@ -131,7 +135,7 @@ export async function readLogs(
   });
   await addAttempts(duck, path, join(folder, 'attempts.parquet'));
   await rm(folder, { recursive: true });
-  return { facts, sources, notes };
+  return { facts, sources, notes, columns };
 }
 
 async function measureFiles(files: readonly PlainFile[]) {

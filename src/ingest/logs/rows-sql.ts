@@ -1,5 +1,6 @@
 import { literal } from '../../dataset/duck.js';
 import { ATTEMPT_REASONS } from '../../vocabulary/attempts.js';
+import { MISSING_WORDS } from '../missing-values.js';
 import { type Field, type Layout, TIME_ROLES, type TimeField, UNIT_NS } from './layout.js';
 import {
   endingSql,
@@ -32,7 +33,9 @@ export interface Check {
 
 /** A chosen limit. A longer latency has the wrong unit, or is a time. */
 const MAX_LATENCY_NS = 86_400e9;
-const MISSING = `('', 'na', 'n/a', 'nan', 'null', 'none', '-')`;
+const MISSING = `(${MISSING_WORDS.map(literal).join(', ')})`;
+/** These may have been written to a key. */
+const POSSIBLE_VALUES = `('?', 'nil', '#n/a', '\\n')`;
 
 /**
  * Returns SQL for the requests in files of one layout. The strict way is fast, and fails at anything unusual. The lenient way also reads
@@ -182,7 +185,7 @@ const isGiven = (field?: Field): string => `lower(trim((${field?.sql})::VARCHAR)
 
 /** A key or a value; null for none. pandas and spreadsheets make 17.0 of 17. */
 const plainSql = (text: string) =>
-  `if(lower(trim(${text})) IN ${MISSING}, NULL, regexp_replace(trim(${text}), '^(\\d+)[.,]0+$', '\\1'))`;
+  `if(lower(trim(${text})) IN ${MISSING} AND lower(trim(${text})) NOT IN ${POSSIBLE_VALUES}, NULL, regexp_replace(trim(${text}), '^(\\d+)[.,]0+$', '\\1'))`;
 
 const isAmongSql = (text: string, words: readonly string[]) =>
   `coalesce(lower(trim(${text})) IN (${words.map(literal).join(', ')}), false)`;

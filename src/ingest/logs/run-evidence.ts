@@ -8,7 +8,7 @@ import { plainName } from './column-names.js';
 import { MIN_UNIX_NS } from './dates.js';
 import { DATA_BLOCK } from './gnuplot-rows.js';
 import type { OtherColumn } from './layout.js';
-import { CLIENT, CONFIGURATION, MIN_REQUESTS } from './other-columns.js';
+import { CLIENT, CONFIGURATION, isVersion, MIN_REQUESTS } from './other-columns.js';
 import { neighboursAmong, type RowGroup } from './row-groups.js';
 
 /** `label` describes runs that other columns separate. `doubtful` gets a note, and `ambiguous` stops the import. */
@@ -29,8 +29,15 @@ export function verdictOn(column: OtherColumn, groups: readonly RowGroup[]): Ver
   if (namesRuns(column, evidence)) return 'runs';
   const name = plainName(column.label);
   if (CLIENT.test(name) || (!column.role && values.every(kindNamed))) return 'unrelated';
-  if (restarts && isSorted && evidence.shareSenders) return 'ambiguous';
+  if (restarts && evidence.shareSenders && (isSorted || mayBeInterleaved(column, evidence)))
+    return 'ambiguous';
   return mayNameRuns(column, evidence) ? 'doubtful' : 'unrelated';
+}
+
+/** Sorting a log by time mixes the rows of its runs. */
+function mayBeInterleaved({ role, label }: OtherColumn, { areAlike, values }: Evidence): boolean {
+  const describesRuns = /^(trial|workers|fault|parameter)$/.test(role ?? '') || isVersion(label);
+  return describesRuns && areAlike && !values.every(kindNamed);
 }
 
 function mayNameRuns({ role, label }: OtherColumn, { isSorted, restarts, pauses }: Evidence): boolean {
@@ -79,6 +86,8 @@ function evidenceIn(groups: readonly RowGroup[]) {
     splits: pairs.length > 0,
     areLarge: holdsForMost(({ requests, senders }) => requests >= MIN_REQUESTS && requests > senders.length),
     areFew: holdsForMost(({ requests }) => requests >= values.length),
+    /** Retries are much fewer than first attempts, whereas runs have a similar size. */
+    areAlike: pairs.some(([a, b]) => Math.min(a.requests, b.requests) > Math.max(a.requests, b.requests) / 2),
     /** Whether the rows of each value stand together. */
     isSorted: pairs.every(([a, b]) => a.lastRow < b.firstRow),
     overlap: overlapping.length > 0,

@@ -13,7 +13,8 @@ export function labelledSettings(
   mapping: Mapping,
   told: StatedRun = {},
 ): StatedRun | undefined {
-  if (location.kind !== 'log' || !location.log.labels) return undefined;
+  if (location.kind !== 'log') return undefined;
+  if (!location.log.labels) return location.log.settings;
   const { files, labels, runName = '' } = location.log;
   const hasOwnMappingRow =
     findSettings(location, mapping) !== findSettings({ ...location, log: { files } }, mapping);

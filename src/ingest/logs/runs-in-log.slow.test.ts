@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { readLog, writeFiles } from '../../tools/testing/logs.js';
+import { offeredQuery, readLog, writeFiles } from '../../tools/testing/logs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 
 const UNIX_S = 1_800_000_000;
@@ -70,7 +70,7 @@ test('trials are found in JSON Lines that are sorted by time', async (context) =
 
 test('a clock that restarts with an unknown column stops the import, and both suggestions work', async (context) => {
   const log = logOf('trial,mode', ['1,a', '1,b', '2,a', '2,b']);
-  await assertUserError(readLog(context, log), /clock restarts.*run=trial\+mode.*client=mode/s);
+  await assertUserError(readLog(context, log), /cover the same seconds.*run=trial\+mode.*ignore=mode/s);
   assert.equal((await readLog(context, log, { columns: 'run=trial+mode' })).runs.length, 4);
   assert.equal((await readLog(context, log, { columns: 'client=mode' })).runs.length, 2);
 });
@@ -124,4 +124,28 @@ test('one question names all the columns at which the clock restarts', async (co
   const log = logOf('cache,lease', ['off,off', 'on,off', 'off,on']);
   await assertUserError(readLog(context, log), /run=lease\+cache/);
   assert.equal((await readLog(context, log, { columns: 'run=lease+cache' })).runs.length, 3);
+});
+
+const sortedByTime = (heading: string, cellOf: (row: number) => number) =>
+  `${heading},sent_s,latency_ms\n${Array.from({ length: 300 }, (_, row) => `${cellOf(row)},${row / 50},4\n`).join('')}`;
+
+test.for(['iteration', 'threads', 'version'])(
+  'runs that differ in %s are not overlaid in a log sorted by time',
+  async (heading, context) => {
+    const query = await offeredQuery(
+      readLog(
+        context,
+        sortedByTime(heading, (row) => 1 + (row % 3)),
+      ),
+    );
+    assert.equal((await readLog(context, '', { paths: [], query })).runs.length, 3);
+  },
+);
+
+test('retries are no runs', async (context) => {
+  const { runs } = await readLog(
+    context,
+    sortedByTime('attempt', (row) => (row % 10 === 0 ? 2 : 1)),
+  );
+  assert.equal(runs.length, 1);
 });

@@ -6,15 +6,15 @@ import { UserError } from '../../common/errors.js';
 import { scratchFolder } from '../../common/files.js';
 import { literal, openDuck } from '../../dataset/duck.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
-import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
+import { UnclearFile } from '../unclear-file.js';
 import type { OtherColumn } from './layout.js';
 import { type Log, namePart } from './log.js';
 import type { LogOptions } from './options.js';
-import { runRoleOf, UNUSED_NOTE } from './other-columns.js';
+import { runRoleOf } from './other-columns.js';
 import type { LogFile } from './recognise.js';
 import { cellSql, type Grouper, grouperOf, MAX_GROUPS, type RowGroup } from './row-groups.js';
 import { type Verdict, verdictOn } from './run-evidence.js';
-import { shellWord } from './shell-word.js';
+import { optionName, shellWord } from './shell-word.js';
 import { surveyed } from './survey.js';
 
 /**
@@ -93,18 +93,8 @@ function divide(file: LogFile, columns: readonly OtherColumn[], groups: readonly
   const headings = columns.map((column) => column.label).join(', ');
   const names = runs.map(({ runName }) => literal(runName));
   layout.fields.run = { label: headings, sql: `[${names.join(', ')}][${position}::INTEGER + 1]` };
-  layout.notes = [
-    ...layout.notes.flatMap((note) => withoutColumns(note, columns)),
-    `its file has a run for each ${headings}. If all are one run, add --one-run`,
-  ];
+  layout.notes.push(`its file has a run for each ${headings}. If all are one run, add --one-run`);
   return runs.map((run) => ({ ...run, isOneRun: true }));
-}
-
-function withoutColumns(note: string, used: readonly OtherColumn[]): string[] {
-  if (!note.startsWith(UNUSED_NOTE)) return [note];
-  const names = note.slice(UNUSED_NOTE.length).split(', ');
-  const unused = names.filter((name) => !used.some(({ label }) => label === name));
-  return unused.length > 0 ? [UNUSED_NOTE + unused.join(', ')] : [];
 }
 
 const namesOf = (columns: readonly OtherColumn[]): string =>
@@ -116,14 +106,14 @@ function doubtNote(keys: readonly OtherColumn[], column: OtherColumn): string {
 }
 
 function askForRuns(
-  { path, layout }: LogFile,
+  { path }: LogFile,
   keys: readonly OtherColumn[],
   columns: readonly OtherColumn[],
-): AmbiguousColumns {
-  const names = columns.map(({ label }) => label).join(' or ');
-  const role = layout.fields.client || columns.length > 1 ? 'ignore' : 'client';
-  return new AmbiguousColumns(`${path}: its clock restarts where the column ${names} changes`, [
-    { when: 'If these parts are separate runs', pairs: [`run=${namesOf([...keys, ...columns])}`] },
-    { when: 'If they are clients that ran at the same time', pairs: [`${role}=${namesOf(columns)}`] },
-  ]);
+): UnclearFile {
+  const names = columns.map(({ label }) => label);
+  return new UnclearFile(
+    path,
+    `${path}: requests that differ in ${names.join(' or ')} cover the same seconds. They may be separate runs (--columns ${shellWord(`run=${namesOf([...keys, ...columns])}`)}), or concurrent clients (--columns ${shellWord(`ignore=${namesOf(columns)}`)})`,
+    { shape: 'requests', parameters: [...keys.map(({ label }) => label), ...names] },
+  );
 }

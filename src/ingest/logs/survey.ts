@@ -2,7 +2,6 @@ import { type Duck, runSql } from '../../dataset/duck.js';
 import { unreadable } from './diagnose.js';
 import { withFormats } from './formats.js';
 import type { WholeFile } from './layout.js';
-import { UNUSED_NOTE } from './other-columns.js';
 import { type PlainFile, plainFileOf } from './plain-file.js';
 import type { LogFile } from './recognise.js';
 import { isHeaderSql } from './rows-sql.js';
@@ -35,12 +34,11 @@ export async function surveyed(duck: Duck, log: LogFile, copyPath: string): Prom
   });
   // the runs of the file are already chosen
   const fields = { ...(found.fields ?? layout.fields), run: layout.fields.run };
-  const notes = (found.notes ?? []).filter((note) => !(fields.run && note.startsWith(UNUSED_NOTE)));
   const zone = found.zone ?? layout.zone;
   return {
     ...file,
     layout: { ...layout, ...found, fields, zone },
-    notes: [...file.notes, ...notes],
+    notes: [...file.notes, ...(found.notes ?? [])],
   };
 }
 

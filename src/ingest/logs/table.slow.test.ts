@@ -124,12 +124,12 @@ test('Unix times keep their microseconds, and small times their nanoseconds', as
 
 test('--columns outweighs the headings, and columns that are not used are named', async (context) => {
   const log = 'due_s,Began At,took_s,latency_ms,kind,Verb,host\n7,0,4,9,read,put,a\n';
-  const { requests, runs, notes } = await readLog(context, log, {
+  const { requests, runs, notes, unused } = await readLog(context, log, {
     columns: 'start=began_at:s,latency=took_s:ms,kind=verb',
   });
   assert.deepEqual([requests, runs[0]!.arrivals], [['write ok 0-4'], 'closed']);
-  assert.match(notes, /not used: due_s, latency_ms, kind, host$/m);
-  assert.match(notes, /--columns outcome=/);
+  assert.deepEqual(unused, ['due_s', 'latency_ms', 'kind', 'host']);
+  assert.match(notes, /no column outcome/);
   assert.doesNotMatch((await readLog(context, TABLE)).notes, /not used|--columns/);
   await assertUserError(readLog(context, log, { columns: 'kind=op' }), /no column op/);
 });
@@ -161,7 +161,7 @@ test('in JSON, an error counts although the first rows have none', async (contex
 
 test('neither a unit nor the meaning of a time or a value is guessed', async (context) => {
   const log = 'ts,duration,state,op\n1000,4000,DONE,lookup\n1010,2000,NOPE,store\n';
-  await assertUserError(readLog(context, log), /--columns start=ts:UNIT or --columns end=ts:UNIT/);
+  await assertUserError(readLog(context, log), /--columns start=ts:UNIT or end=ts:UNIT/);
   await assertUserError(readLog(context, log, { columns: 'end=ts:ms' }), /--columns latency=duration:UNIT/);
   const columns = 'end=ts:ms,latency=duration:us,outcome=state';
   await assertUserError(
@@ -226,7 +226,7 @@ const REFUSED: [string | Buffer, RegExp][] = [
   ['due_s,sent_s,latency_ms\n5,3,1\n', /line 2, column sent_s: .*not before .* due/],
   ['sent,latency_ms\n2027-01-15T09:00:00Z,1\nsoon,1\n', /line 3, column sent: .*"soon"/],
   ['sent_s,latency\n0,1\n', /--columns latency=latency:UNIT/],
-  ['sent_s,host\n0,a\n', /no table of requests/],
+  ['sent_s,host\n0,a\n', /no known headings/],
   ['{"sent_s":0,"latency_ms":1}\n{"sent_s":\n{"sent_s":1,"latency_ms":1}\n', /line \d: .*JSON object/],
   [gzipSync(TABLE).subarray(0, -4), /cannot be unpacked/],
   ['sent_s;latency_ms\n1;1.250\n', /1\.250 .*thousands/],

@@ -1,6 +1,5 @@
 import { UserError } from '../../common/errors.js';
-import { optionName } from '../ambiguous-columns.js';
-import { meaningOf } from '../series/headings.js';
+import { UnclearFile } from '../unclear-file.js';
 import { findColumn, findVagueTime, isSameName, plainName, unitIn } from './column-names.js';
 import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from './dates.js';
 import { errorColumnsAmong, errorFieldOf } from './error-columns.js';
@@ -23,7 +22,7 @@ import {
 } from './layout.js';
 import { PROBE_STATUS, SUCCESSES, TRUE_WORDS } from './meanings.js';
 import type { Told } from './options.js';
-import { otherColumnsOf, runColumnsIn, UNUSED_NOTE } from './other-columns.js';
+import { otherColumnsOf, runColumnsIn } from './other-columns.js';
 import { shellWord } from './shell-word.js';
 
 /** A file with named columns, and the values in its first rows. */
@@ -36,6 +35,10 @@ export interface Table {
 
 /** What `--columns` takes for a role that no column has. */
 export const NO_COLUMN = 'none';
+
+export const NO_READING: Refusal = {
+  refusal: 'has no known headings of runs, a time series or requests',
+};
 
 const isDate = (value = ''): boolean => ISO_TIME.test(value) || TIME_OF_DAY.test(value);
 
@@ -57,27 +60,10 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     : { ...layout, convert: (chunks) => convertedLog(chunks, path, gnuplot) };
 }
 
-/** Beside a rate or a count, a row may also be an interval. A column such as `ok` is more often an outcome. */
-function seriesAdvice(headings: readonly string[], clock: string): string {
-  const outcome = headings[findColumn(headings, 'outcome')];
-  const hasThroughput = headings.some(
-    (heading) => heading !== outcome && meaningOf(heading)?.measure === 'throughput_per_s',
-  );
-  if (!hasThroughput) return '';
-  return `\nIf each row is an interval of a time series, add --columns ${shellWord(`time=${optionName(clock)}`)}`;
-}
-
 function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   const names = table.columns.map(({ name }) => name);
-  const has = `Its columns are: ${table.columns
-    .filter(({ examples }) => examples.length > 0 || table.source.format !== 'json')
-    .map(({ name }) => name)
-    .filter((name) => name !== DATA_BLOCK)
-    .join(', ')
-    .slice(0, 300)}`;
   const chosen = chooseColumns(table, told);
-  if (typeof chosen === 'string')
-    return { refusal: `has no column ${chosen}, which --columns names. ${has}` };
+  if (typeof chosen === 'string') return { refusal: `has no column ${chosen}, which --columns names` };
   const instants = [chosen.due ?? chosen.start, chosen.end].filter(Boolean).length;
   const vagueTime = table.columns[findVagueTime(names)];
   const isProbe =
@@ -87,14 +73,12 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   if (instants === 0 && chosen.latency && vagueTime) {
     const { name, examples } = vagueTime;
     const unit = unitIn(name) || isDate(examples[0]) ? '' : ':UNIT';
-    throw new UserError(
-      `${table.path}: the column ${name} does not say whether a request began or ended then. Add --columns ${shellWord(`start=${name}${unit}`)} or --columns ${shellWord(`end=${name}${unit}`)}${unit && ', with s, ms, us or ns for UNIT'}${seriesAdvice(names, name)}`,
+    throw new UnclearFile(
+      table.path,
+      `${table.path}: the column ${name} does not say whether a request began or ended then (see --columns ${shellWord(`start=${name}${unit}`)} or ${shellWord(`end=${name}${unit}`)})`,
     );
   }
-  if (isProbe ? !(chosen.due ?? chosen.start) : instants + (chosen.latency ? 1 : 0) < 2)
-    return {
-      refusal: `is no table of requests: expected a column with a time, such as sent_s or due_s, and one with a latency, such as latency_ms. ${has}\nName other columns like this: --columns start=NAME:ms,latency=NAME:us. Without latencies: --columns start=NAME:ms,latency=none\nIf the file has several runs, add the columns that tell them apart: run=NAME+NAME`,
-    };
+  if (isProbe ? !(chosen.due ?? chosen.start) : instants + (chosen.latency ? 1 : 0) < 2) return NO_READING;
   if (table.columns.every(({ examples }) => examples.length === 0))
     return { refusal: 'has no request, only a header: expected a row for each request' };
   const roleNotes = chooseKeys(table, chosen, told);
@@ -133,13 +117,9 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
     roleNotes.push(...notes);
     unused = [chosen.error, ...free].filter((column) => !errors.includes(column));
   }
-  const unusedNames = unused.map(({ name }) => name).filter((name) => name !== DATA_BLOCK);
-  const notes = unusedNames.length > 0 && !chosen.run ? [UNUSED_NOTE + unusedNames.join(', ')] : [];
-  notes.push(...roleNotes);
+  const notes = [...roleNotes];
   if (!fields.outcome && !fields.error)
-    notes.push(
-      'no column tells the outcome, so each request counts as a success (see --columns outcome=NAME)',
-    );
+    notes.push('it has no column outcome, so each request counts as a success');
   const times = TIME_ROLES.flatMap((role) => (fields[role] ? chosen[role]!.examples : []));
   return {
     tool: null,
@@ -147,6 +127,8 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
     titleLines: table.titleLines,
     fields,
     otherColumns: otherColumnsOf(table, unused, told),
+    unusedColumns: unused.map(({ name }) => name).filter((name) => name !== DATA_BLOCK),
+    isOutcomeTold: Boolean(told.columns.outcome ?? told.columns.error),
     values,
     hasDecimalComma: table.source.format === 'csv' ? isDecimalComma(times) : false,
     hasNamedClients: chosen.client?.examples.some((value) => !/^\d{1,9}(\.0)?$/.test(value)),
@@ -223,16 +205,12 @@ function timeField(
   const isIso = role !== 'latency' && isDate(examples[0]);
   const unit = isIso ? 'iso' : (told.columns[role]?.unit ?? unitIn(name) ?? evident);
   if (!unit) {
-    const example = examples[0] === undefined ? '' : `, whose first value is ${examples[0]}`;
     const orDate =
-      role === 'latency'
-        ? ''
-        : '. A date needs no unit, but must be written like 2027-01-15T09:00:00.123Z, or 09:00:00.123';
-    throw new UserError(
-      `${path}: the unit of the column ${name}${example}, is not told. Add --columns ${shellWord(`${role}=${name}:UNIT`)}, with s, ms, us or ns for UNIT${orDate}`.replace(
-        `${name}, is`,
-        `${name} is`,
-      ),
+      role === 'latency' ? '' : '. A date needs none, if it is written like 2027-01-15T09:00:00.123Z';
+    throw new UnclearFile(
+      path,
+      `${path}, column ${name}: its unit is not known (see --columns ${shellWord(`${role}=${name}:UNIT`)})${orDate}`,
+      { shape: 'requests' },
     );
   }
   const isLarge = unit !== 'iso' && Number.parseFloat(examples[0] ?? '') * UNIT_NS[unit] > 1e15;

@@ -1,22 +1,34 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { readLog } from '../../tools/testing/logs.js';
+import { offeredQuery, readLog } from '../../tools/testing/logs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 
 /** The last 50 of 300 rows have the second word. */
-function logOf(usual: string, late: string): string {
+function logOf(usual: string, late: string, heading = 'reply'): string {
   const rows = Array.from({ length: 300 }, (_, i) => `${i / 10},4,${i < 250 ? usual : late}\n`);
-  return `sent_s,latency_ms,reply\n${rows.join('')}`;
+  return `sent_s,latency_ms,${heading}\n${rows.join('')}`;
 }
 
-test('an unused column with ok and err stops the import, and both suggestions work', async (context) => {
-  const log = logOf('ok', 'err');
-  await assertUserError(readLog(context, log), /column reply .* 50 rows.*outcome=reply.*outcome=none/s);
-  assert.match((await readLog(context, log, { columns: 'outcome=reply' })).notes, /250 ok/);
-  assert.match((await readLog(context, log, { columns: 'outcome=none' })).notes, /300 ok/);
-});
+const successesOf = ({ requests }: { requests: string[] }) =>
+  requests.filter((text) => text.includes(' ok ')).length;
 
-test('other words for failure get a note', async (context) => {
-  assert.match((await readLog(context, logOf('', 'read timed out'))).notes, /50 rows.*error=reply/);
-  assert.doesNotMatch((await readLog(context, logOf('ferry', 'failover'))).notes, /word for failure/);
+test.for([
+  ['ok', 'err', 'reply'],
+  ['', 'read timed out', 'reply'],
+  ['get', 'err', 'what'],
+  ['put', 'err', 'op'],
+] as const)(
+  'a column with %j and %j stops the import, and the offered query finds the failures',
+  async ([usual, late, heading], context) => {
+    const log = logOf(usual, late, heading);
+    await assertUserError(readLog(context, log), /word for failure in 50 rows/);
+    const query = await offeredQuery(readLog(context, log));
+    assert.equal(successesOf(await readLog(context, '', { paths: [], query })), 250);
+    assert.equal(successesOf(await readLog(context, log, { columns: 'outcome=none' })), 300);
+  },
+);
+
+test('similar words, and the phases of an experiment, are no failures', async (context) => {
+  assert.equal(successesOf(await readLog(context, logOf('ferry', 'failover'))), 300);
+  assert.equal(successesOf(await readLog(context, logOf('before', 'failure', 'phase'))), 300);
 });

@@ -1,6 +1,7 @@
 // Reads a table column by column, because a time series may have a million rows.
 
 import { statSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import { normalizeText } from '../../common/read-table.js';
 import { readText } from '../../common/read-text.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
@@ -45,7 +46,8 @@ type Row = { line: number; values: Readonly<Record<string, unknown>>; isOverlong
 export async function readCells(table: Syntax, head: Head, extent: Extent): Promise<Cells> {
   const { path, source } = table;
   if (source.format === 'parquet') return collect(path, ',', await parquetRows(table, extent));
-  const text = extent === 'head' ? head.lines.join('\n') : readText(path);
+  const written = extent === 'head' ? head.lines.join('\n') : readText(path);
+  const text = written.includes('\x1b') ? stripVTControlCharacters(written) : written;
   if (source.format === 'json') return collect(path, ',', jsonRows(text, head, table));
   const cells = collect(path, source.separator, csvRows(text, table, source));
   return table.stepS ? withClock(cells, table.stepS) : cells;

@@ -9,8 +9,7 @@ import { dataRateUnit } from './data-rate.js';
 import type { OptionalMeasure } from './run.js';
 
 /** How a column gives requests: per second, in each interval, or since the start. These are its roles in `--columns`. */
-export const FORMS = ['throughput', 'count', 'cumulative'] as const;
-export type Form = (typeof FORMS)[number];
+export type Form = 'throughput' | 'count' | 'cumulative';
 
 export interface Meaning {
   measure: 'throughput_per_s' | OptionalMeasure;

@@ -4,11 +4,12 @@ import { normalizeText } from '../../common/read-table.js';
 import { unitIn } from '../logs/column-names.js';
 import { EXAMPLE_ROWS } from '../logs/head.js';
 import type { Unit } from '../logs/layout.js';
+import { isMissingNumber } from '../missing-values.js';
 import type { GridRow } from '../totals/grid.js';
 import { numberReader } from '../totals/numbers.js';
+import { meansFailed } from '../totals/status.js';
 import { type Cells, type Column, placeOf } from './cells.js';
 
-const MISSING = /^(|#?n\/?a|[-+]?(nan|inf(inity)?)|null|nil|none|\\n|\?|[-–—]+|-1(\.0+)?)$/i;
 const SUFFIX = /(?<=\d) ?\p{L}*\/?\p{L}+$/u;
 
 /** Reads the cells of some rows. @throws UserError if one is no number of at least 0 */
@@ -20,7 +21,7 @@ export function numbersIn(table: Cells, { heading, cells }: Column, rows: readon
   return Float64Array.from(rows, (row) => {
     const cell = cells[row] ?? '';
     if (plain.test(cell)) return Number(cell);
-    if (MISSING.test(cell)) return Number.NaN;
+    if (isMissingNumber(cell) || meansFailed(cell)) return Number.NaN;
     const amount = normalizeText(cell).replace(/ ?([mnuµμ]?s|(ops?|req|tx)?\/s(ec)?|[tqr]ps)$/i, '');
     return read(gridRow(table, [], row), heading, amount) ?? Number.NaN;
   });
@@ -29,6 +30,7 @@ export function numbersIn(table: Cells, { heading, cells }: Column, rows: readon
 export function gridRow(table: Cells, columns: readonly Column[], row: number): GridRow {
   const fields = columns.map(({ heading, cells }) => [heading, normalizeText(cells[row] ?? '')]);
   return {
+    path: table.path,
     line: table.lines[row] ?? 0,
     fields: Object.fromEntries(fields),
     separator: table.separator,
@@ -44,7 +46,7 @@ export function unitOfCell(cell = ''): Unit | undefined {
 
 export function examplesIn({ cells }: Column): string[] {
   const examples: string[] = [];
-  for (const cell of cells) if (!MISSING.test(cell) && examples.push(cell) === EXAMPLE_ROWS) break;
+  for (const cell of cells) if (!isMissingNumber(cell) && examples.push(cell) === EXAMPLE_ROWS) break;
   return examples;
 }
 

@@ -2,13 +2,11 @@
 
 import { rethrowBugs } from '../../common/environment-error.js';
 import { readText } from '../../common/read-text.js';
-import { optionName } from '../ambiguous-columns.js';
 import { findColumn } from '../logs/column-names.js';
 import type { Head } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
-import { shellWord } from '../logs/shell-word.js';
+import { optionName, shellWord } from '../logs/shell-word.js';
 import type { Table } from '../logs/table.js';
-import { headerlessTable } from '../logs/tables.js';
 import { descriptionIn, headingNamed, isPlainLatency, isResult, measureIn } from '../totals/headings.js';
 import { parseJson } from '../totals/json-records.js';
 import { totalsTableIn } from '../totals/recognise.js';
@@ -55,17 +53,6 @@ export async function seriesIn(head: Head, options: Told): Promise<FoundSeries |
   return isToldSeries(told) || (hasSigns && !hasRequests(sample, told))
     ? { syntax, sample, told }
     : undefined;
-}
-
-/** Finds a rising clock in a file that could not be read, whatever its other columns are. */
-export async function possibleSeriesIn(head: Head, told: Told): Promise<SeriesTable | undefined> {
-  if (!head.lines.some((line) => line.trim())) return undefined;
-  for (const syntax of [await syntaxOf(head, told), headerlessTable(head)]) {
-    const sample = syntax && (await clockedSample(syntax, head, told, risesEvenly));
-    // without a header, a heading such as `trial` is the first cell of the supposed clock
-    if (sample && !descriptionIn(sample.clock.cells[0] ?? '')) return sample;
-  }
-  return undefined;
 }
 
 /** Returns a note for a table of runs whose rows may also be the intervals of one. */

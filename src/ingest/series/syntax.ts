@@ -1,6 +1,6 @@
 // Finds how the file of a time series is written.
 
-import type { Head } from '../logs/head.js';
+import { type Head, isParquet } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
 import { headerlessTable, parquetTable } from '../logs/tables.js';
@@ -10,7 +10,7 @@ import { toldClock } from './clock.js';
 import { withoutTotals } from './json-samples.js';
 
 export async function syntaxOf(head: Head, told: Told): Promise<Syntax | undefined> {
-  if (head.bytes.toString('latin1', 0, 4) === 'PAR1') return parquetTable(head.path).catch(() => undefined);
+  if (isParquet(head)) return parquetTable(head.path).catch(() => undefined);
   const stepS = statedStepS(told);
   if (stepS > 0 && isListOfNumbers(head.lines)) return { ...singleColumn(head), stepS };
   if (/^\d+$/.test(toldClock(told)?.name ?? '')) return tableBelowBanner(head) ?? headerlessTable(head);
@@ -18,7 +18,7 @@ export async function syntaxOf(head: Head, told: Told): Promise<Syntax | undefin
   return table && told.totalsColumns?.['time'] ? { ...table, select: withoutTotals } : table;
 }
 
-export function isListOfNumbers(lines: readonly string[]): boolean {
+function isListOfNumbers(lines: readonly string[]): boolean {
   const filled = lines.filter((line) => line.trim());
   return filled.length > 1 && filled.every((line) => Number.isFinite(Number(line)));
 }

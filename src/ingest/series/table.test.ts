@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
+import { offeredQuery, writeFiles } from '../../tools/testing/logs.js';
+import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
-import { AmbiguousColumns } from '../ambiguous-columns.js';
 import { discoverRuns, type IngestOptions } from '../ingest.js';
 import type { Intervals } from './run.js';
 
@@ -14,7 +14,7 @@ async function read(context: TestContext, files: Files, options: Partial<IngestO
     typeof files === 'string'
       ? join(writeFiles(context, { 'a.csv': files }), 'a.csv')
       : writeFiles(context, files);
-  const { runs, notes } = await discoverRuns({ paths: [path], ...options });
+  const { runs, notes } = await discoverRuns({ paths: [path], ...options }, temporaryFolder(context));
   const all = runs.flatMap(({ series }) => series?.kinds ?? []);
   const column = (name: Exclude<keyof Intervals, 'kind'>) =>
     all.map((intervals) => Array.from(intervals[name] ?? [], (value) => Number(value.toPrecision(5))));
@@ -28,11 +28,9 @@ async function read(context: TestContext, files: Files, options: Partial<IngestO
   };
 }
 
-/** The values of `--columns` that the import offers. */
-async function offers(context: TestContext, files: Files): Promise<string[]> {
-  const error = await read(context, files).catch((thrown) => thrown);
-  assert.ok(error instanceof AmbiguousColumns, String(error));
-  return error.readings.map(({ pairs }) => pairs.join());
+/** Reads a file that is refused, with the query that the refusal offers. */
+async function readAsOffered(context: TestContext, files: Files) {
+  return read(context, '', { paths: [], query: await offeredQuery(read(context, files)) });
 }
 
 const RATES = [100, 120, 0, 0, 80, 110];
@@ -138,7 +136,7 @@ test('a missing row or cell is neither a zero nor part of its neighbour', async 
 
 test('values that keep rising may be running totals, and a reset is no outage', async (context) => {
   const text = 't,requests\n0,5000\n1,5100\n2,5100\n3,5180\n4,5300\n';
-  assert.deepEqual(await offers(context, text), ['time=t,cumulative=requests', 'time=t,throughput=requests']);
+  assert.deepEqual((await readAsOffered(context, text)).rates, [[100, 0, 80, 120]]);
   const { rates } = await read(context, `${text}5,0\n6,70\n`, { columns: 'time=t,cumulative=requests' });
   assert.deepEqual(rates, [[100, 0, 80, 120, 70]]);
 });
@@ -158,26 +156,38 @@ test.for([
 
 test('ops may be rates or counts, unless the step is a second', async (context) => {
   const text = `t,ops\n${rows((i, rate) => `${i / 2},${rate}`)}`;
-  assert.deepEqual(await offers(context, text), ['time=t,throughput=ops', 'time=t,count=ops']);
+  await assertUserError(read(context, text), /ops may have rates, counts or running totals/);
   assert.deepEqual((await read(context, text, { columns: 'time=t,count=ops' })).rates, [DOUBLED]);
 });
 
 test.for([
-  ['no header', rows((i, rate) => `${i} ${rate}`), [RATES]],
-  ['no unit', `time,tps\n${rows((i, rate) => `${i * 1000},${rate}`)}`, [RATES]],
-  [
-    'only the names of systems',
-    `time,etcd,tikv\n${rows((i, rate) => `${i * 1000},${rate},${2 * rate}`)}`,
-    [RATES, DOUBLED],
-  ],
-] as const)(
-  'a series with %s is read by the first command that is offered',
-  async ([, text, expected], context) => {
-    const [columns] = await offers(context, text);
-    const { rates, column } = await read(context, text, { columns });
-    assert.deepEqual([rates, column('width_s')[0]?.[0]], [expected, 1]);
-  },
-);
+  ['no header', rows((i, rate) => `${i} ${rate}`, 24), 24],
+  ['aligned columns', rows((i, rate) => `  ${i}    ${rate}`, 24), 24],
+  ['no unit', `time,tps\n${rows((i, rate) => `${i * 1000},${rate}`)}`, 6],
+  ['counts and no unit', `time,commits\n${rows((i, rate) => `${i * 1000},${rate}`)}`, 6],
+  ['one unknown heading', `time,etcd\n${rows((i, rate) => `${i},${rate}`)}`, 6],
+] as const)('a series with %s is read by the query that is offered', async ([, text, length], context) => {
+  const { rates, column } = await readAsOffered(context, text);
+  assert.deepEqual([rates[0]?.slice(0, 6), column('width_s')], [RATES, [Array(length).fill(1)]]);
+});
+
+test('no column is offered as the throughput if several are equally likely', async (context) => {
+  const text = `time,etcd,tikv\n${rows((i, rate) => `${i},${rate},${2 * rate}`)}`;
+  assert.match(await offeredQuery(read(context, text)), /COLUMN as throughput_per_s/);
+  assert.deepEqual((await read(context, text, { columns: 'time=time,throughput=etcd+tikv' })).rates, [
+    RATES,
+    DOUBLED,
+  ]);
+});
+
+test.for([
+  ['one row with equally many of each', 'requests', (i: number) => (i === 2 ? '500,500' : '505,495')],
+  ['a fault that fails every write', 'ops_per_sec', (i: number) => (i < 3 ? '1000,0' : '500,500')],
+  ['a count of all requests', 'requests', (i: number) => (i < 3 ? '1000,0' : '1000,400')],
+] as const)('failures may be part of the throughput with %s', async ([, heading, cells], context) => {
+  const text = `t,${heading},errors\n${rows((i) => `${i},${cells(i)}`)}`;
+  await assertUserError(read(context, text), new RegExp(`${heading} may include errors`));
+});
 
 test('a wrong cell is reported with its place', async (context) => {
   await assertUserError(
@@ -189,7 +199,7 @@ test('a wrong cell is reported with its place', async (context) => {
 test('latencies over time are no trials', async (context) => {
   await assertUserError(
     read(context, `t,p99_ms\n${rows((i) => `${i},4.${i}`)}`),
-    /is a time series.*no heading names a rate/,
+    /like a time series.*no heading names a rate/,
   );
 });
 
@@ -257,14 +267,14 @@ test('timestamped rows are a series if the fault is stated beyond the length of 
 const FAULT_HALFWAY = stamped('timestamp,fault', (i) => `${UNIX + 10 * i},${i < 18 ? 'none' : 'slow'}`);
 
 test('a fault column that changes gets a question, and each answer keeps the fault', async (context) => {
-  const [asRuns, asSeries] = await offers(context, FAULT_HALFWAY);
+  const query = await offeredQuery(read(context, FAULT_HALFWAY));
   const faultsWith = async (options: Partial<IngestOptions>) =>
     (await read(context, FAULT_HALFWAY, options)).runs.map(({ row }) => row.fault).sort();
-  assert.deepEqual(await faultsWith({ columns: asRuns }), [
+  assert.deepEqual(await faultsWith({ paths: [], query: query.replace(/.* as time_s.*\n/, '') }), [
     ...Array(18).fill('none'),
     ...Array(18).fill('slow'),
   ]);
-  assert.deepEqual(await faultsWith({ columns: asSeries }), ['none', 'slow']);
+  assert.deepEqual(await faultsWith({ paths: [], query }), ['none', 'slow']);
   assert.deepEqual(await faultsWith({ fault: 'slow', injectAt: 180 }), ['slow']);
 });
 
@@ -343,7 +353,7 @@ test('a file of latencies does not stop the series beside it', async (context) =
     'b.csv': `t,p99_ms\n${values}`,
   });
   assert.deepEqual(names, ['a']);
-  assert.match(notes, /left out: a time series without a throughput/);
+  assert.match(notes, /left out: it is a time series/);
 });
 
 test('a series beside a table of runs is left out, with a note', async (context) => {
@@ -353,7 +363,7 @@ test('a series beside a table of runs is left out, with a note', async (context)
   };
   const { rates, notes } = await read(context, files);
   assert.deepEqual(rates, []);
-  assert.match(notes, /left out: a time series/);
+  assert.match(notes, /left out: it is a time series/);
   assert.deepEqual((await read(context, files, { columns: 'time=t' })).rates, [RATES]);
 });
 
@@ -400,15 +410,9 @@ test.for([
   ['bytes_per_sec', 'bytes/s'],
 ])('the throughput in %s keeps its unit %s', async ([heading, unit], context) => {
   const table = `time_ms,${heading}\n${rows((i, rate) => `${i * 100},${rate}`)}`;
-  const [columns] = await offers(context, table);
-  const { rates, runs } = await read(context, table, { columns });
+  const { rates, runs } = await readAsOffered(context, table);
   assert.deepEqual(rates, [RATES]);
   assert.equal(runs[0]?.row.client_settings, JSON.stringify({ throughput_unit: unit }));
-});
-
-test('the total of many columns is offered before its parts', async (context) => {
-  const table = `time_s,a,b,c,d,total_MBps\n${rows((i, rate) => `${i},${rate},0,0,0,${rate}`)}`;
-  assert.equal((await offers(context, table))[1], 'time=time_s,throughput=total_MBps');
 });
 
 test.for(['2027/01/15 09:00:00', 'steady'])(
@@ -421,13 +425,12 @@ test.for(['2027/01/15 09:00:00', 'steady'])(
 
 test('numbered trials are no clock, and their requests are offered as a count', async (context) => {
   const table = `trial,threads,duration_s,requests\n${rows((i) => `${i},4,20,${2000 + 7 * i}`)}`;
-  assert.deepEqual(await offers(context, table), ['count=requests']);
-  const { runs } = await read(context, table, { columns: 'count=requests' });
+  const { runs } = await readAsOffered(context, table);
   assert.equal(runs[0]?.totals?.[0]?.throughput_per_s, 100);
 });
 
-test('a list of numbers is read with the command that is offered for it', async (context) => {
-  const [columns] = await offers(context, RATES.join('\n'));
+test('a list of numbers is a series with a stated step', async (context) => {
+  const columns = 'throughput=1,seconds=1s';
   const { rates, column } = await read(context, RATES.join('\n'), { columns });
   assert.deepEqual([rates, column('time_s')], [[RATES], [[0, 1, 2, 3, 4, 5]]]);
 });
@@ -437,9 +440,9 @@ test('a list of counts is divided by its stated step', async (context) => {
   assert.deepEqual(rates, [DOUBLED]);
 });
 
-test('a table that may have requests or intervals suggests both readings', async (context) => {
+test('a table that may have requests or intervals is refused', async (context) => {
   const table = `time,count,latency_ms,status\n${rows((i, rate) => `${i},${rate},2,ok`)}`;
-  await assertUserError(read(context, table), /start=time.*time series, add --columns time=time$/s);
+  await assertUserError(read(context, table), /time does not say whether a request began or ended/);
   assert.deepEqual((await read(context, table, { columns: 'time=time' })).rates, [RATES]);
 });
 
@@ -453,16 +456,17 @@ test('samples beside the totals of a JSON document are read on request', async (
   assert.deepEqual([rates, column('mean_ms')], [[RATES], [[]]]);
 });
 
-test('CSV rows below the banner of sysbench are read with the offered command', async (context) => {
+test('CSV rows below the banner of sysbench are read by their numbers', async (context) => {
   const banner = 'sysbench 1.0.20\n\nRunning the test with following options:\nNumber of threads: 2\n\n';
   const output = `${banner}${rows((i, rate) => `${i + 1},2,${rate}.00,9.00`)}FATAL: lost connection\n`;
-  const [columns] = await offers(context, output);
+  await assertUserError(read(context, output), /ends before its totals/);
+  const columns = 'time=1,throughput=3';
   assert.deepEqual((await read(context, output, { columns })).rates, [RATES]);
 });
 
 test('the latencies of numbered requests are not offered as a time series', async (context) => {
   const table = `request_seq,total_latency_ms\n${rows((i) => `${i + 1},1.${i % 3}`)}`;
-  assert.doesNotMatch((await offers(context, table)).join(), /time=/);
+  assert.doesNotMatch(await offeredQuery(read(context, table)), /time_s/);
 });
 
 function uncountedYcsbLine(second: number, operations: readonly string[]): string {
@@ -486,8 +490,4 @@ test('the notes about a series do not call it totals', async (context) => {
   const folder = writeFiles(context, { 'a.csv': `time_s,tps\n${rows((i, rate) => `${i},${rate}`)}` });
   const { notes } = await discoverRuns({ paths: [folder] });
   assert.equal(notes.find(({ note }) => note.startsWith('no fault'))?.about, 'time series');
-});
-
-test('a few rows without a header are offered as a time series too', async (context) => {
-  await assertUserError(read(context, '1,100\n2,120\n3,0\n'), /time series: --columns time=1,throughput=2/);
 });

@@ -2,13 +2,13 @@
 
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
-import { optionName } from '../ambiguous-columns.js';
+import type { ColumnUse } from '../column-use.js';
 import { plainName } from '../logs/column-names.js';
 import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
 import type { Head } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
-import { shellWord } from '../logs/shell-word.js';
-import type { TotalsRun } from '../totals/run.js';
+import { optionName, shellWord } from '../logs/shell-word.js';
+import type { TableContent, TotalsRun } from '../totals/run.js';
 import { placeOf, readCells } from './cells.js';
 import {
   columnNamed,
@@ -23,7 +23,7 @@ import { stepsIn, usualStep } from './groups.js';
 import { intervalsOf, type Stamp, toMicroseconds } from './intervals.js';
 import { readingsIn, usedMeasures } from './measures.js';
 import { at, fractionOf } from './numbers.js';
-import { askAboutFault, requireClearReading } from './questions.js';
+import { askAboutFault, requireClearReading, unclearSeries } from './questions.js';
 import type { FoundSeries } from './recognise.js';
 import type { Intervals, Series } from './run.js';
 import { describeSeries, describingColumns, type Part } from './settings.js';
@@ -32,7 +32,7 @@ import { describeSeries, describingColumns, type Part } from './settings.js';
 export async function readSeriesTable(
   head: Head,
   { syntax, sample, told }: FoundSeries,
-): Promise<{ runs: TotalsRun[]; notes: string[] }> {
+): Promise<TableContent> {
   const cells = await readCells(syntax, head, 'whole');
   const table = withRoles(cells, columnNamed(cells, sample.clock.heading), told);
   requireRegularRows(table);
@@ -51,13 +51,8 @@ export async function readSeriesTable(
     };
     return series.kinds.length > 0 ? { ...run, series } : { ...run, failure: 'its rows have no throughput' };
   });
-  const notes = [
-    readingNote(table, used, stamp),
-    ...caveatNotes(table),
-    ...dataRateNotes(used),
-    ...subtractFailures(runs, used),
-  ];
-  return { runs, notes };
+  const notes = [...caveatNotes(table), ...dataRateNotes(used), ...subtractFailures(table, runs, used)];
+  return { runs, notes, columns: columnUseOf(table, used, stamp) };
 }
 
 function requireRegularRows(table: SeriesTable): void {
@@ -72,8 +67,9 @@ function requireRegularRows(table: SeriesTable): void {
       `${placeOf(table, 0, clock.heading)}: expected rising times such as 12.5, 14:03:10 or 2027-01-15T14:03:10Z, received ${clock.cells.slice(0, 3).join(', ')}`,
     );
   if (fractionOf(stepsIn(clock.times, series), (step) => step === 0) > 0.25)
-    throw new UserError(
-      `${path} is a time series, but many rows have the same ${clock.heading}. Name the columns that tell its series apart with --columns parameters=NAME+NAME, or record finer times. If its rows are whole runs, add --columns ignore=${optionName(clock.heading)}`,
+    throw unclearSeries(
+      table,
+      `many rows have the same ${clock.heading}. They have to be added up, or told apart`,
     );
 }
 
@@ -90,7 +86,7 @@ function stampOf({ clock, series, step }: SeriesTable, used: readonly MeasureCol
 }
 
 /** A relative clock that begins later than this, and than its own span, is that of a machine, not of the run. */
-const MAX_WARM_UP_S = 300;
+export const MAX_WARM_UP_S = 300;
 
 function seriesOf(table: SeriesTable, parts: readonly Part[], stamp: Stamp): Series {
   const { times, isAbsolute, zone } = table.clock;
@@ -120,21 +116,42 @@ function seriesOf(table: SeriesTable, parts: readonly Part[], stamp: Stamp): Ser
   };
 }
 
-/** A throughput includes the failures if they never exceed it, and sometimes equal it. Returns notes. */
-function subtractFailures(runs: readonly TotalsRun[], used: readonly MeasureColumn[]): string[] {
+/** Such a heading counts all requests, and not only those that succeeded. */
+const ALL_REQUESTS = /req|total|attempt/i;
+
+/** Returns notes. @throws UnclearFile if the throughput may or may not include the failures */
+function subtractFailures(
+  table: SeriesTable,
+  runs: readonly TotalsRun[],
+  used: readonly MeasureColumn[],
+): string[] {
   const throughput = used.find(isThroughput);
+  const failed = used.find(({ measure }) => measure === 'failed_per_s');
   const all = runs.flatMap(({ series }) => series?.kinds ?? []).filter(({ failed_per_s }) => failed_per_s);
   const successesOf = ({ throughput_per_s, failed_per_s = [] }: Intervals) =>
     Array.from(throughput_per_s, (rate, i) => rate - (at(failed_per_s, i) || 0));
   const rest = all.flatMap((own) => successesOf(own).filter((_, i) => at(own.failed_per_s ?? [], i) > 0));
-  if (!throughput || throughput.isOfSuccesses || rest.length === 0 || rest.some((rate) => rate < 0))
+  if (
+    !throughput ||
+    !failed ||
+    throughput.isOfSuccesses ||
+    rest.length === 0 ||
+    rest.some((rate) => rate < 0)
+  )
     return [];
-  if (!rest.includes(0))
-    return [`${throughput.heading} is taken for the requests that succeeded, without the failed ones`];
-  for (const own of all) own.throughput_per_s = successesOf(own);
-  return [
-    `failed requests are subtracted from ${throughput.heading}, because they equal it in some rows and never exceed it`,
-  ];
+  const countsAll = ALL_REQUESTS.test(throughput.heading);
+  if (countsAll && rest.some((rate, i) => rate === 0 && rest[i + 1] === 0)) {
+    for (const own of all) own.throughput_per_s = successesOf(own);
+    return [
+      `${failed.heading} is subtracted from ${throughput.heading}, which it equals while all requests fail`,
+    ];
+  }
+  if (rest.includes(0) || (countsAll && !throughput.isTold))
+    throw unclearSeries(
+      table,
+      `${throughput.heading} may include ${failed.heading}. If so, subtract that in the query`,
+    );
+  return [`${throughput.heading} is taken for the requests that succeeded, without the failed ones`];
 }
 
 /** The word for a column in `--columns`. */
@@ -144,23 +161,17 @@ function roleOf({ measure, form }: MeasureColumn): string {
   return measure.replace('_ms', '');
 }
 
-function readingNote(table: SeriesTable, used: readonly MeasureColumn[], stamp: Stamp): string {
-  const { clock, step, keys, columns } = table;
-  const roles = used.map((column) => {
+function columnUseOf(table: SeriesTable, measures: readonly MeasureColumn[], stamp: Stamp): ColumnUse {
+  const { clock, columns } = table;
+  const roles = measures.map((column) => {
     const isRunningErrors = column.form === 'cumulative' && !isThroughput(column);
     return `${roleOf(column)}=${column.heading}${isRunningErrors ? ' (a running total)' : ''}`;
   });
-  const taken = [clock, ...used, ...describingColumns(table)].map(({ heading }) => heading);
+  const taken = [clock, ...measures, ...describingColumns(table)].map(({ heading }) => heading);
   const unused = columns
     .map(({ heading }) => heading)
     .filter((heading) => !taken.includes(heading) && heading !== DATA_BLOCK);
-  return [
-    `read as a time series in steps of ${Number(step.toPrecision(2))} s, with ${stamp}=${clock.heading}, ${roles.join(', ')}`,
-    keys.length > 0 && `It has a series for each ${keys.map(({ heading }) => heading).join(' and ')}`,
-    unused.length > 0 && `Not used: ${unused.join(', ')}`,
-  ]
-    .filter(Boolean)
-    .join('. ');
+  return { used: [`${stamp}=${clock.heading}`, ...roles], unused };
 }
 
 function dataRateNotes(used: readonly MeasureColumn[]): string[] {

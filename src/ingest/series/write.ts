@@ -1,8 +1,6 @@
 // Stores imported time series, and completes their runs.
 
-import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
-import { groupBy } from '../../common/group.js';
 import { appendNumbers, createTable } from '../../dataset/append.js';
 import { type Duck, runSql, SAME_BYTES, withSettings } from '../../dataset/duck.js';
 import { double, integer, type Row, TABLES } from '../../dataset/schema.js';
@@ -34,14 +32,7 @@ export async function completeSeriesRuns(
   await writeSeries(duck, runs, folder);
   const withoutTotals = runs.filter(({ row, totals }) => row.status !== 'failed' && !totals?.length);
   await computeTotals(duck, withoutTotals, folder);
-  return withoutRepeats(notes);
-}
-
-function withoutRepeats(notes: readonly Note[]): Note[] {
-  return [...groupBy(notes, ({ note }) => note)].map(([note, [first, ...others]]) => ({
-    about: `${first?.about}${others.length > 0 ? ` and ${counted(others.length, 'other run')}` : ''}`,
-    note,
-  }));
+  return notes;
 }
 
 function setDuration({ row, series, told }: SeriesRun): string[] {

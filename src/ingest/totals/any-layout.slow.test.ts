@@ -4,8 +4,8 @@ import { test } from 'vitest';
 import { groupBy } from '../../common/group.js';
 import { createRandom, shuffled } from '../../common/random.js';
 import { writeFiles } from '../../tools/testing/logs.js';
-import { AmbiguousColumns } from '../ambiguous-columns.js';
 import { discoverRuns } from '../ingest.js';
+import { UnclearFile } from '../unclear-file.js';
 
 type Cells = Record<string, string | number>;
 type Run = { parameters: Cells; results: Cells };
@@ -80,10 +80,11 @@ test.for(Object.entries(LAYOUTS))(
       const text = write(study.flat());
       const paths = [join(writeFiles(context, { 'a.txt': text }), 'a.txt')];
       const { runs } = await discoverRuns({ paths }).catch((error) => {
-        assert.ok(error instanceof AmbiguousColumns, `${error}\n${text}`);
-        assert.match(error.problem, /differ only in retries,/, text);
+        assert.ok(error instanceof UnclearFile, `${error}\n${text}`);
+        assert.match(error.message, /differ only in retries,/, text);
         refusals++;
-        return discoverRuns({ paths, columns: error.readings[0]?.pairs.join() });
+        const parameters = error.likely.parameters?.filter((column) => column !== 'retries') ?? [];
+        return discoverRuns({ paths, columns: `parameters=${parameters.join('+') || 'none'}` });
       });
       const read = groupBy(runs, ({ row }) => [row.scenario, row.workers, row.client_settings].join());
       assert.deepEqual(

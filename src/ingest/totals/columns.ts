@@ -102,10 +102,11 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   const status = [...free].find((heading) => isStatusColumn(heading, valuesIn(heading)));
   if (status) take(status);
   const rankOf = (heading: string) =>
-    descriptionIn(heading)?.rank ?? Number(isPlainLatency(heading) || BARE_OPS.test(heading));
+    descriptionIn(heading)?.rank ??
+    Number(isPlainLatency(heading) || measureIn(heading)?.mayBeCount === true);
   for (const heading of [...free].sort((a, b) => rankOf(a) - rankOf(b))) {
     const measure = isInjectedDelay(heading, grid) ? undefined : measureIn(heading);
-    if (measure && isCount(heading, grid)) measure.name = 'count';
+    if (measure?.mayBeCount && isCount(heading, grid)) measure.name = 'count';
     const role = descriptionIn(heading)?.role;
     const companion = role && COMPANIONS[role];
     if (companion && !grid.headings.some((one) => isSameName(one, companion))) continue;
@@ -206,16 +207,12 @@ function isInjectedDelay(heading: string, { headings, rows }: Grid): boolean {
   );
 }
 
-export const BARE_OPS = /^((read|write|update|insert)s?[_ ])?ops$/i;
-
 /** `ops` may be a rate or a number of requests. Whole numbers beside a duration or a throughput are the latter. */
 function isCount(heading: string, { headings, rows }: Grid): boolean {
-  const isBeside = headings.some(
-    (one) => !BARE_OPS.test(one) && /seconds|throughput/.test(measureIn(one)?.name ?? ''),
-  );
-  return (
-    BARE_OPS.test(heading) && isBeside && rows.every(({ fields }) => /^\d*$/.test(fields[heading] ?? ''))
-  );
+  const isBeside = headings
+    .map(measureIn)
+    .some((other) => other?.name === 'seconds' || (other?.name === 'throughput' && !other.mayBeCount));
+  return isBeside && rows.every(({ fields }) => /^\d*$/.test(fields[heading] ?? ''));
 }
 
 /** A column such as `compression` may also have the value `none`, so its heading counts too. */

@@ -51,7 +51,7 @@ export function describeTotals(
     );
   } else if (first) {
     if (hasSeveralFiles && !locations.every(isOnlySeries)) throw draftMapping([...untold]);
-    notes.push('no fault is stated (see --fault, or --columns fault=NAME), so no run has one');
+    notes.push('no fault is stated (see --fault, or add a column fault)');
   }
   const hasSummaries = locations.some(({ run }) => run.tool && run.totals.length > 0);
   const runs = locations

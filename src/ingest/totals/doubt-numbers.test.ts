@@ -8,8 +8,13 @@ import { discoverRuns } from '../ingest.js';
 /** @param table its lines, between spaces */
 async function read(context: TestContext, table: string, columns?: string) {
   const paths = [join(writeFiles(context, { 'a.csv': table.replaceAll(' ', '\n') }), 'a.csv')];
-  const { runs, notes } = await discoverRuns({ paths, columns });
-  return { runs, total: runs[0]?.totals?.[0], notes: notes.map(({ note }) => note).join('\n') };
+  const { runs, notes, columns: uses } = await discoverRuns({ paths, columns });
+  return {
+    runs,
+    used: uses.flatMap(({ used }) => used).join(),
+    total: runs[0]?.totals?.[0],
+    notes: notes.map(({ note }) => note).join('\n'),
+  };
 }
 
 test.for([
@@ -18,10 +23,7 @@ test.for([
   'latency_ms,tps 1,900 5,500 10,300 50,90',
   'system,latency_ms,tps a,10,900 a,20,500 b,10,700 b,20,400',
 ])('a latency that forms a sweep stops the import: %s', async (table, context) => {
-  await assertUserError(
-    read(context, table),
-    /form a sweep.*parameters=latency.*severity=latency.*mean=latency/s,
-  );
+  await assertUserError(read(context, table), /form a sweep/);
 });
 
 test('the user decides what a swept latency is', async (context) => {
@@ -43,18 +45,15 @@ test.for([
 
 test('impossible latencies stop the import', async (context) => {
   const table = 'mean_ms,p50_ms 41,40 3,40';
-  await assertUserError(
-    read(context, table),
-    /line 3, column mean_ms: a mean cannot be below half.*mean=none/s,
-  );
+  await assertUserError(read(context, table), /line 3, column mean_ms: a mean cannot be below half/);
   await assertUserError(read(context, 'read_p50_ms,read_p99_us 4,90'), /a p99 cannot be below the median/);
   assert.equal((await read(context, table, 'mean=none')).total?.p50_ms, 40);
 });
 
 test('whole ops that other columns contradict are no rate', async (context) => {
   const table = 'threads,ops,mean_ms 8,30000,4';
-  await assertUserError(read(context, table), /ops may be a count.*count=ops,seconds=60s.*throughput=ops/s);
-  await assertUserError(read(context, 'ops,wall_s 30000,15'), /count=ops,seconds=wall_s/);
+  await assertUserError(read(context, table), /ops may be a count/);
+  await assertUserError(read(context, 'ops,wall_s 30000,15'), /wall_s may be a duration/);
   assert.equal((await read(context, table, 'count=ops,seconds=15s')).total?.throughput_per_s, 2000);
 });
 
@@ -87,8 +86,41 @@ test('the consistency level ALL is no operation type', async (context) => {
 });
 
 test('return_error counts failed requests', async (context) => {
-  assert.match(
-    (await read(context, 'tps,seconds,return_error 50,10,3 49,10,0')).notes,
-    /errors=return_error/,
+  assert.match((await read(context, 'tps,seconds,return_error 50,10,3 49,10,0')).used, /errors=return_error/);
+});
+
+test.for([
+  ['a count beside its rate', 'threads,elapsed_sec,read.ops,read.rps 4,5,2000,400 8,5,3500,700', 400],
+  ['the same rate twice', 'kops_per_sec,throughput 0.4,400 0.7,700', 400],
+  ['transactions beside queries', 'tps,qps 400,8000 700,14000', 400],
+] as const)('%s is no question', async ([, table, rate], context) => {
+  assert.equal((await read(context, table)).total?.throughput_per_s, rate);
+});
+
+const STAGES = 'inserts_per_s,total_p50_ms,lock_p50_ms,write_p50_ms 50.5,20.4,4.2,12.1 49.5,20.6,4.3,3.2';
+
+test.for([
+  ['a total and a stage', STAGES, 'median'],
+  ['only stages', 'threads,lock_p99_ms,write_p99_ms 1,4.2,12.1 2,4.3,3.2', 'p99'],
+  ['two rates', 'throughput,goodput 900,400 910,410', 'throughput'],
+] as const)('columns that claim one result stop the import: %s', async ([, table, result], context) => {
+  await assertUserError(read(context, table), new RegExp(`may each be the ${result}, but they differ`));
+});
+
+test('a latency that the user names replaces that of a stage', async (context) => {
+  const { runs } = await read(context, STAGES, 'p50=total_p50_ms');
+  assert.deepEqual(
+    runs[0]?.totals?.flatMap(({ p50_ms }) => p50_ms ?? []),
+    [20.4],
   );
 });
+
+test.for(['None', 'inf', '-1', '?', 'N/A', 'FAILED', '\x1b[31m-\x1b[0m'])(
+  '%j is a missing value in runs and in a series',
+  async (cell, context) => {
+    const { total } = await read(context, `threads,successful_ops_per_sec,mean_ms 8,400,${cell} 9,500,2`);
+    assert.deepEqual([total?.throughput_per_s, total?.mean_ms], [400, null]);
+    const { runs } = await read(context, `time_s,ok_per_s,mean_ms 0,400,${cell} 1,500,2 2,450,3`);
+    assert.deepEqual(Array.from(runs[0]?.series?.kinds[0]?.mean_ms ?? []), [Number.NaN, 2, 3]);
+  },
+);

@@ -2,12 +2,12 @@
 
 import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
-import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
 import { plainName } from '../logs/column-names.js';
 import { FAILURE_WORD } from '../logs/meanings.js';
-import { BARE_OPS, type Columns, type MeasureColumn } from './columns.js';
+import { UnclearFile } from '../unclear-file.js';
+import type { Columns, MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
-import { type NumberReader, numberReader, roleOf, totalsIn } from './numbers.js';
+import { type NumberReader, numberReader, totalsIn } from './numbers.js';
 import { textOf } from './row-settings.js';
 import { isMarkedFailed } from './run-rows.js';
 
@@ -16,7 +16,7 @@ export function doubtNumbers(grid: Grid, columns: Columns): string[] {
   const read = numberReader(grid);
   const rows = grid.rows.filter((row) => !isMarkedFailed(row, columns));
   for (const measures of groupBy(columns.measures, ({ kind }) => kind).values())
-    for (const row of rows) requirePossibleLatencies(row, measures, read);
+    for (const row of rows) requirePossibleLatencies(grid.path, row, measures, read);
   return [...doubtWholeOps({ ...grid, rows }, columns, read), ...failureWordNotes(rows, columns)];
 }
 
@@ -27,6 +27,7 @@ const LOWER_BOUNDS = [
 ] as const;
 
 function requirePossibleLatencies(
+  path: string,
   row: GridRow,
   measures: readonly MeasureColumn[],
   read: NumberReader,
@@ -42,15 +43,10 @@ function requirePossibleLatencies(
     if (!column || ms === null || ms >= ofMedian * total.p50_ms) continue;
     const leastMedianMs = total.p50_ms - lastDigitMs(row, median);
     if (ms + lastDigitMs(row, column) >= ofMedian * leastMedianMs) continue;
-    throw new AmbiguousColumns(
-      `${row.place(column.heading)}: ${rule}, but it is ${ms} ms, and ${median.heading} is ${total.p50_ms} ms. If a unit is wrong, add --columns ${roleOf(column)}=NAME:UNIT`,
-      [
-        { when: `If you chose ${column.heading}`, pairs: [`parameters=${optionName(column.heading)}`] },
-        ...[column, median].map((wrong) => ({
-          when: `To leave out ${wrong.heading}`,
-          pairs: [`${roleOf(wrong)}=none`],
-        })),
-      ],
+    throw new UnclearFile(
+      path,
+      `${row.place(column.heading)}: ${rule}, but it is ${ms} ms, and ${median.heading} is ${total.p50_ms} ms. Check their units and meanings`,
+      { shape: 'runs' },
     );
   }
 }
@@ -70,16 +66,14 @@ const DURATION =
 /** Whole numbers below `ops` may be rates or counts. @throws UserError if another column suggests counts */
 function doubtWholeOps({ path, rows, headings }: Grid, columns: Columns, read: NumberReader): string[] {
   const doubtful = columns.measures.filter(
-    ({ name, heading, isTold }) =>
+    ({ name, heading, isTold, mayBeCount }) =>
       name === 'throughput' &&
       !isTold &&
-      BARE_OPS.test(heading) &&
+      mayBeCount &&
       rows.every(({ fields }) => /^\d*$/.test(fields[heading] ?? '')),
   );
   if (doubtful.length === 0) return [];
   const names = doubtful.map(({ heading }) => heading).join(', ');
-  const pairsAs = (name: MeasureColumn['name']) =>
-    doubtful.map((column) => `${roleOf({ ...column, name })}=${column.heading}`);
   const duration = headings.find(
     (heading) =>
       DURATION.test(plainName(heading)) && rows.every(({ fields }) => Number(fields[heading]) < 1e8),
@@ -89,21 +83,14 @@ function doubtWholeOps({ path, rows, headings }: Grid, columns: Columns, read: N
       const inFlight = ((throughput_per_s ?? 0) * (mean_ms ?? p50_ms ?? 0)) / 1000;
       return inFlight > MAX_IN_FLIGHT_PER_WORKER * Number.parseInt(textOf(row, columns, 'workers'), 10);
     });
-  const asCount = [...pairsAs('count'), `seconds=${optionName(duration ?? '60s')}`];
   if (!duration && rows.filter(isTooHigh).length <= rows.length / 2)
     return [
-      `${names} is read as requests per second. If it counts the requests of a run, add its duration: --columns ${asCount.join()}`,
+      `${names} is read as requests per second. If it counts the requests of a run, divide it by their duration in a --query`,
     ];
   const reason = duration
     ? `${duration} may be a duration`
     : 'it is too high a rate for these workers and latencies';
-  throw new AmbiguousColumns(`${path}: ${names} may be a count, because ${reason}`, [
-    {
-      when: `If it counts the requests of a run${duration ? '' : ' (replace 60s with its duration)'}`,
-      pairs: asCount,
-    },
-    { when: 'If it is requests per second', pairs: pairsAs('throughput') },
-  ]);
+  throw new UnclearFile(path, `${path}: ${names} may be a count, because ${reason}`, { shape: 'runs' });
 }
 
 function failureWordNotes(rows: readonly GridRow[], { unused }: Columns): string[] {

@@ -6,7 +6,6 @@ import { areBlocksConfigurations } from './data-blocks.js';
 import { withoutTrial } from './fault-words.js';
 import type { Grid } from './grid.js';
 import type { Description } from './headings.js';
-import { unitPairs } from './numbers.js';
 import { askForParameters, classifyColumns, type ExtraColumn, type Observation } from './parameters.js';
 import { textOf } from './row-settings.js';
 import { requireMeasuredLatency } from './swept-latency.js';
@@ -42,11 +41,8 @@ export function withParameters(grid: Grid, columns: Columns): { columns: Columns
     varying.filter(({ name }) => name !== DATA_BLOCK),
   );
   requireMeasuredLatency(grid, columns, rows, parameters);
-  const [first] = grid.rows;
-  if (first && ambiguous.length > 0)
-    throw askForParameters(grid.path, { parameters, ambiguous }, unitPairs(first, measures, 'ms'));
-  if (areBlocksConfigurations(grid, rows, parameters, first ? unitPairs(first, measures, 'ms') : []))
-    parameters.push(DATA_BLOCK);
+  if (ambiguous.length > 0) throw askForParameters(grid.path, { parameters, ambiguous });
+  if (areBlocksConfigurations(grid, rows, parameters)) parameters.push(DATA_BLOCK);
   const used = measures.filter(({ heading }) => !parameters.includes(heading));
   const outages = columns.outages.filter((heading) => !parameters.includes(heading));
   const taken = [...used.map(({ heading }) => heading), ...outages];

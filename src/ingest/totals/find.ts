@@ -1,14 +1,11 @@
 import { basename } from 'node:path';
-import { counted } from '../../common/counted.js';
-import { groupBy } from '../../common/group.js';
+import type { InputFile } from '../classify.js';
 import { readHead } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
-import { ONLY_SERIES } from '../logs/recognise.js';
-import { refusalOf } from '../logs/tools/refused.js';
 import { runNamesOf } from '../run-names.js';
-import { type RefusedFile, readSeriesFiles } from '../series/find.js';
+import { isThroughput } from '../series/columns.js';
 import { samplesHint, seriesHint } from '../series/recognise.js';
-import { totalsTableIn } from './recognise.js';
+import { readSeriesTable } from '../series/table.js';
 import type { TotalsFile, TotalsRun } from './run.js';
 import { readSummaries } from './summaries/index.js';
 import { readTotalsTable } from './table.js';
@@ -27,20 +24,29 @@ export interface TotalsLocation {
  * beside totals are probably of the same runs, and are left out too.
  */
 export async function totalsAmong(
-  refused: readonly RefusedFile[],
+  inputs: readonly InputFile[],
   root: string,
   told: Told,
 ): Promise<TotalsFile[]> {
-  const mayBeTable = (path: string) => refused.length === 1 || TABLE_FILE.test(basename(path));
-  const ofSeries = refused.filter(({ refusal }) => refusal === ONLY_SERIES.refusal).map(({ path }) => path);
-  const paths = refused.map(({ path }) => path).filter((path) => !ofSeries.includes(path));
-  if (ofSeries.length > 0 && told.totalsColumns?.['time']) return readSeriesFiles(ofSeries, root, told);
-  const summaries = paths.map((path) => readToolOutput(path, root)).filter(({ runs }) => runs.length > 0);
+  const hasSeries = inputs.some(({ kind }) => kind === 'series');
+  if (hasSeries && told.totalsColumns?.['time']) return seriesAmong(inputs, root);
+  const summaries = inputs
+    .filter(({ kind }) => kind === 'summary')
+    .map(({ path }) => readToolOutput(path, root));
   const hasRun = (test: (run: TotalsRun) => unknown) => summaries.some(({ runs }) => runs.some(test));
   if (hasRun(({ totals, failure }) => totals.length > 0 || failure)) return summaries;
-  const tables = tablesAmong(paths.filter(mayBeTable), root, told);
+  const tables = tablesAmong(inputs, root, told);
   if (tables.length > 0) return tables;
-  return hasRun(({ series }) => series) ? summaries : readSeriesFiles(ofSeries, root, told);
+  return hasRun(({ series }) => series) ? summaries : seriesAmong(inputs, root);
+}
+
+async function seriesAmong(inputs: readonly InputFile[], root: string): Promise<TotalsFile[]> {
+  const all = inputs.filter((input) => input.kind === 'series');
+  const withThroughput = all.filter(({ series }) => series.sample.measures.some(isThroughput));
+  const files: TotalsFile[] = [];
+  for (const { path, series } of withThroughput.length > 0 ? withThroughput : all)
+    files.push({ path, root, ...(await readSeriesTable(readHead(path), series)) });
+  return files;
 }
 
 const UNCOUNTED_FAILURES_NOTE =
@@ -60,19 +66,19 @@ function readToolOutput(path: string, root: string): TotalsFile {
   };
 }
 
-function tablesAmong(paths: readonly string[], root: string, told: Told): TotalsFile[] {
-  const tables = paths.flatMap((path) => {
-    const head = readHead(path);
-    return (!refusalOf(head)?.isOfTool && totalsTableIn(head, told)) || [];
-  });
+function tablesAmong(inputs: readonly InputFile[], root: string, told: Told): TotalsFile[] {
+  const mayBeTable = (path: string) => inputs.length === 1 || TABLE_FILE.test(basename(path));
+  const tables = inputs.flatMap((input) =>
+    input.kind === 'totals' && mayBeTable(input.path) ? input.table : [],
+  );
   // nested or long files beside a plain table are usually what it was made from
   const plain = tables.filter(({ isReshaped }) => !isReshaped);
   return (plain.length > 0 ? plain : tables).map((table) => {
-    const { runs, notes } = readTotalsTable(table, told);
+    const { notes, ...content } = readTotalsTable(table, told);
     return {
+      ...content,
       path: table.path,
       root,
-      runs,
       notes: [...notes, ...seriesHint(table, told), ...samplesHint(table)],
     };
   });
@@ -107,13 +113,4 @@ export function runsOfTotals(found: readonly TotalsFile[]): TotalsLocation[] {
       return { kind: 'totals', folder: path, root, name, run };
     }),
   );
-}
-
-/** A note that several files have is told once. */
-export function notesOfFiles(files: readonly TotalsFile[]): { about: string; note: string }[] {
-  const all = files.flatMap(({ path, notes }) => notes.map((note) => ({ path, note })));
-  return [...groupBy(all, ({ note }) => note)].map(([note, [first, ...others]]) => ({
-    about: `${first?.path}${others.length > 0 ? ` and ${counted(others.length, 'other file')}` : ''}`,
-    note,
-  }));
 }

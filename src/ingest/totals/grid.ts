@@ -10,11 +10,13 @@ import { trueText } from '../../dataset/csv-file.js';
 import { DATA_BLOCK, rowConverter } from '../logs/gnuplot-rows.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
+import { isMissingText } from '../missing-values.js';
 import { isResult } from './headings.js';
 import { jsonRecords, parseJson } from './json-records.js';
 import { resultTest } from './recognise.js';
 
 export interface GridRow extends TableRow {
+  path: string;
   line: number;
   /** Whether a cell says that its value is missing, as `N/A` does. */
   hasGap?: boolean;
@@ -29,10 +31,8 @@ export interface Grid {
   isForGnuplot?: boolean;
 }
 
-const MISSING = /^(n\/?a|#n\/a|nan|null|nil|\\n|:?[-–—]+:?)$/i;
-
 const cleaned = (cell: string): string => normalizeText(stripVTControlCharacters(cell).replaceAll('\0', ''));
-const withoutGap = (cell: string): string => (MISSING.test(cell) ? '' : cell);
+const withoutGap = (cell: string): string => (isMissingText(cell) ? '' : cell);
 
 /** @throws UserError if a row does not fit the header */
 export function readGrid(table: Table, told: Told): Grid {
@@ -91,9 +91,9 @@ function gridOfLines(
     const trueCell = (cell = '') =>
       cell.startsWith("'") ? trueText(dirname(path), basename(path), cell) : cell;
     const fields = Object.fromEntries(names.map((name, i) => [name, trueCell(cells[i])]));
-    const hasGap = record.some((cell) => MISSING.test(cell));
+    const hasGap = record.some((cell) => isMissingText(cell));
     return [
-      { line, fields, hasGap, separator, place: (column) => `${path}, line ${line}, column ${column}` },
+      { path, line, fields, hasGap, separator, place: (column) => `${path}, line ${line}, column ${column}` },
     ];
   });
   return { path, headings, rows };
@@ -116,6 +116,7 @@ function readJsonGrid(path: string, told: Told): Grid {
   const records = jsonRecords(parseJson(readText(path), path), resultTest(told));
   const rows = records.map(
     (record, i): GridRow => ({
+      path,
       line: i + 1,
       fields: Object.fromEntries(
         Object.entries(record).map(([key, cell]) => [cleaned(key), withoutGap(cleaned(cell))]),

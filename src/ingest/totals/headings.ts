@@ -40,6 +40,8 @@ export interface MetricHeading {
   unit?: Unit;
   /** 1000 for a heading such as kops. */
   factor?: number;
+  /** Whether it only says `ops`, which may also be a number of requests. */
+  mayBeCount?: boolean;
 }
 
 /** The words of `--columns` for a table of totals. */
@@ -78,13 +80,9 @@ const ERROR_COUNT = whole(`((${REQUESTS}|n|num|return)_)?${ERRORS}(_(count|${REQ
 
 const SUCCEEDED = '(success(ful)?|succeeded|completed|acked|committed)';
 const SUCCESS_COUNT = whole(`${SUCCEEDED}_(${REQUESTS}|count)|(${REQUESTS}|n|num)_${SUCCEEDED}`);
-const REQUEST_COUNT = whole(`((total|n|num)_)?${REQUESTS}(_total)?`);
 
 /** Nobody chooses how many requests succeed, so this is never a parameter. */
 export const countsSuccesses = (heading: string): boolean => SUCCESS_COUNT.test(plainName(heading));
-
-export const countsRequests = (heading: string): boolean =>
-  [COUNT, SUCCESS_COUNT, REQUEST_COUNT].some((pattern) => pattern.test(plainName(heading)));
 
 /** Spells `p99Ms` as `p99_ms`, and `99%` as `99th`. */
 function wordsOf(heading: string): string {
@@ -108,10 +106,12 @@ export function measureIn(heading: string): MetricHeading | undefined {
   if (COUNT.test(name) || (name === 'ops' && all.includes('total'))) return { name: 'count', kind };
   const rate = name
     .replace(/(^|_)(avg|average|mean|achieved|actual|measured|sustained|observed|effective)(?=_|$)/, '')
+    // `ok_per_s` is a rate, but `success_ops` is a count
+    .replace(/^(ok|success(ful|es)?|succeeded)_(?=.*per_s|[tqr]ps$)/, '')
     .replace(/^_/, '');
   const isOnlyUnit = /^(s|sec|second)$/.test(rate) && (kinds.length === 0 || rate !== name);
   if (THROUGHPUT.test(rate) && !isOnlyUnit)
-    return { name: 'throughput', kind, factor: /(^|_)k/.test(rate) ? 1000 : 1 };
+    return { name: 'throughput', kind, factor: /(^|_)k/.test(rate) ? 1000 : 1, mayBeCount: name === 'ops' };
   const statistic = stem
     .replace(LATENCY, '')
     .replace(/_?(percentile|pct|time)/, '')

@@ -4,9 +4,10 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { numberIn } from '../../common/read-table.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
-import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
 import { plainName, unitIn } from '../logs/column-names.js';
 import { UNIT_NS } from '../logs/layout.js';
+import { isMissingNumber } from '../missing-values.js';
+import { UnclearFile } from '../unclear-file.js';
 import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { LATENCIES, OUTAGE_HEADINGS } from './headings.js';
@@ -39,7 +40,7 @@ export function numberReader({ rows }: Grid): NumberReader {
 
 const RATE_SUFFIX = / ?((ops?|req|tx)?\/s(ec)?|[tqr]ps)$/i;
 
-const isLatency = ({ name }: MeasureColumn): boolean => LATENCIES.some((one) => one === name);
+const hasNoNumber = (cell = ''): boolean => isMissingNumber(cell) || meansFailed(cell);
 
 /** Returns a total for each kind of request that has a rate or a latency. `rowKind` is for the columns that name none. */
 export function totalsIn(
@@ -52,7 +53,7 @@ export function totalsIn(
     if (!column) return null;
     const { heading, name, factor = 1 } = column;
     const cell = column.constant ?? row.fields[heading] ?? '';
-    if (meansFailed(cell)) return null;
+    if (hasNoNumber(cell)) return null;
     if (name === 'throughput' || name === 'failed')
       return scale(read(row, heading, cell.replace(RATE_SUFFIX, '')), factor);
     // a column such as `error` may have a message in place of a number
@@ -63,7 +64,10 @@ export function totalsIn(
     const value = read(row, heading, ownUnit ? amount : cell);
     const unit = ownUnit ?? column.unit ?? (name === 'seconds' ? 's' : undefined);
     if (value === null) return null;
-    if (!unit) throw unknownUnit(row, heading, measures);
+    if (!unit)
+      throw new UnclearFile(row.path, `${row.place(heading)}: the unit of ${cell} is not known`, {
+        shape: 'runs',
+      });
     return scale(value, Number(UNIT_NS[unit]) / (name === 'seconds' ? 1e9 : 1e6));
   };
   const seconds = cellOf(measures.find(({ name }) => name === 'seconds')) || null;
@@ -92,7 +96,7 @@ export function outageIn(
 ): StatedOutage | undefined {
   const secondsIn = (names: readonly string[]) => {
     const heading = headings.find((name) => names.includes(plainName(name)));
-    return heading && !meansFailed(row.fields[heading]) ? read(row, heading) : null;
+    return heading && !hasNoNumber(row.fields[heading]) ? read(row, heading) : null;
   };
   const outage_s = secondsIn(OUTAGE_HEADINGS.outage_s);
   const failover_s = secondsIn(OUTAGE_HEADINGS.failover_s);
@@ -107,25 +111,3 @@ export function scale(value: number | null, factor: number): number | null {
 /** The word for a column in `--columns`. */
 export const roleOf = ({ kind, name }: MeasureColumn): string =>
   kind === ANY_REQUEST ? name : `${kind}_${name}`;
-
-/** The pairs for `--columns` that give a unit to each latency without one. */
-export function unitPairs({ fields }: GridRow, measures: readonly MeasureColumn[], unit: string): string[] {
-  return measures
-    .filter((column) => column === measures.find((first) => roleOf(first) === roleOf(column)))
-    .filter(
-      (column) =>
-        isLatency(column) && !column.unit && !/\ds$|\p{L}s$| s$/u.test(fields[column.heading] ?? ''),
-    )
-    .map((column) => `${roleOf(column)}=${optionName(column.heading)}:${unit}`);
-}
-
-function unknownUnit(row: GridRow, heading: string, measures: readonly MeasureColumn[]): UserError {
-  const units = { ms: 'milliseconds', us: 'microseconds', ns: 'nanoseconds', s: 'seconds' };
-  return new AmbiguousColumns(
-    `${row.place(heading)}: the unit of ${row.fields[heading]} is not known`,
-    Object.entries(units).map(([unit, name]) => ({
-      when: `For ${name}`,
-      pairs: unitPairs(row, measures, unit),
-    })),
-  );
-}

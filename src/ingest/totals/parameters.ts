@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../common/group.js';
 import { wasTakenForResult } from '../../compat/result-names.js';
-import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
 import { plainName } from '../logs/column-names.js';
+import { UnclearFile } from '../unclear-file.js';
 import { measureIn } from './headings.js';
 
 export interface Observation {
@@ -176,35 +176,10 @@ function isMonotonic(numbers: readonly number[]): boolean {
 const formsBlocks = (values: readonly string[]): boolean =>
   values.filter((value, i) => value !== values[i - 1]).length === new Set(values).size;
 
-/** @param otherPairs what each suggested `--columns` needs besides */
-export function askForParameters(
-  source: string,
-  { parameters, ambiguous }: Classification,
-  otherPairs: readonly string[] = [],
-): AmbiguousColumns {
-  const pairsFor = (names: readonly string[]) => [
-    `parameters=${names.map(optionName).join('+') || 'none'}`,
-    ...otherPairs,
-  ];
-  const [only] = ambiguous.length === 1 ? ambiguous : [];
-  const unitHint =
-    otherPairs.length > 0
-      ? '. Its latencies have no unit either: replace ms below if they are in s, us or ns'
-      : '';
-  return new AmbiguousColumns(
-    `${source}: some runs differ only in ${ambiguous.join(', ')}, which may be ${only ? 'a parameter or a result' : 'parameters or results'}${unitHint}`,
-    [
-      {
-        when: `If you measured ${only ?? 'them all'}, so that these runs are trials`,
-        pairs: pairsFor(parameters),
-      },
-      ...ambiguous.map((name) => ({ when: `If you chose ${name}`, pairs: pairsFor([...parameters, name]) })),
-      only
-        ? {
-            when: `If ${only} is the level of a fault`,
-            pairs: [`severity=${optionName(only)}`, ...pairsFor(parameters)],
-          }
-        : { when: 'If you chose them all', pairs: pairsFor([...parameters, ...ambiguous]) },
-    ],
+export function askForParameters(path: string, { parameters, ambiguous }: Classification): UnclearFile {
+  return new UnclearFile(
+    path,
+    `${path}: some runs differ only in ${ambiguous.join(', ')}, which may be ${ambiguous.length > 1 ? 'parameters or results' : 'a parameter or a result'} (see --columns parameters=NAME, or parameters=none)`,
+    { shape: 'runs', parameters: [...parameters, ...ambiguous] },
   );
 }

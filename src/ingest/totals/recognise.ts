@@ -96,16 +96,6 @@ function flatJsonTables(head: Head, told: Told): TotalsTable[] {
   }
 }
 
-/** Whether a table without any known total may be a log whose columns only have to be named. */
-export function mayHaveRequests({ columns }: Table, told: Told): boolean {
-  const headings = columns.map(({ name }) => name);
-  const hasRole = (['due', 'start', 'end', 'latency'] as const).some(
-    (role) => told.columns[role] || findColumn(headings, role) >= 0,
-  );
-  const isLong = columns.some(({ examples }) => examples.length >= MAX_DOUBTFUL_ROWS);
-  return (hasRole || isLong || findVagueTime(headings) >= 0) && !headings.some(describesRun);
-}
-
 /** A log of requests may have a column such as `qps` too. So a table with times needs more signs of totals than one without. */
 export function hasTotals({ columns }: Table, told: Told): boolean {
   const headings = columns.map(({ name }) => name);

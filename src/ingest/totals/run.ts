@@ -1,5 +1,6 @@
 import type { Row } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import type { ColumnUse } from '../column-use.js';
 import type { Series } from '../series/run.js';
 import type { StatedRun } from '../stated-run.js';
 
@@ -32,12 +33,16 @@ export interface TotalsRun {
   isLoadPhase?: boolean;
 }
 
-export interface TotalsFile {
+export interface TableContent {
+  runs: TotalsRun[];
+  notes: string[];
+  columns?: ColumnUse;
+}
+
+export interface TotalsFile extends TableContent {
   path: string;
   /** The folder from which the names of its runs count. */
   root: string;
-  runs: TotalsRun[];
-  notes: string[];
 }
 
 export const NOT_MEASURED: Total = {

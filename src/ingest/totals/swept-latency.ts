@@ -1,11 +1,10 @@
 // Notices a column such as `latency` that has an injected delay, and no result.
 
 import { groupBy } from '../../common/group.js';
-import { AmbiguousColumns, optionName } from '../ambiguous-columns.js';
+import { UnclearFile } from '../unclear-file.js';
 import type { Columns } from './columns.js';
 import type { Grid } from './grid.js';
 import { isPlainLatency, isResult } from './headings.js';
-import { roleOf, unitPairs } from './numbers.js';
 import { classifyColumns, numbersIn, type Observation } from './parameters.js';
 
 /** @param observations one for each row. @throws UserError if the values of a latency form a sweep */
@@ -17,8 +16,7 @@ export function requireMeasuredLatency(
 ): void {
   const column = measures.find((measure) => !measure.isTold && isPlainLatency(measure.heading));
   const results = measures.filter((other) => other !== column && isResult(other.name));
-  const [first] = rows;
-  if (!column || !first || results.length === 0) return;
+  if (!column || results.length === 0) return;
   const { heading } = column;
   const rateHeading = results.find(({ name }) => name === 'throughput')?.heading ?? '';
   const runs = observations.map((run, i) => ({
@@ -27,26 +25,13 @@ export function requireMeasuredLatency(
     values: { latency: rows[i]?.fields[heading] ?? '', rate: rows[i]?.fields[rateHeading] ?? '' },
   }));
   if (!isSweep(runs.filter(({ values }) => values.latency && numbersIn([values.rate])[0] !== 0))) return;
-
-  const units = unitPairs(first, results, 'ms');
-  const unitHint =
-    unitPairs(first, measures, 'ms').length > 0
-      ? '. Replace ms below if its latencies are in s, us or ns'
-      : '';
-  const latencyName = optionName(heading);
-  throw new AmbiguousColumns(
-    `${path}: the values of ${heading} form a sweep, as those of an injected delay do${unitHint}`,
-    [
-      {
-        when: `If you chose ${heading}`,
-        pairs: [`parameters=${[...parameters.map(optionName), latencyName].join('+')}`, ...units],
-      },
-      { when: `If ${heading} is the level of a fault`, pairs: [`severity=${latencyName}`, ...units] },
-      {
-        when: 'If it is the measured mean',
-        pairs: [`${roleOf(column)}=${latencyName}${column.unit ? '' : ':ms'}`, ...units],
-      },
-    ],
+  throw new UnclearFile(
+    path,
+    `${path}: the values of ${heading} form a sweep, as those of an injected delay do`,
+    {
+      shape: 'runs',
+      parameters: [...parameters, heading],
+    },
   );
 }
 

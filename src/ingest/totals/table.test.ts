@@ -8,7 +8,7 @@ import { discoverRuns, type IngestOptions } from '../ingest.js';
 /** `numbers` has the kind, the throughput, the mean, the median and the 99th percentile of each total. */
 async function read(context: TestContext, text: string, options: Partial<IngestOptions> = {}) {
   const paths = [join(writeFiles(context, { 'a.csv': text }), 'a.csv')];
-  const { runs, notes } = await discoverRuns({ paths, ...options });
+  const { runs, notes, columns } = await discoverRuns({ paths, ...options });
   const totals = runs.flatMap((run) => run.totals ?? []);
   return {
     runs,
@@ -20,6 +20,7 @@ async function read(context: TestContext, text: string, options: Partial<IngestO
       [row.fault, row.target_role, row.severity, row.severity_unit].join(' ').trim(),
     ),
     settings: runs.map(({ row }) => `${row.scenario} ${row.client_settings ?? ''}`.trim()),
+    unused: columns.flatMap(({ unused }) => unused),
     notes: notes.map(({ note }) => note).join('\n'),
   };
 }
@@ -43,9 +44,9 @@ test('--columns names other columns, and a unit is never guessed', async (contex
   });
   const numbered = await read(context, 'a, 50, 900\n', { columns: 'throughput=2,p99=3:us' });
   assert.deepEqual([...named.numbers, ...numbered.numbers], ['request,50,,,0.9', 'request,50,,,0.9']);
-  await assertUserError(read(context, 'tps,p99\n5,7\n'), /line 2, column p99: the unit.*p99=p99:us/s);
+  await assertUserError(read(context, 'tps,p99\n5,7\n'), /line 2, column p99: the unit of 7 is not known/);
   await assertUserError(
-    read(context, 'threads,tps\n1,-1\n'),
+    read(context, 'threads,tps\n1,-2\n'),
     /line 2, column tps: expected a number of at least 0/,
   );
 });
@@ -96,14 +97,15 @@ test('a user’s slow disk is not taken for the stall that once had this label',
 test('an unknown column tells settings or faults apart, unless it is a result', async (context) => {
   const text =
     'fault,nodes,quota,cpu,tps\nnone,3,,41.7,9\nnone,5,,43.9,8\nslow,3,10,12.3,2\nslow,3,20,22.4,4\n';
-  const { settings, notes } = await read(context, text);
+  const { settings, notes, unused } = await read(context, text);
   assert.deepEqual(settings, [
     'baseline {"nodes":3}',
     'baseline {"nodes":5}',
     'slow, quota 10 {"nodes":3}',
     'slow, quota 20 {"nodes":3}',
   ]);
-  assert.match(notes, /Not used: cpu.*runs that differ in nodes.*faults that differ in quota/s);
+  assert.deepEqual(unused, ['cpu']);
+  assert.match(notes, /runs that differ in nodes.*faults that differ in quota/s);
   const joined = await read(context, text, { columns: 'ignore=nodes+quota' });
   assert.deepEqual(joined.settings, ['baseline', 'baseline', 'slow', 'slow']);
 });
@@ -263,9 +265,9 @@ test('the user names the baseline, or the column with the level of a fault', asy
 
 test('a column that the user names is never replaced', async (context) => {
   const text = 'during,duration_s,read_count,write_count\n80,10,900,900\n';
-  const { numbers, notes } = await read(context, text, { columns: 'throughput=during' });
+  const { numbers, unused } = await read(context, text, { columns: 'throughput=during' });
   assert.deepEqual(numbers, ['request,80,,,']);
-  assert.match(notes, /Not used: read_count, write_count/);
+  assert.deepEqual(unused, ['read_count', 'write_count']);
   assert.deepEqual((await read(context, 'good,seconds,tps\n50,10,9\n', { columns: 'count=good' })).numbers, [
     'request,5,,,',
   ]);
@@ -277,7 +279,7 @@ test('overall columns stay unless reads and writes repeat them', async (context)
     'request,,,,40',
   ]);
   assert.deepEqual((await read(context, 'tps,write_tps\n10,1\n')).numbers, ['request,10,,,', 'write,1,,,']);
-  assert.match((await read(context, 'tps,read_tps,write_tps\n10,9,1\n')).notes, /Not used: tps/);
+  assert.deepEqual((await read(context, 'tps,read_tps,write_tps\n10,9,1\n')).unused, ['tps']);
 });
 
 test('a row without numbers is a failed run, and a footnote is none', async (context) => {
@@ -313,7 +315,7 @@ test('a run that its table calls failed has no totals', async (context) => {
 
 test('the writes of a row are its updates, or else its inserts', async (context) => {
   const text = 'workload,update_avg,insert_avg\nA,300,\nD,,700\n';
-  await assertUserError(read(context, text), /--columns write_mean=update_avg:us$/m);
+  await assertUserError(read(context, text), /column update_avg: the unit/);
   assert.deepEqual((await read(context, text, { columns: 'write_mean=update_avg:us' })).numbers, [
     'write,,0.3,,',
     'write,,0.7,,',

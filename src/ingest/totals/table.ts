@@ -4,6 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { operationFailure } from '../../vocabulary/failures.js';
+import type { ColumnUse } from '../column-use.js';
 import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
@@ -16,12 +17,14 @@ import { isPlainLatency, isResult } from './headings.js';
 import { pivoted } from './long-table.js';
 import { fillMergedCells } from './merged-cells.js';
 import { numberReader, outageIn, roleOf, totalsIn } from './numbers.js';
+import { withoutRivals } from './rival-columns.js';
 import { factName, isToldBaseline, settingsIn, textOf } from './row-settings.js';
 import {
   addsUp,
   isSumRedundant,
   kindNamed,
   type StatedOutage,
+  type TableContent,
   type Total,
   type TotalKind,
   type TotalsRun,
@@ -37,10 +40,10 @@ interface ReadRow {
   settings: StatedRun;
 }
 
-export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; notes: string[] } {
+export function readTotalsTable(table: Table, told: Told): TableContent {
   const whole = pivoted(readGrid(table, told));
   const ofRuns = withoutSumRows(whole);
-  const found = columnsOf(ofRuns, told);
+  const found = withoutRivals(ofRuns, columnsOf(ofRuns, told));
   const kept = { ...ofRuns, rows: ofRuns.rows.filter((row) => isRun(row, found)) };
   const { grid, filled } =
     table.source.format === 'csv' ? fillMergedCells(kept, found) : { grid: kept, filled: [] };
@@ -74,10 +77,13 @@ export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; 
     runs.every(({ totals }) => isSumRedundant(totals));
   if (dropsSum) for (const run of runs) run.totals = withoutSum(run.totals);
 
-  const notes = columnNotes(
-    columns,
-    measures.filter((column) => !(dropsSum && overall.includes(column))),
-  );
+  const shown = measures.filter((column) => !(dropsSum && overall.includes(column)));
+  const notes = shown
+    .filter(({ name, heading }) => name === 'mean' && isPlainLatency(heading))
+    .map(
+      ({ heading }) =>
+        `${heading} is taken for the mean. If it is the median, add --columns p50=${plainName(heading)}`,
+    );
   notes.push(...doubtNumbers(grid, { ...columns, measures }));
   const lines = new Set(rows.map(({ row }) => row.line));
   const leftOut = whole.rows.map(({ line }) => line).filter((line) => !lines.has(line));
@@ -87,7 +93,7 @@ export function readTotalsTable(table: Table, told: Told): { runs: TotalsRun[]; 
     notes.push(
       `left out these lines, which have no throughput or latency, or sum up others: ${leftOut.join(', ')}`,
     );
-  return { runs, notes };
+  return { runs, notes, columns: columnUseOf(columns, shown) };
 }
 
 /** A count is only needed for a missing rate. It must not contradict a throughput that the user named. */
@@ -194,7 +200,7 @@ function failureOf(rows: readonly ReadRow[], columns: Columns): string | undefin
     : `its row has no ${columns.outages.join(' or ') || 'throughput or latency'}`;
 }
 
-function columnNotes(columns: Columns, measures: readonly MeasureColumn[]): string[] {
+function columnUseOf(columns: Columns, measures: readonly MeasureColumn[]): ColumnUse {
   const { described } = columns;
   const unused = [
     ...columns.unused,
@@ -206,12 +212,5 @@ function columnNotes(columns: Columns, measures: readonly MeasureColumn[]): stri
       .map((pair) => pair.join('=')),
     ...measures.map((column) => `${roleOf(column)}=${column.heading}`),
   ];
-  const vague = measures.filter(({ name, heading }) => name === 'mean' && isPlainLatency(heading));
-  return [
-    `read as the totals of runs, with ${roles.join(', ')}${unused.length > 0 ? `. Not used: ${unused.join(', ')}` : ''}`,
-    ...vague.map(
-      ({ heading }) =>
-        `${heading} is taken for the mean. If it is the median, add --columns p50=${plainName(heading)}`,
-    ),
-  ];
+  return { used: roles, unused };
 }

@@ -62,8 +62,9 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
     const name = told?.scenario ?? (isHealthy(run) ? 'baseline' : usualName || row.run_id);
     row.scenario = [name, ...details].filter(Boolean).join(', ');
   }
+  const areStated = all.some(({ told }) => told?.extraColumns?.areStated);
   return [
-    ...[...byUse].map(([use, own]) => NOTES[use](own.join(', '))),
+    ...(areStated ? [] : [...byUse].map(([use, own]) => NOTES[use](own.join(', ')))),
     ...joinedBaselineNotes(runs),
     ...missingBaselineNotes(runs),
   ];
@@ -97,8 +98,10 @@ const loadOf = (row: RunToIngest['row']): string =>
 
 function missingBaselineNotes(runs: readonly RunToIngest[]): string[] {
   const loads = new Set(runs.filter(isHealthy).map(({ row }) => loadOf(row)));
-  // a series has its own baseline: the time before its fault
-  const alone = runs.filter(({ row, series }) => !series && !loads.has(loadOf(row)));
+  // a series or a log has its own baseline, the time before its fault, and an outage needs none
+  const alone = runs.filter(
+    ({ row, series, totals }) => totals?.length && !series && !loads.has(loadOf(row)),
+  );
   if (!alone[0]) return [];
   return [
     `no baseline for ${counted(alone.length, 'run')}, such as ${alone[0].row.run_id}: no run without a fault has the same system, workers and settings`,
@@ -159,7 +162,10 @@ function parametersAmong(names: readonly string[], runs: readonly RunToIngest[])
   const doubtful = ambiguous.filter((name) => isListed('trailing', name));
   const ofTables = known.filter((name) => isListed('parameters', name));
   if (doubtful.length > 0)
-    throw askForParameters('these tables', { parameters: [...ofTables, ...parameters], ambiguous: doubtful });
+    throw askForParameters(runs[0]?.folder ?? '', {
+      parameters: [...ofTables, ...parameters],
+      ambiguous: doubtful,
+    });
   return [...known, ...parameters, ...ambiguous];
 }
 

@@ -54,13 +54,25 @@ export interface Data extends Omit<Dataset, 'frame'> {
  */
 export function openDataset(path: string | undefined, resultsOptions: ResultsOptions): Promise<Data>;
 /**
+ * Opens the result of a query over local files as a dataset.
+ * @example await openDataset({ query: `select threads as workers, tps as throughput_per_s from 'runs.csv'` })
+ */
+export function openDataset(options: ResultsOptions & { query: string }): Promise<Data>;
+/**
  * Opens a dataset, or a file or folder of results.
  * The path is relative to the notebook, or to a folder above it.
  */
 export function openDataset(path?: string): Promise<Data>;
-// The second signature lets `paths.map(openDataset)` compile.
-export async function openDataset(path?: string, resultsOptions: ResultsOptions = {}): Promise<Data> {
-  const dataset = await openData(path ?? announceDefaultDataset(), resultsOptions);
+// The last signature lets `paths.map(openDataset)` compile.
+export async function openDataset(
+  path?: string | ResultsOptions,
+  resultsOptions: ResultsOptions = {},
+): Promise<Data> {
+  if (path && typeof path === 'object') return openDataset(undefined, path);
+  const dataset = await openData(
+    path ?? (resultsOptions.query ? undefined : announceDefaultDataset()),
+    resultsOptions,
+  );
   openDatasets.add(dataset);
   const { query, frame } = notebookQueries(dataset);
   const data: Data = {

@@ -6,6 +6,7 @@ import {
   candidatePaths,
   findDataset,
   isLog,
+  isQueryFile,
   listDatasets,
   refuseLeftOutOfPackage,
 } from '../../dataset/places.js';
@@ -17,6 +18,7 @@ import {
 import { openDataset } from '../../open/dataset.js';
 
 const OPTION_NAMES: readonly (keyof ResultsOptions)[] = [
+  'query',
   'mapping',
   'columns',
   'values',
@@ -36,17 +38,21 @@ const OPTION_NAMES: readonly (keyof ResultsOptions)[] = [
 /** Notebooks rarely close their datasets, so these are removed when the process ends. */
 const temporaryDatasets: TemporaryDataset[] = [];
 
-/** Opens a dataset, or results that are ingested first. */
-export async function openData(name: string, options: ResultsOptions): Promise<Dataset> {
-  const path = resolveData(name);
-  checkOptions(options, path);
+/** Opens a dataset, or results that are ingested first. A query needs no name. */
+export async function openData(name: string | undefined, options: ResultsOptions): Promise<Dataset> {
+  const path = name && resolveData(name);
+  const datasetPath = path && !isLog(path) ? path : undefined;
+  checkOptions(options, datasetPath);
   // even beside a small dataset, a cell may query large files
   const settings = { threads: String(availableParallelism()) };
-  if (!isLog(path)) return openDataset(path, settings, options.database);
+  if (datasetPath) return openDataset(datasetPath, settings, options.database);
 
-  const temporary = await temporaryDataset(path, options);
+  const query = options.query && isQueryFile(options.query) ? resolveData(options.query) : options.query;
+  const temporary = await temporaryDataset(path, { ...options, query, queryFolders: candidatePaths('.') });
   removeAtExit(temporary);
-  for (const note of temporary.notes) console.warn(`note: ${note.replaceAll(path, basename(path))}`);
+  if (temporary.reading) console.warn(temporary.reading.trimEnd());
+  for (const note of temporary.notes)
+    console.warn(`note: ${path ? note.replaceAll(path, basename(path)) : note}`);
   const dataset = await openDataset(temporary.folder, settings);
   const close = () => {
     dataset.close();
@@ -67,12 +73,12 @@ export function resolveData(name: string): string {
   );
 }
 
-function checkOptions(options: ResultsOptions, path: string): void {
+function checkOptions(options: ResultsOptions, datasetPath: string | undefined): void {
   for (const [name, value] of Object.entries(options)) {
     if (!OPTION_NAMES.some((known) => known === name)) throw unknownName('option', name, OPTION_NAMES);
-    if (value !== undefined && name !== 'database' && !isLog(path))
+    if (value !== undefined && name !== 'database' && datasetPath)
       throw new UserError(
-        `the option "${name}" describes a results file, but ${path} is a dataset: leave it out`,
+        `the option "${name}" describes a results file, but ${datasetPath} is a dataset: leave it out`,
       );
   }
 }

@@ -6,7 +6,7 @@ import { leftOutWarning } from '../../results/derived/left-out.js';
 import { explainErrors } from './query-errors.js';
 
 /** `sql` and `query` refuse results with more rows than this. A million rows take about a gigabyte. */
-const MAX_ROWS = 1_000_000;
+export const MAX_ROWS = 1_000_000;
 
 /** The queries that have not finished. A cell waits for them. */
 export const runningQueries = new Set<Promise<unknown>>();
@@ -45,7 +45,7 @@ function ignoreFailure<T>(check: Promise<T>): Promise<T | undefined> {
   return check.catch(() => undefined);
 }
 
-function trackWhileRunning<T>(query: Promise<T>): Promise<T> {
+export function trackWhileRunning<T>(query: Promise<T>): Promise<T> {
   runningQueries.add(query);
   return query.finally(() => runningQueries.delete(query));
 }

@@ -122,7 +122,8 @@ export async function rewrite(folders: readonly string[], out: string, options: 
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
       const studyFiles = await Promise.all(datasets.map((dataset) => studyFilesOf(dataset, chosen)));
       const studies = await writeStudyFiles(folder, studyFiles.flat());
-      await writeDataPackage(folder, { ...description, studies }, STORED_TABLES);
+      const queries = [...new Set(packages.flatMap((dataPackage) => dataPackage.queries ?? []))];
+      await writeDataPackage(folder, { ...description, studies, queries }, STORED_TABLES);
       await copyOtherFiles?.(folder);
     });
     return chosen.length;

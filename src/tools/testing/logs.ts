@@ -1,8 +1,12 @@
+import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Duck, openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
+import { ImportRefusal } from '../../ingest/import-refusal.js';
 import { discoverRuns, type IngestOptions, ingest } from '../../ingest/ingest.js';
 import { readLogs } from '../../ingest/logs/index.js';
+import { refusalFor } from '../../ingest/refusal.js';
+import { UnclearFile } from '../../ingest/unclear-file.js';
 import { afterFile } from './after-file.js';
 import { temporaryFolder } from './made-up-runs.js';
 
@@ -27,6 +31,14 @@ export async function ingestLogs(
   const out = join(folder, '../data');
   await ingest({ paths: [folder], out, ...options });
   return out;
+}
+
+/** Returns the query that the refusal of an unclear file offers. */
+export async function offeredQuery(reading: Promise<unknown>): Promise<string> {
+  const error = await reading.catch((thrown) => thrown);
+  const refusal = error instanceof UnclearFile ? await refusalFor(error) : error;
+  assert.ok(refusal instanceof ImportRefusal, `expected a refusal with a query, received ${refusal}`);
+  return refusal.query;
 }
 
 /** To open a DuckDB takes a third as long as to read a small log. */
@@ -61,7 +73,7 @@ export async function readLog(
  * was due and when it ended, in ms after the first request. `column` returns what else is stored of the requests.
  */
 export async function readRuns(context: Context, options: Omit<IngestOptions, 'out'>) {
-  const { runs, notes } = await discoverRuns(options);
+  const { runs, notes } = await discoverRuns(options, temporaryFolder(context));
   const path = join(temporaryFolder(context), 'attempts.parquet');
   const duck = idleDucks.pop() ?? (await openDuck({ threads: '1' }));
   const read = await readLogs(duck, runs, path).catch((error) => {
@@ -84,6 +96,8 @@ export async function readRuns(context: Context, options: Omit<IngestOptions, 'o
     facts: [...read.facts.values()],
     sources: read.sources,
     lines: read.sources.map((one) => [one.lines, one.lines_kept, one.lines_layout, one.lines_cut]),
+    used: read.columns.flatMap(({ used }) => used).join(', '),
+    unused: read.columns.flatMap(({ unused }) => unused),
     notes: [...notes, ...read.notes].map(({ note }) => note).join('\n'),
   };
 }

@@ -128,8 +128,8 @@ const HISTORY = ['invoke', 'ok']
   .join('');
 
 test('the guide to measurements', async (context) => {
-  const [totals = '', series = '', mapping = ''] = blocksOf('measurements', 'csv');
-  const [lost = ''] = blocksOf('reference/import', 'csv');
+  const [totals = '', series = ''] = blocksOf('measurements', 'csv');
+  const [lost = '', mapping = ''] = blocksOf('reference/import', 'csv');
   const runs = ['base-4', 'base-16', 'backup-1', 'backup-2'].map((name, i) => [
     `runs/${name}.csv`,
     requests(false, 3 + i),

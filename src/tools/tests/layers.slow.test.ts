@@ -77,6 +77,8 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/open/tables.ts',
     'src/figures/',
     'src/dataset/places.ts',
+    'src/dataset/file-query.ts',
+    'src/dataset/open.ts',
     'src/ingest/temporary-dataset.ts',
     'type src/dataset/',
   ],

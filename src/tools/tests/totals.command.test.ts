@@ -72,43 +72,31 @@ test('a copy of a summary is no second trial', async (context) => {
   assert.deepEqual(await barsOf(join(cwd, 'data')), ['No fault||2|25|2']);
 });
 
-test.for<[string, string, string, string[]]>([
-  ['a result', 'speed,retries\n10,0\n20,3\n', 'If you measured', ['No fault||2|15|']],
+test.for<[string, string, string[]]>([
+  ['tps,retries\n10,0\n20,3\n', 'parameters=none', ['No fault||2|15|']],
   [
-    'a parameter',
-    'speed,retries\n10,0\n20,3\n',
-    'If you chose',
+    'tps,retries\n10,0\n20,3\n',
+    'parameters=retries',
     ['No fault, retries=0||1|10|', 'No fault, retries=3||1|20|'],
   ],
   [
-    'a level',
     'failed_nodes,speed\n0,20\n1,10\n',
-    'level of a fault',
+    'throughput=speed,severity=failed_nodes',
     ['No fault||1|20|', 'failed_nodes, 1|No fault|1|10|'],
   ],
-  ['a unit', 'speed,avg\n10,2000\n', 'For microseconds', ['No fault||1|10|2']],
-])('the commands that refusals suggest read %s', async ([, table, choice, bars], context) => {
-  const cwd = writeFiles(context, { 'a.csv': table });
-  const suggestion = (message: string, when: string) =>
-    new RegExp(`${when}.*:\\n  npm run (.*)`).exec(message)?.[1]?.replace(' -- ', ' ');
-  const first = await run(cwd, 'ingest a.csv --out data', 1);
-  const named = table.includes('avg')
-    ? 'ingest a.csv --columns=throughput=speed --out data'
-    : suggestion(first, 'If speed is');
-  await run(cwd, String(suggestion(await run(cwd, String(named), 1), choice)));
-  assert.deepEqual(await barsOf(join(cwd, 'data')), bars);
-});
-
-test('where no option helps, the refusal shows a table that is read', async (context) => {
-  const message = await run(
-    writeFiles(context, { 'a.txt': 'Consensus TPS: 900 tx/s\n' }),
-    'ingest a.txt --out data',
-    1,
-  );
-  assert.doesNotMatch(message, /--columns/);
-  const cwd = writeFiles(context, { 'a.csv': message.split('like this:\n')[1] ?? '' });
-  assert.match(await run(cwd, 'ingest a.csv --out data'), /2 runs: 2 complete/);
-});
+  ['tps,avg\n10,2000\n', 'mean=avg:us', ['No fault||1|10|2']],
+])(
+  '%j is refused with a query, and is also read with --columns %s',
+  async ([table, columns, bars], context) => {
+    const cwd = writeFiles(context, { 'a.csv': table });
+    assert.match(
+      await run(cwd, 'ingest a.csv --out data', 1),
+      /^npm run ingest -- a.csv --out data --query "select/m,
+    );
+    await run(cwd, `ingest a.csv --columns ${columns} --out data`);
+    assert.deepEqual(await barsOf(join(cwd, 'data')), bars);
+  },
+);
 
 test('plots say which runs failed', async (context) => {
   const rows = [

@@ -122,7 +122,7 @@ test('a loop around curl has only a time and a status', async (context) => {
   assert.deepEqual(new Set(runs.map(({ run_flags }) => run_flags)), new Set(['no_latency']));
   await assert.rejects(readLog(context, text('1800000000 200', 'curl: (7) Failed')), /line 2.*curl: \(7\)/);
   const unnamed = text('time_s,took,status', '0,3,200');
-  await assert.rejects(readLog(context, unnamed), /latency=NAME.*latency=none/);
+  await assert.rejects(readLog(context, unnamed), /no known headings/);
   const wide = await readLog(context, unnamed, { columns: 'latency=none' });
   assert.deepEqual(wide.requests, ['request ok 0-0']);
 });

@@ -1,5 +1,4 @@
 import type { Head } from '../head.js';
-import type { Refusal } from '../layout.js';
 
 const ONLY_TOTALS = 'which has only totals, and no single requests';
 const OTHER_TOOL = 'Make the load with a tool that logs each request';
@@ -9,10 +8,6 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
   [
     /^\d{9,10}( \d+){5,}$/m,
     `is a log of pgbench with --aggregate-interval, ${ONLY_TOTALS}. Run pgbench with --log alone, or read it as a time series with --columns start=1,count=2`,
-  ],
-  [
-    /^(pgbench \(|transaction type: )/m,
-    `is what pgbench prints, ${ONLY_TOTALS}. Run pgbench with --log, and give its files pgbench_log.*`,
   ],
   [
     /http_req_duration\.{3,}|█ TOTAL RESULTS|"root_group"\s*:/,
@@ -27,15 +22,6 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
     'is the binary output of vegeta (gob). Convert it: vegeta encode --to csv results.bin > results.csv',
   ],
   [
-    /^\[OVERALL\], RunTime/m,
-    `is the default output of YCSB, ${ONLY_TOTALS}. Run YCSB with -p measurementtype=raw -p measurement.raw.output_file=FILE`,
-  ],
-  [
-    /^\w+ +- Takes\(s\): /m,
-    `is the default output of go-ycsb, ${ONLY_TOTALS}. Run go-ycsb with -p measurementtype=raw -p measurement.output_file=FILE`,
-  ],
-  [/^\s+Total:\s+[\d.]+ secs\.$/m, `is the summary of etcd’s benchmark, ${ONLY_TOTALS}. ${OTHER_TOOL}`],
-  [
     /^Response time histogram:/m,
     `is the summary of hey or oha, ${ONLY_TOTALS}. Run hey with -o csv, or oha with --output-format csv`,
   ],
@@ -44,16 +30,8 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
     `is the output of wrk or wrk2, ${ONLY_TOTALS}. ${OTHER_TOOL}, such as vegeta or k6`,
   ],
   [
-    /^(Type,Name,Request Count|Timestamp,User Count|Method,Name,Error,Occurrences|Count,Message,Traceback)/,
+    /^(Type,Name,Request Count|Method,Name,Error,Occurrences|Count,Message,Traceback)/,
     `is a file of Locust, ${ONLY_TOTALS}. In a listener of events.request, write a CSV file with the columns start_s,latency_ms,error from start_time, response_time and exception`,
-  ],
-  [
-    /^sysbench \d|^\[ \d+s \] thds: /m,
-    `is the output of sysbench, ${ONLY_TOTALS}. ${OTHER_TOOL}, such as pgbench with --log, or go-ycsb with -p measurementtype=raw`,
-  ],
-  [
-    /"ALL STATS"|^ALL STATS$|^\{\s*"configuration":\s*\{\s*"server"/m,
-    `is the output of memtier_benchmark, ${ONLY_TOTALS}. ${OTHER_TOOL}, such as YCSB or go-ycsb with -p measurementtype=raw`,
   ],
   [
     /^#\[Histogram log format|Interval_Compressed_Histogram/m,
@@ -65,23 +43,15 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export function refusalOf({ lines, bytes, encoding }: Head): Refusal | undefined {
+export function knownOutputReason({ lines }: Head): string | undefined {
   const text = lines.join('\n');
-  const [, known] = KNOWN.find(([pattern]) => pattern.test(text)) ?? [];
-  if (known) return { refusal: known, isOfTool: true };
+  return KNOWN.find(([pattern]) => pattern.test(text))?.[1];
+}
+
+export function binaryFileReason({ bytes, encoding }: Head): string | undefined {
   if (/^(504b0304|d0cf11e0)/.test(bytes.toString('hex', 0, 4)))
-    return {
-      refusal:
-        'is a workbook or an archive. Save the sheet of a workbook as “CSV UTF-8”, or unpack the archive',
-    };
+    return 'is a workbook or an archive. Save the sheet of a workbook as “CSV UTF-8”, or unpack the archive';
   if (encoding === 'utf-8' && bytes.subarray(0, 1024).includes(0))
-    return {
-      refusal: 'is not text. If it is an archive, unpack it first. If it is a table, save it as “CSV UTF-8”',
-    };
-  if (/^\s*(\[\s*\{|\{\s*\n)/.test(text))
-    return {
-      refusal:
-        'is JSON, but expected JSON Lines, with one request on each line. Convert a list like this: jq -c ".[]" FILE > requests.jsonl',
-    };
+    return 'is not text. If it is an archive, unpack it first. If it is a table, save it as “CSV UTF-8”';
   return undefined;
 }

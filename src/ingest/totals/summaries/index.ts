@@ -17,21 +17,32 @@ const TOOLS: readonly SummaryTool[] = [ycsb, goYcsb, memtier, pgbench, sysbench,
 /** A summary may follow any amount of warnings, so the whole file is read. A larger one might not fit into a string. */
 const MAX_BYTES = 200e6;
 
-/** Returns the runs in the output of a load tool; none if the file is no such output. */
-export function readSummaries({ path, isGzip, encoding, bytes }: Head): TotalsRun[] {
+/** Empty for a file that cannot have a summary. */
+function textOf({ path, isGzip, encoding, bytes, lines }: Head, extent: 'head' | 'whole'): string {
   const isBinary = encoding === 'utf-8' && bytes.subarray(0, 1024).includes(0);
-  if (isBinary || statSync(path).size > MAX_BYTES) return [];
+  if (isBinary || statSync(path).size > MAX_BYTES) return '';
   // warnings may quote bytes that are no text
-  const decoded = isGzip ? readText(path) : new TextDecoder(encoding).decode(readFileSync(path));
-  const text = stripVTControlCharacters(decoded)
+  const whole = () => (isGzip ? readText(path) : new TextDecoder(encoding).decode(readFileSync(path)));
+  return stripVTControlCharacters(extent === 'head' ? lines.join('\n') : whole())
     .replace(/\r*\n|\r/g, '\n')
     .split('\n')
     .map((line) => line.trimEnd())
     .join('\n');
+}
+
+/** Returns the name of the load tool that printed a file. */
+export function summaryToolOf(head: Head, extent: 'head' | 'whole'): string | undefined {
+  const text = textOf(head, extent);
+  return TOOLS.find(({ sign }) => sign.test(text))?.name;
+}
+
+/** Returns the runs in the output of a load tool; none if the file is no such output. */
+export function readSummaries(head: Head): TotalsRun[] {
+  const text = textOf(head, 'whole');
   const tool = TOOLS.find(({ sign }) => sign.test(text));
   if (!tool) return [];
   return tool.read(text).map(({ totals, workers, options = {}, printedRate, ...rest }) => {
-    if (printedRate !== undefined) requireAgreement(totals, printedRate, `${path}: ${tool.name}`);
+    if (printedRate !== undefined) requireAgreement(totals, printedRate, `${head.path}: ${tool.name}`);
     const facts = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, value ?? '']));
     return {
       tool: tool.name,

@@ -1,0 +1,117 @@
+// The standard column names, which alone decide what the result of a query is.
+
+import { closestName, UserError } from '../../common/errors.js';
+import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
+import { findColumn, plainName, unitIn } from '../logs/column-names.js';
+import { meaningOf } from '../series/headings.js';
+import { descriptionIn } from '../totals/headings.js';
+import type { Shape } from '../unclear-file.js';
+
+/** The columns that say what was measured. */
+export const MEASURES: Record<Shape, readonly string[]> = {
+  requests: ['sent_s', 'due_s', 'latency_ms', 'outcome', 'error', 'kind', 'client', 'key', 'value', 'final'],
+  series: [
+    'time_s',
+    'width_s',
+    'kind',
+    'throughput_per_s',
+    'failed_per_s',
+    'mean_ms',
+    'p50_ms',
+    'p95_ms',
+    'p99_ms',
+    'max_ms',
+  ],
+  runs: [
+    'kind',
+    'seconds',
+    'throughput_per_s',
+    'failed_per_s',
+    'mean_ms',
+    'p50_ms',
+    'p99_ms',
+    'outage_s',
+    'failover_s',
+    'note',
+  ],
+};
+
+/** The columns that say which run a row belongs to. Any further column is a parameter. */
+export const DESCRIPTIONS: readonly string[] = [
+  'database',
+  'workload',
+  'variant',
+  'workers',
+  'offered_per_s',
+  'fault',
+  'target_role',
+  'severity',
+  'severity_unit',
+  'inject_at_s',
+  'lift_at_s',
+  'duration_s',
+  'block',
+  'trial',
+  'run_id',
+];
+
+const STANDARD_NAMES = [...new Set([...Object.values(MEASURES).flat(), ...DESCRIPTIONS])];
+
+export const isNumberColumn = (name: string): boolean =>
+  STANDARD_NAMES.includes(name) && /_m?s$|^(seconds|workers|severity|block)$/.test(name);
+
+const SHAPES: Record<Shape, { words: string; needs: readonly string[] }> = {
+  requests: { words: 'a log of requests (with sent_s or due_s)', needs: ['latency_ms', 'outcome'] },
+  series: { words: 'a time series (with time_s)', needs: ['throughput_per_s'] },
+  runs: {
+    words: 'a table of runs (without sent_s, due_s or time_s)',
+    needs: ['throughput_per_s', 'mean_ms', 'p50_ms', 'p99_ms', 'outage_s', 'failover_s'],
+  },
+};
+
+/** @throws UserError if a name is repeated, nearly a standard one, or of another shape, or if nothing is measured */
+export function shapeOf(names: readonly string[]): Shape {
+  let shape: Shape = names.includes('time_s') ? 'series' : 'runs';
+  if (names.includes('sent_s') || names.includes('due_s')) shape = 'requests';
+  const { words, needs } = SHAPES[shape];
+  const problems = names.flatMap((name, i) =>
+    names.indexOf(name) < i ? `${name} comes twice` : (problemOf(name, shape) ?? []),
+  );
+  if (!needs.some((name) => names.includes(name))) problems.push(`it needs ${needs.join(' or ')}`);
+  if (problems.length === 0) return shape;
+  throw new UserError(
+    `the result of the query is ${words}, but ${problems.join('; and ')}
+Its standard columns: ${MEASURES[shape].join(', ')}
+These describe a run: ${DESCRIPTIONS.join(', ')}. A column with a different name is a parameter`,
+  );
+}
+
+function problemOf(name: string, shape: Shape): string | undefined {
+  if (MEASURES[shape].includes(name) || DESCRIPTIONS.includes(name) || name === UNIT_SETTING)
+    return undefined;
+  if (STANDARD_NAMES.includes(name)) return `that has no ${name}`;
+  if (/[()]/.test(name)) return `${name} needs a name, given with AS`;
+  const meant = standardNameNear(name, shape);
+  return meant && `${name} is no standard name (did you mean ${meant}?)`;
+}
+
+const ROLE_NAMES: Readonly<Record<string, string>> = { rate: 'offered_per_s' };
+const withoutUnit = (name: string): string => name.replace(/(_per)?_[a-z]+$/, '');
+
+/** Finds the standard name of which this is a usual synonym, a variant in another unit, or a misspelling. */
+export function standardNameNear(heading: string, shape: Shape): string | undefined {
+  const name = plainName(heading);
+  const known = [...MEASURES[shape], ...DESCRIPTIONS, 'time_s', 'sent_s'];
+  const stem = unitIn(name) ? withoutUnit(name) : name;
+  const sameStem = known.find((other) => other === name || (unitIn(other) && withoutUnit(other) === stem));
+  if (sameStem) return sameStem;
+  const role = descriptionIn(name)?.role ?? '';
+  if (known.includes(ROLE_NAMES[role] ?? role)) return ROLE_NAMES[role] ?? role;
+  if (shape === 'requests' && findColumn([name], 'outcome') === 0) return 'outcome';
+  if (/^(disruption|downtime)$/.test(stem)) return 'outage_s';
+  const meaning = meaningOf(name);
+  // `failures` may count failed nodes, and `requests` may have been chosen
+  if (meaning && meaning.form !== 'count') return meaning.measure;
+  if (/^p\d+$/.test(stem)) return 'p99_ms, or to leave it out';
+  return closestName(name, known, name.length < 8 ? 1 : 2);
+}

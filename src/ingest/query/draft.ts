@@ -1,0 +1,209 @@
+// Drafts a query for the user to edit. A comment states each assumption, and capitals stand where there is no likely reading.
+
+import { literal } from '../../dataset/duck.js';
+import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
+import { findColumn, unitIn } from '../logs/column-names.js';
+import { unitOfUnixTime } from '../logs/dates.js';
+import { UNIT_NS, type Unit } from '../logs/layout.js';
+import { clockName } from '../series/clock.js';
+import { dataRateUnit } from '../series/data-rate.js';
+import { evenness, usualStep } from '../series/groups.js';
+import { meaningOf } from '../series/headings.js';
+import { differencesOf } from '../series/numbers.js';
+import { measureIn } from '../totals/headings.js';
+import type { Shape, UnclearFile } from '../unclear-file.js';
+import { DESCRIPTIONS, MEASURES, standardNameNear } from './columns.js';
+import { type FileColumn, type FileView, LINE, nameSql } from './file-columns.js';
+
+interface Item {
+  name: string;
+  sql: string;
+  comment?: string;
+}
+
+export function draftQuery({ source, columns }: FileView, { likely }: UnclearFile): string {
+  if (columns.length === 1 && columns[0]?.name === LINE)
+    return `select regexp_extract(${LINE}, 'WORDS ([0-9.]+)', 1)::double as STANDARD_NAME\nfrom ${source}\nwhere ${LINE} like '%WORDS%'`;
+  const clock = likely.shape === 'runs' ? undefined : findClock(columns);
+  const others = columns.filter((column) => column !== clock);
+  const hasLatencies = withRole(others, 'latency') && !others.some(isThroughput);
+  const shape = clock ? (likely.shape ?? (hasLatencies ? 'requests' : 'series')) : 'runs';
+  const itemsOverTime = shape === 'requests' ? requestItems : seriesItems;
+  const results = clock ? itemsOverTime(clock, others) : runItems(others);
+  const failing = columns.find(({ name }) => name === likely.failure?.heading);
+  const failureWords = likely.failure?.words.map(literal).join(', ');
+  if (failing)
+    results.push({ name: 'outcome', sql: `if(lower(${failing.sql}) in (${failureWords}), 'error', 'ok')` });
+  const free = others.filter(({ sql }) => !results.some((item) => item.sql.split(/[\s(),]+/).includes(sql)));
+  const parameters = free.filter(
+    (column) => likely.parameters?.includes(column.name) ?? isParameter(column, shape),
+  );
+  const items = [...describingItems(free, parameters, shape), ...results];
+  const lines = items.map(({ name, sql, comment }, i) => {
+    const comma = i < items.length - 1 ? ',' : '';
+    return `  ${sql === name ? name : `${sql} as ${name}`}${comma}${comment ? `  -- ${comment}` : ''}`;
+  });
+  return ['select', ...lines, `from ${source}`].join('\n');
+}
+
+const numbersOf = ({ values }: FileColumn): number[] => values.filter((value) => typeof value === 'number');
+const isNumeric = (column: FileColumn): boolean => numbersOf(column).length > 0;
+const isThroughput = (column: FileColumn): boolean =>
+  isNumeric(column) &&
+  meaningOf(column.name)?.measure === 'throughput_per_s' &&
+  findColumn([column.name], 'outcome') < 0;
+
+function withRole(
+  columns: readonly FileColumn[],
+  role: Parameters<typeof findColumn>[1],
+): FileColumn | undefined {
+  return columns[
+    findColumn(
+      columns.map(({ name }) => name),
+      role,
+    )
+  ];
+}
+
+/** Few sweeps have so many equal steps. */
+const MIN_UNNAMED_STEPS = 20;
+
+function findClock(columns: readonly FileColumn[]): FileColumn | undefined {
+  const named = columns.find(
+    (column) => column.values[0] instanceof Date || (isNumeric(column) && clockName(column.name) === 'clear'),
+  );
+  const steps = differencesOf(columns[0] && columns.length > 1 ? numbersOf(columns[0]) : []);
+  const risesEvenly = steps.length >= MIN_UNNAMED_STEPS && evenness(steps) > 0.9;
+  return withRole(columns, 'start') ?? named ?? (risesEvenly ? columns[0] : undefined);
+}
+
+function timeItem(name: string, column: FileColumn): Item {
+  const { name: heading, sql } = column;
+  const [first] = column.values;
+  if (first instanceof Date) return { name, sql: `epoch(${sql})` };
+  const wanted: Unit = name.endsWith('_ms') ? 'ms' : 's';
+  const unit = meaningOf(heading)?.unit ?? unitIn(heading) ?? unitOfUnixTime(String(first));
+  const hasLongSteps = name === 'time_s' && usualStep(differencesOf(numbersOf(column))) >= 100;
+  const likelyUnit = unit ?? (hasLongSteps ? 'ms' : wanted);
+  const factor = UNIT_NS[likelyUnit] / UNIT_NS[wanted];
+  const scaled = factor > 1 ? `${sql} * ${factor}` : `${sql} / ${Math.round(1 / factor)}`;
+  return { name, sql: factor === 1 ? sql : scaled, comment: unit ? undefined : `if it is in ${likelyUnit}` };
+}
+
+function requestItems(clock: FileColumn, columns: readonly FileColumn[]): Item[] {
+  const sent = timeItem('sent_s', clock);
+  const comment = [sent.comment, 'if requests began then'].filter(Boolean).join(', and ');
+  const latency = withRole(columns, 'latency');
+  const texts = (['outcome', 'error', 'kind', 'client'] as const).flatMap((name) => {
+    const column = withRole(columns, name);
+    return column ? { name, sql: column.sql } : [];
+  });
+  return [
+    { ...sent, comment },
+    latency ? timeItem('latency_ms', latency) : { name: 'latency_ms', sql: 'COLUMN' },
+    ...texts,
+  ];
+}
+
+function seriesItems(clock: FileColumn, columns: readonly FileColumn[]): Item[] {
+  const time = timeItem('time_s', clock);
+  const measures = measureItems('series', columns, time);
+  if (measures.some(({ name }) => name === 'throughput_per_s')) return [time, ...measures];
+  const dataRate = columns.findLast((column) => dataRateUnit([{ heading: column.name }]));
+  const only = dataRate ?? onlyUnnamed(columns, 'series');
+  if (!only) return [time, { name: 'throughput_per_s', sql: 'COLUMN' }, ...measures];
+  const unit = dataRateUnit([{ heading: only.name }]);
+  const rate = unit
+    ? [
+        { name: 'throughput_per_s', sql: only.sql },
+        { name: UNIT_SETTING, sql: literal(unit) },
+      ]
+    : [rateItem('throughput_per_s', only, time)];
+  return [time, ...rate, ...measures];
+}
+
+function runItems(columns: readonly FileColumn[]): Item[] {
+  const measures = measureItems('runs', columns);
+  const comment = 'throughput_per_s, mean_ms, p50_ms, p99_ms, outage_s or failover_s';
+  return measures.length > 0
+    ? measures
+    : [{ name: 'MEASURE', sql: onlyUnnamed(columns, 'runs')?.sql ?? 'COLUMN', comment }];
+}
+
+function onlyUnnamed(columns: readonly FileColumn[], shape: Shape): FileColumn | undefined {
+  const [first, second] = columns.filter(
+    (column) => isNumeric(column) && !standardNameNear(column.name, shape),
+  );
+  return second ? undefined : first;
+}
+
+function measureItems(shape: Shape, columns: readonly FileColumn[], time?: Item): Item[] {
+  const nameOf = ({ name }: FileColumn) =>
+    dataRateUnit([{ heading: name }])
+      ? undefined
+      : (meaningOf(name)?.measure ?? standardNameNear(name, shape));
+  const ranked = columns.filter(isNumeric).sort((a, b) => rankOf(a) - rankOf(b));
+  const duration = columns.find(({ name }) => measureIn(name)?.name === 'seconds');
+  return MEASURES[shape].flatMap((name) => {
+    const column = ranked.find((candidate) => nameOf(candidate) === name);
+    if (!column || name === 'time_s' || !/_m?s$/.test(name)) return [];
+    if (!name.endsWith('_per_s')) return timeItem(name, column);
+    return rateItem(name, column, time, duration && timeItem('seconds', duration));
+  });
+}
+
+/** A rate comes before a count, successes before all requests, and all operations before one type or stage. */
+function rankOf({ name }: FileColumn): number {
+  const { form, isOfSuccesses, kind, label } = meaningOf(name) ?? {};
+  return (
+    4 * Number(form !== 'throughput') +
+    2 * Number(!isOfSuccesses) +
+    Number(kind !== 'request' || label !== '')
+  );
+}
+
+function rateItem(name: string, column: FileColumn, time?: Item, duration?: Item): Item {
+  const { sql } = column;
+  const { form, factor = 1 } = meaningOf(column.name) ?? {};
+  const changes = differencesOf(numbersOf(column));
+  const change = (value: string) => `(lead(${value}) over () - ${value})`;
+  if (time && changes.every((rise) => rise >= 0) && changes.filter(Boolean).length > 2)
+    return { name, sql: `${change(sql)} / ${change(time.sql)}`, comment: 'if it is a running total' };
+  const seconds = time
+    ? `coalesce(${change(time.sql)}, ${time.sql} - lag(${time.sql}) over ())`
+    : `(${duration?.sql ?? 'SECONDS'})`;
+  if (form === 'count') return { name, sql: `${sql} / ${seconds}`, comment: 'if it is a count' };
+  const comment = name === 'throughput_per_s' ? 'if it is successful requests per second' : undefined;
+  return { name, sql: factor === 1 ? sql : `${sql} * ${factor}`, comment };
+}
+
+/** Over time, a column that changes may be a state of one run. */
+function isParameter(column: FileColumn, shape: Shape): boolean {
+  const distinct = new Set(column.values).size;
+  const isSweep = isNumeric(column) && distinct < column.values.length && !meaningOf(column.name);
+  return shape === 'runs' && distinct > 1 && (isSweep || typeof column.values[0] === 'string');
+}
+
+function describingItems(
+  columns: readonly FileColumn[],
+  parameters: readonly FileColumn[],
+  shape: Shape,
+): Item[] {
+  const items = new Map<string, Item>();
+  for (const column of columns) {
+    const { sql } = column;
+    const standard = standardNameNear(column.name.replace(/.*\./, ''), shape);
+    if (
+      standard &&
+      [...DESCRIPTIONS, 'kind'].includes(standard) &&
+      !/_s$/.test(standard) &&
+      !items.has(standard)
+    )
+      items.set(standard, { name: standard, sql });
+    else if (parameters.includes(column)) {
+      const name = nameSql(`${column.name.replace(/[.()]/g, '_')}${standard ? '_setting' : ''}`);
+      items.set(name, { name, sql, comment: 'if it separates configurations' });
+    }
+  }
+  return [...items.values()];
+}

@@ -1,0 +1,90 @@
+// Runs the query of an import, in place of recognizing its files.
+
+import { statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { UserError } from '../../common/errors.js';
+import { readInput } from '../../common/inputs.js';
+import { isInside } from '../../common/paths.js';
+import type { Duck } from '../../dataset/duck.js';
+import { openFileQuery, throwQueryError } from '../../dataset/file-query.js';
+import { isQueryFile } from '../../dataset/places.js';
+import type { FoundRuns } from '../find-runs.js';
+import { quoteName } from '../logs/layout.js';
+import type { LogOptions } from '../logs/options.js';
+import type { RunOptions } from '../stated-run.js';
+import { flagOf } from '../unused-options.js';
+import { isNumberColumn, shapeOf } from './columns.js';
+import { readerSql } from './file-columns.js';
+import { runsOfResult } from './runs.js';
+
+export interface QueryOptions {
+  /**
+   * One SQL `select` over local files, or a `.sql` file with one. Its columns have the standard names of
+   * docs/measurements.md. It may call the given files `data`.
+   */
+  query?: string;
+  /** Where relative paths in the query count from. Default: the working directory. @internal */
+  queryFolders?: readonly string[];
+}
+
+type Options = QueryOptions & LogOptions & RunOptions & { paths: readonly string[]; mapping?: string };
+
+const REPLACED_OPTIONS = ['columns', 'mapping', 'oneRun', 'split', 'timeZone'] as const;
+
+export const hasQuery = ({ query, paths }: Options): boolean =>
+  query !== undefined || (paths.length === 1 && paths.every(isQueryFile));
+
+/** @param scratch a folder that lasts until the requests are read */
+export async function findRunsOfQuery(options: Options, scratch: string): Promise<FoundRuns> {
+  const replaced = REPLACED_OPTIONS.find((name) => options[name]);
+  if (replaced)
+    throw new UserError(
+      `${flagOf(replaced)} does not apply to a query, whose columns say that: leave it out`,
+    );
+  const [given = '', ...paths] =
+    options.query === undefined ? options.paths : [options.query, ...options.paths];
+  const text = isQueryFile(given) ? readInput(given) : given;
+  const folders = [...(isQueryFile(given) ? [dirname(given)] : []), ...(options.queryFolders ?? ['.'])];
+  const areFiles = paths.length > 0 && paths.every((path) => statSync(path).isFile());
+  const data = areFiles ? { paths, sql: readerSql(paths) } : undefined;
+
+  using query = await openFileQuery(text, { folders, data, scratch });
+  const unread = paths.find((path) => !query.files.some((file) => isPartOf(path, file)));
+  if (unread)
+    throw new UserError(
+      `the query does not read ${unread}. Write “from ${areFiles ? 'data' : `'${join(unread, '*.csv')}'`}” in it, or give only the query`,
+    );
+  const names = await storeResult(query.duck, query.sql);
+  const result = { duck: query.duck, shape: shapeOf(names), names, path: join(scratch, 'query') };
+  const locations = await runsOfResult(result, options);
+  return { locations, ignored: [], notes: [], columns: [], query: { text, files: query.files } };
+}
+
+const isPartOf = (path: string, file: string): boolean =>
+  resolve(path) === resolve(file) || isInside(path, file);
+
+const NUMBER_TYPE = /^(U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?$|FLOAT|DOUBLE|DECIMAL)/;
+
+/** Makes the table `result`, whose columns are finite numbers or texts. Returns their names. */
+async function storeResult({ connection }: Duck, sql: string): Promise<string[]> {
+  const statement = await connection.prepare(sql).catch(throwQueryError);
+  const names = Array.from({ length: statement.columnCount }, (_, i) => statement.columnName(i));
+  shapeOf(names); // before the query runs
+  const columns = names.map((name, i) => {
+    const [column, type] = [quoteName(name), statement.columnType(i).toString()];
+    if (isNumberColumn(name) && /^(TIME|INTERVAL|DATE)/.test(type))
+      throw new UserError(
+        `the query’s column ${name} is a ${type}: expected a number. For seconds, use epoch(…)`,
+      );
+    const isNumber =
+      isNumberColumn(name) ||
+      (NUMBER_TYPE.test(type) && !/^(client|key|value|outcome|final|error)$/.test(name));
+    return `${isNumber ? `if(isfinite(${column}::DOUBLE), ${column}::DOUBLE, NULL)` : `${column}::VARCHAR`} AS ${column}`;
+  });
+  await connection.run(`CREATE TABLE raw_result AS ${sql}`).catch(throwQueryError);
+  await connection.run(`CREATE TABLE result AS SELECT ${columns} FROM raw_result`).catch((cause: Error) => {
+    const advice = 'Write try_cast(… as double) to make such values null, or leave out their rows';
+    throw new UserError(`the query failed: ${cause.message.split('\n')[0]}. ${advice}`, { cause });
+  });
+  return names;
+}

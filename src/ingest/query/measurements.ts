@@ -1,0 +1,80 @@
+// Turns the rows of one run of a query into its totals, or its time series.
+
+import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { usualStep } from '../series/groups.js';
+import { intervalsOf, toMicroseconds } from '../series/intervals.js';
+import { at, differencesOf } from '../series/numbers.js';
+import { type Intervals, OPTIONAL_MEASURES } from '../series/run.js';
+import type { Total, TotalKind, TotalsRun } from '../totals/run.js';
+import { numberOf, type QueryRow, textOf, wrongValue } from './settings.js';
+
+type Measured = Omit<TotalsRun, 'settings'>;
+
+function kindOf(row: QueryRow): TotalKind {
+  const text = textOf(row, 'kind').toLowerCase() || ANY_REQUEST;
+  if (text === 'read' || text === 'write' || text === ANY_REQUEST) return text;
+  throw wrongValue('kind', 'read, write or null. Other operations belong in the column workload', text);
+}
+
+export function totalsOf(rows: readonly QueryRow[]): Measured {
+  const totals = rows
+    .map(totalOf)
+    .filter((total) => (total.throughput_per_s ?? total.mean_ms ?? total.p50_ms ?? total.p99_ms) !== null);
+  const [outage_s = null, failover_s = null] = ['outage_s', 'failover_s'].map((name) => {
+    const values = [...new Set(rows.flatMap((row) => numberOf(row, name) ?? []))];
+    if (values.length > 1) throw wrongValue(name, 'one value for the reads and writes of a run', values);
+    return values[0];
+  });
+  if ((outage_s ?? failover_s) !== null) return { totals, outage: { outage_s, failover_s } };
+  return totals.length > 0 ? { totals } : { totals, failure: 'the query gives it no result' };
+}
+
+function totalOf(row: QueryRow): Total {
+  return {
+    kind: kindOf(row),
+    seconds: numberOf(row, 'seconds') || null,
+    throughput_per_s: numberOf(row, 'throughput_per_s'),
+    failed_per_s: numberOf(row, 'failed_per_s'),
+    mean_ms: numberOf(row, 'mean_ms'),
+    p50_ms: numberOf(row, 'p50_ms'),
+    p99_ms: numberOf(row, 'p99_ms'),
+    note: textOf(row, 'note') || null,
+  };
+}
+
+/** @param rows in the order of time */
+export function seriesOf(runName: string, rows: readonly QueryRow[], zeroS: number): Measured {
+  const byKind = groupBy(rows, kindOf);
+  if (byKind.size > 1 && byKind.has(ANY_REQUEST))
+    throw wrongValue('kind', 'read or write in all rows of a series, or in none', null);
+  const kinds = [...byKind]
+    .map(([kind, own]) => intervalsIn(runName, kind, own, zeroS))
+    .filter(({ time_s }) => time_s.length > 0);
+  if (kinds.length === 0) return { totals: [], failure: 'the query gives it no throughput' };
+  const clock = { zeroNs: BigInt(Math.round(zeroS * 1e6)) * 1000n, isUnix: zeroS > 1e9 };
+  return { totals: [], series: { clock, kinds } };
+}
+
+function intervalsIn(runName: string, kind: TotalKind, rows: readonly QueryRow[], zeroS: number): Intervals {
+  const times = rows.map((row) => toMicroseconds(Number(row['time_s']) - zeroS));
+  const widths = rows.map((row) => numberOf(row, 'width_s') || Number.NaN);
+  const steps = differencesOf(times);
+  const clash = steps.findIndex((step, i) => step === 0 || step < 0.99 * at(widths, i));
+  if (clash >= 0)
+    throw new UserError(
+      `in the run ${runName}, two rows of the query cover time_s ${rows[clash + 1]?.['time_s']}. Add them up with sum and group by, or add the column that tells their runs apart, such as trial`,
+    );
+  if (rows.length === 1 && !at(widths, 0))
+    throw new UserError(
+      `the run ${runName} has only one row. Each column that is no standard measure separates runs: leave out those that change within a run`,
+    );
+  const readings = (['throughput_per_s', ...OPTIONAL_MEASURES] as const)
+    .filter((measure) => rows.some((row) => measure in row))
+    .map((measure) => ({ measure, values: rows.map((row) => numberOf(row, measure) ?? Number.NaN) }));
+  const intervals = intervalsOf({ kind, times, readings }, 'start', usualStep(steps) || at(widths, 0));
+  const widthAt = new Map(times.map((time, i) => [time, at(widths, i)]));
+  const width_s = Array.from(intervals.time_s, (time, i) => widthAt.get(time) || at(intervals.width_s, i));
+  return { ...intervals, width_s };
+}

@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'vitest';
+import { readRuns } from '../../tools/testing/logs.js';
+import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
+import { discoverRuns, type IngestOptions } from '../ingest.js';
+
+async function runsOf(context: TestContext, query: string, options: Partial<IngestOptions> = {}) {
+  return (await discoverRuns({ paths: [], query, ...options }, temporaryFolder(context))).runs;
+}
+
+test('rows that are described alike are trials, and other columns are parameters', async (context) => {
+  const runs = await runsOf(
+    context,
+    `from (values (3, 'read', 900), (3, 'write', 300), (3, 'read', 910), (3, 'write', 310), (5, 'read', 700))
+       rows(nodes, kind, throughput_per_s)`,
+  );
+  assert.deepEqual(
+    runs.map(({ row, totals }) => [
+      row.run_id,
+      row.client_settings,
+      totals?.map((total) => total.throughput_per_s),
+    ]),
+    [
+      ['nodes-3/trial-1', '{"nodes":3}', [900, 300]],
+      ['nodes-3/trial-2', '{"nodes":3}', [910, 310]],
+      ['nodes-5/trial-1', '{"nodes":5}', [700]],
+    ],
+  );
+});
+
+test('a parameter that looks measured stays a parameter', async (context) => {
+  const runs = await runsOf(
+    context,
+    'select 1234.567 * range as bytes, 900 as throughput_per_s from range(1, 4)',
+  );
+  assert.equal(new Set(runs.map(({ row }) => row.client_settings)).size, 3);
+});
+
+test('faults, roles and levels describe runs, and a row without a result is a failed run', async (context) => {
+  const runs = await runsOf(
+    context,
+    `from (values ('none', 'leader', 0, 1.5), ('network-loss', 'Leader', 0.07::double * 100, 2.5), ('crash', null, null, 'nan'::double))
+       rows(fault, target_role, severity, p50_ms)`,
+    { role: 'follower' },
+  );
+  assert.deepEqual(
+    runs.map(({ row }) => [row.fault, row.target_role, row.severity, row.severity_unit, row.status]),
+    [
+      ['crash', 'follower', null, null, 'failed'],
+      ['network-loss', 'leader', 7, 'percent', 'complete'],
+      ['none', 'none', null, null, 'complete'],
+    ],
+  );
+});
+
+test('a time is the start of its interval, and a missing row stays missing', async (context) => {
+  const [run] = await runsOf(
+    context,
+    'select range as time_s, 10 * range as throughput_per_s from range(6, 0, -1) where range <> 4',
+  );
+  const { time_s = [], width_s = [], throughput_per_s = [] } = run?.series?.kinds[0] ?? {};
+  assert.deepEqual(
+    [time_s, width_s, throughput_per_s].map((values) => Array.from(values)),
+    [
+      [1, 2, 3, 5, 6],
+      [1, 1, 1, 1, 1],
+      [10, 20, 30, 50, 60],
+    ],
+  );
+});
+
+test('a stated width counts', async (context) => {
+  const [run] = await runsOf(
+    context,
+    'select 10 * range as time_s, 2 as width_s, 5 as throughput_per_s from range(2)',
+  );
+  assert.deepEqual(run?.series?.kinds[0]?.width_s, [2, 2]);
+});
+
+test('each log has its own fault time, on the clock of its requests', async (context) => {
+  const query = `select t as trial, 'crash' as fault, 10 + 20 * t as inject_at_s, 10 + i as sent_s, 4 as latency_ms, i <> 7 as outcome
+    from range(1, 3) trials(t), range(90) requests(i)`;
+  const { runs, requests } = await readRuns(context, { paths: [], query });
+  assert.deepEqual(
+    runs.map((run) => [run.run_id, run.scenario, run.inject_at_s]),
+    [
+      ['trial-1', 'crash', 20],
+      ['trial-2', 'crash', 40],
+    ],
+  );
+  assert.equal(requests.filter((text) => !text.includes(' ok ')).length, 2);
+});
+
+test.for([
+  ['select 1 as throughput_per_s, 2 as p99_us', /p99_us is no standard name \(did you mean p99_ms/],
+  ['select 1 as throughput_per_s, 2 as outage_ms', /did you mean outage_s/],
+  ['select 1 as p50_ms, 2 as ops_per_sec', /did you mean throughput_per_s/],
+  ['select 1 as p50_ms, 2 as severty', /did you mean severity/],
+  ['select 1 as p50_ms, 2 as threads', /did you mean workers/],
+  ['select 1 as p50_ms, 2 as "Fault"', /did you mean fault/],
+  ['select 1 as p50_ms, 2 as latency_ms', /has no latency_ms/],
+  ['select 1 as p50_ms, 2 as p50_ms', /p50_ms comes twice/],
+  ['select 1 as p50_ms, avg(2)', /needs a name/],
+  ['select 1 as nodes', /needs throughput_per_s or/],
+  ['select 1 as p50_ms where false', /no rows/],
+  ['select -1 as p50_ms', /p50_ms: expected a number of at least 0/],
+  ["select 'slow' as p50_ms", /Could not convert string 'slow'/],
+  ["select 1 as p50_ms, 'scan' as kind", /kind: expected read, write/],
+  ["select 1 as p50_ms, 'crash' as fault, 'node1' as target_role", /expected leader, follower/],
+  ['select 1 as p50_ms, 5 as severity', /does not name it/],
+  ['select 1 as trial, range as throughput_per_s from range(2)', /several rows for the run trial-1/],
+  [
+    'select range // 2 as time_s, 9 as throughput_per_s from range(8)',
+    /two rows of the query cover time_s 0/,
+  ],
+  ['select range as time_s, 9 as throughput_per_s, range as cpu from range(8)', /only one row/],
+  ['select now() as time_s, 9 as throughput_per_s', /use epoch/],
+  ['select nullif(range, 1) as sent_s, 9 as latency_ms from range(3)', /rows without sent_s/],
+  ['select 1 as p50_ms,\n  missing from range(2)', /Binder Error.*LINE 2: +missing.*\^/s],
+] as const)('%s is an error', async ([query, message], context) => {
+  await assertUserError(runsOf(context, query), message);
+});

@@ -1,0 +1,128 @@
+// Divides the result of a query, which is in the table `result`, into runs.
+
+import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
+import { type Duck, literal, runSql } from '../../dataset/duck.js';
+import type { RunLocation } from '../find-runs.js';
+import { readHead } from '../logs/head.js';
+import { quoteName } from '../logs/layout.js';
+import { namePart } from '../logs/log.js';
+import { type LogOptions, parseLogOptions } from '../logs/options.js';
+import { logFileOf } from '../logs/recognise.js';
+import { MAX_GROUPS } from '../logs/row-groups.js';
+import { layoutOfTable } from '../logs/table.js';
+import { parquetTable } from '../logs/tables.js';
+import { MAX_WARM_UP_S } from '../series/table.js';
+import type { RunOptions } from '../stated-run.js';
+import type { Shape } from '../unclear-file.js';
+import { MEASURES } from './columns.js';
+import { seriesOf, totalsOf } from './measurements.js';
+import { type QueryRow, settingsOf, textOf } from './settings.js';
+
+export interface QueryResult {
+  duck: Duck;
+  shape: Shape;
+  names: readonly string[];
+  /** Where to store it. This file is the source of its runs. */
+  path: string;
+}
+
+interface QueryRun {
+  name: string;
+  /** The columns that describe it. */
+  row: QueryRow;
+  /** Where it begins, on the clock of the query. */
+  zeroS: number;
+}
+
+export async function runsOfResult(
+  result: QueryResult,
+  options: LogOptions & RunOptions,
+): Promise<RunLocation[]> {
+  const { duck, shape, names, path } = result;
+  const runs = await numberRuns(result);
+  const measures = names.filter((name) => MEASURES[shape].includes(name)).map(quoteName);
+  const runName = `[${runs.map(({ name }) => literal(name))}][run_no]`;
+  await duck.connection.run(
+    `COPY (SELECT ${runName} AS run_id, ${measures} FROM numbered) TO ${literal(path)} (FORMAT parquet)`,
+  );
+  if (shape === 'requests') return logsOf(result, runs, options);
+
+  const order = shape === 'series' ? 'ORDER BY time_s' : '';
+  const rows = await runSql<QueryRow>(
+    duck,
+    `SELECT ${runName} AS run_id, ${measures} FROM numbered ${order}`,
+  );
+  const rowsByRun = groupBy(rows, (row) => row['run_id']);
+  return runs.map(({ name, row, zeroS }) => {
+    const own = rowsByRun.get(name) ?? [];
+    const measured = shape === 'series' ? seriesOf(name, own, zeroS) : totalsOf(own);
+    const run = { ...measured, settings: settingsOf(row, options, zeroS) };
+    return { kind: 'totals', folder: path, root: '.', name, run };
+  });
+}
+
+/** Makes the table `numbered`, in which each row has the number of its run. In a table of runs, rows that are described alike are trials. */
+async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun[]> {
+  const describing = names.filter((name) => !MEASURES[shape].includes(name));
+  const keys = ['true', ...describing.map(quoteName)].map((key) => `(${key})::VARCHAR`);
+  const kind = names.includes('kind') ? ', lower(kind)' : '';
+  const repeat = shape === 'runs' ? `row_number() OVER (PARTITION BY ${keys}${kind} ORDER BY rowid)` : '1';
+  const clock = ['due_s', 'sent_s', 'time_s'].find((name) => names.includes(name)) ?? '0';
+  await duck.connection.run(
+    `CREATE TABLE numbered AS SELECT *, dense_rank() OVER (ORDER BY first_row, repeat_no) AS run_no
+     FROM (SELECT *, rowid AS row_no, ${repeat} AS repeat_no, min(rowid) OVER (PARTITION BY ${keys}) AS first_row FROM result)
+     ORDER BY row_no`,
+  );
+  const groups = await runSql<QueryRow & { repeat_no: number; first_s: number; untimed: number }>(
+    duck,
+    `SELECT ${describing.map((name) => `${quoteName(name)}, `).join('')}repeat_no::INTEGER AS repeat_no,
+       min(${clock})::DOUBLE AS first_s, (count(*) - count(${clock}))::INTEGER AS untimed
+     FROM numbered GROUP BY ALL ORDER BY min(run_no)`,
+  );
+  if (groups.length === 0) throw new UserError('the query returns no rows: check its conditions');
+  if (groups.some(({ untimed }) => untimed > 0))
+    throw new UserError(`the query returns rows without ${clock}: leave them out with where`);
+  if (groups.length > MAX_GROUPS)
+    throw new UserError(
+      `the query has over ${MAX_GROUPS} runs. Aggregate its rows, or leave out a column that separates runs: ${describing.join(', ')}`,
+    );
+  const rows = groups.map(({ repeat_no, first_s, untimed, ...row }) => row);
+  const repeated = groups.find(({ repeat_no }) => repeat_no > 1);
+  if (repeated && names.some((name) => name === 'trial' || name === 'run_id'))
+    throw new UserError(
+      `the query has several rows for the run ${nameOf(repeated, describing)}. Add them up with sum and group by, or add the column that tells them apart`,
+    );
+  const valueCount = (name: string) => new Set(rows.map((row) => textOf(row, name))).size;
+  const varying = describing.filter((name) => valueCount(name) > 1);
+  const withoutTimes = varying.filter((name) => !/^(inject_at|lift_at|duration)_s$/.test(name));
+  const areUnique = (columns: readonly string[]) =>
+    new Set(rows.map((row) => nameOf(row, columns))).size === rows.length;
+  const naming =
+    [names.includes('run_id') ? ['run_id'] : withoutTimes, withoutTimes].find(areUnique) ?? varying;
+  return groups.map(({ repeat_no, first_s, untimed, ...row }) => ({
+    name: [nameOf(row, naming), repeated && `trial-${repeat_no}`].filter(Boolean).join('/') || 'query',
+    row,
+    zeroS: first_s >= 0 && first_s < (shape === 'series' ? MAX_WARM_UP_S : 1) ? 0 : first_s,
+  }));
+}
+
+const nameOf = (row: QueryRow, columns: readonly string[]): string =>
+  columns.map((heading) => namePart({ heading, value: textOf(row, heading) })).join('/');
+
+async function logsOf(
+  { path, names }: QueryResult,
+  runs: readonly QueryRun[],
+  options: LogOptions & RunOptions,
+): Promise<RunLocation[]> {
+  const columns = names.includes('latency_ms') ? '' : 'latency=none';
+  const told = parseLogOptions({ values: options.values, columns });
+  const layout = layoutOfTable(await parquetTable(path), told);
+  if ('refusal' in layout) throw new UserError(`the result of the query ${layout.refusal}`);
+  const file = logFileOf(readHead(path), layout, told);
+  return runs.map(({ name, row, zeroS }) => {
+    const settings = settingsOf(row, options, zeroS);
+    const log = { files: [file], runName: name, isOneRun: true, settings };
+    return { kind: 'log', folder: path, name, log };
+  });
+}
