@@ -14,4 +14,4 @@ const markUnfinished = () => {
   process.exitCode = 13;
 };
 process.once('beforeExit', markUnfinished);
-import('./start.mjs').then(() => process.off('beforeExit', markUnfinished));
+import('./tools/build/start.mjs').then(() => process.off('beforeExit', markUnfinished));

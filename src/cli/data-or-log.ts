@@ -11,7 +11,7 @@ import { printAside } from './terminal.js';
 
 export { isLog };
 
-export const FILE_HEADING = 'If --data is a results file:';
+export const FILE_HEADING = 'For a results file (explained by ingest --help):';
 
 /** The value of --data if only --query is given, so that no command falls back to its default dataset. */
 export const ONLY_QUERY = 'the query';

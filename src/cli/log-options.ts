@@ -56,11 +56,12 @@ export function logOptions(): readonly Option[] {
 
 /**
  * Adds the options for logs, except those that the command already has.
- * @param heading under which the help lists them. Default: among the others
+ * @param heading under which the help only names them. Default: it explains them among the others
  */
 export function addLogOptions(command: Command, heading?: string): Command {
-  for (const option of logOptions())
-    if (!command.options.some(({ long }) => long === option.long))
-      command.addOption(heading ? option.helpGroup(heading) : option);
+  for (const option of logOptions()) {
+    if (heading) option.helpGroup(heading).description = '';
+    if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+  }
   return command;
 }

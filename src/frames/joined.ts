@@ -92,7 +92,7 @@ function matchRows(first: readonly number[], second: readonly number[], how: Joi
   return [firsts.concat(unmatched.map(() => NO_ROW)), seconds.concat(unmatched)];
 }
 
-/** The type of our `concat`. Deriving it from danfojs would be circular, because src/build.mjs patches danfojs's types to use it. */
+/** The type of our `concat`. Deriving it from danfojs would be circular, because the build patches danfojs's types to use it. */
 export interface Concat {
   (options: { dfList: DataFrame[]; axis: 0 | 1 }): DataFrame;
   (options: { dfList: (DataFrame | Series)[]; axis: 0 | 1 }): DataFrame | Series;

@@ -22,7 +22,7 @@ import {
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 
-/** The values of `setup --for`. `test` is for `npm run test:all`, and `long` for `npm run test:long`. */
+/** The values of `setup --for`. `test` is for `npm test -- --all`, and `long` for `npm test -- --long`. */
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
   collect: forContainers,
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],

@@ -3,7 +3,7 @@ import { Option } from 'commander';
 import { UserError } from '../../common/errors.js';
 import { RELEASES } from '../../vocabulary/releases.js';
 import type { CompareOptions } from '../../workflows/compare/compare.js';
-import { chooseData, isLog } from '../data-or-log.js';
+import { chooseData, FILE_HEADING, isLog } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
 import { addLogOptions, logOptions } from '../log-options.js';
@@ -37,7 +37,7 @@ export const compare: DefineCommand = (program) => {
       '--fail-if-worse',
       'exit with status 1 if any row says that B is worse, or if nothing could be tested; implies --all-rows',
     );
-  addLogOptions(command, 'If A or B is a file:')
+  addLogOptions(command, FILE_HEADING)
     .configureHelp(
       examples(
         'npm run compare -- before.csv after.csv',

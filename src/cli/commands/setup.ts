@@ -38,8 +38,8 @@ Purposes:
   pandas    the tests that compare frames with pandas
   latex     the example paper
   machines  the tests on simulated hosts
-  test      npm run test:all
-  long      npm run test:long`,
+  test      npm test -- --all
+  long      npm test -- --long`,
     )
     .action(async (options: { for: string; release: string[]; swap?: number | false }) => {
       const { setUp, setUpSwap } = await import('../../setup/setup.js');

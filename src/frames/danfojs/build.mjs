@@ -1,7 +1,7 @@
 // What the build changes in danfojs: its imports, its reads of two getters, and its types. See docs/reference/development.md.
 import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { importPath, pathsBelow } from '../../portable.mjs';
+import { importPath, pathsBelow } from '../../tools/build/portable.mjs';
 
 /**
  * The getters `values` and `index` of a frame return copies (src/frames/copies.ts), and danfojs reads them once for each row in many

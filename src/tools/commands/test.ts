@@ -43,7 +43,7 @@ export const test: DefineCommand = (program) => {
       `\nKinds:${KINDS.map((kind) => `\n  ${kind.padEnd(10)} ${describeKind(kind).about}`).join('')}`,
     )
     .configureHelp(
-      examples('npm test', 'npm test -- src/ingest', 'npm run test:all', 'npm run test:stress -- 20'),
+      examples('npm test', 'npm test -- src/ingest', 'npm test -- --all', 'npm test -- --stress 20'),
     )
     .action(async (parts: string[], options: TestOptions & { lint?: true; stress?: number }) => {
       const runner = await import('../testing/run.js');

@@ -21,6 +21,6 @@ test('a path also finds tests that need a cluster', () => {
 test('the last lines name each kind that was not run, and how to run it', () => {
   const text = notRunText(chooseKinds({}));
   assert.deepEqual(/^Not run: (.*)/.exec(text)?.[1]?.split(', '), [...chooseKinds({ rest: true }), 'long']);
-  assert.match(text, /npm run test:all/);
+  assert.match(text, /npm test -- --all/);
   assert.equal(notRunText(KINDS), '');
 });

@@ -80,6 +80,6 @@ export function notRunText(ran: readonly Kind[]): string {
   return [
     `Not run: ${others.join(', ')}`,
     `To run one kind: npm test -- --kind ${others[0]} (--help describes them)`,
-    'To run all but long: npm run test:all (on Linux; as root, it installs what they need)\n',
+    'To run all but long: npm test -- --all (on Linux; as root, it installs what they need)\n',
   ].join('\n');
 }

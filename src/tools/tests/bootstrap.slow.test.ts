@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
 import { execa } from 'execa';
@@ -13,7 +13,8 @@ const BOOTSTRAP = packagePath('src/bootstrap.mjs');
 function bootstrap(context: TestContext, version: string, start: string) {
   const folder = temporaryFolder(context);
   copyFileSync(BOOTSTRAP, join(folder, 'bootstrap.mjs'));
-  writeFileSync(join(folder, 'start.mjs'), start);
+  mkdirSync(join(folder, 'tools/build'), { recursive: true });
+  writeFileSync(join(folder, 'tools/build/start.mjs'), start);
   writeFileSync(
     join(folder, 'version.cjs'),
     `Object.defineProperty(process.versions, 'node', { value: '${version}' });`,

@@ -50,16 +50,16 @@ type Trouble =
 /** A clone with the real install scripts. Each of its commands only loads a package. */
 function newClone(context: TestContext, devDependencies: object = { vitest: '1' }) {
   const root = temporaryFolder(context);
-  for (const folder of ['bin', 'local', 'src', 'dist/src/cli'])
+  for (const folder of ['bin', 'local', 'src/tools/build', 'dist/src/cli'])
     mkdirSync(join(root, folder), { recursive: true });
-  for (const name of readdirSync(packagePath('src')))
-    if (name.endsWith('.mjs')) cpSync(packagePath('src', name), join(root, 'src', name));
+  for (const path of ['src/bootstrap.mjs', 'src/tools/build'])
+    cpSync(packagePath(path), join(root, path), { recursive: true });
   const files = {
     'package.json': JSON.stringify({ dependencies: { vega: '1' }, devDependencies }),
     'package-lock.json': JSON.stringify({
       packages: { 'node_modules/local': { link: true, resolved: 'local' } },
     }),
-    'src/build.mjs': FAKE_BUILD,
+    'src/tools/build/build.mjs': FAKE_BUILD,
     'dist/src/cli/main.js': "require('../../../node_modules/vega.js');",
     'preload.cjs': PRELOAD,
     'bin/npm.cjs': FAKE_NPM,

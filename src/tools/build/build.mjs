@@ -2,12 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findAddedFigures, isErrorIn, registerAddedFigures } from './build-added-figures.mjs';
-import { bundlePackages, NODE_TARGET } from './build-bundles.mjs';
-import { buildInputs, filesToCompile, sourcesStamp } from './build-sources.mjs';
+import { copyDanfoTypes, DANFO_BUNDLE } from '../../frames/danfojs/build.mjs';
+import { findAddedFigures, isErrorIn, registerAddedFigures } from './added-figures.mjs';
+import { bundlePackages, NODE_TARGET } from './bundles.mjs';
 import { fail, hasStamp, root, say } from './checkout.mjs';
-import { copyDanfoTypes, DANFO_BUNDLE } from './frames/danfojs/build.mjs';
 import { pathsBelow } from './portable.mjs';
+import { buildInputs, filesToCompile, sourcesStamp } from './sources.mjs';
 
 // A stamp is a file that marks a finished build. It lists the sources with their modification times.
 const FULL_STAMP = 'dist/.built';

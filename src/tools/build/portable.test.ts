@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { test } from 'vitest';
+import { temporaryFolder } from '../testing/made-up-runs.js';
 import { importPath, pathsBelow } from './portable.mjs';
-import { temporaryFolder } from './tools/testing/made-up-runs.js';
 
 test('on Windows, the build names files with slashes', (t) => {
   const folder = temporaryFolder(t);

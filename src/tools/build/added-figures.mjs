@@ -1,8 +1,8 @@
 // Includes the figures that a user has put into src/figures/ without listing them in its index.ts.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { typescriptFiles } from './build-sources.mjs';
 import { root, say } from './checkout.mjs';
+import { typescriptFiles } from './sources.mjs';
 
 /** Returns the files in src/figures/ that its index does not import. */
 export function findAddedFigures() {

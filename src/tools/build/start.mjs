@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, buildForDrawing, hasAddedFigures, isBuilt, isBuiltForDrawing } from './build.mjs';
-import { withBuildLock } from './build-lock.mjs';
 import { root } from './checkout.mjs';
 import {
   installForDrawing,
@@ -13,6 +12,7 @@ import {
   lacksDevelopmentTools,
   markInstalled,
 } from './install.mjs';
+import { withBuildLock } from './lock.mjs';
 import { finishPendingInstall, hasPendingInstall } from './staged-install.mjs';
 
 /** The commands of src/tools/. All others belong to src/cli/. */

@@ -1,8 +1,8 @@
 // Lists the files that the build reads. All paths are relative to the root of the checkout.
 import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { DANFO_BUNDLE } from '../../frames/danfojs/build.mjs';
 import { root } from './checkout.mjs';
-import { DANFO_BUNDLE } from './frames/danfojs/build.mjs';
 import { pathsBelow } from './portable.mjs';
 
 /** Returns a text that changes whenever an input of the build is added, edited or removed. */
@@ -14,11 +14,11 @@ export function sourcesStamp() {
 export function buildInputs() {
   return [
     ...filesToCompile(),
-    'src/build.mjs',
-    'src/build-added-figures.mjs',
-    'src/build-bundles.mjs',
-    'src/build-sources.mjs',
-    'src/portable.mjs',
+    'src/tools/build/build.mjs',
+    'src/tools/build/added-figures.mjs',
+    'src/tools/build/bundles.mjs',
+    'src/tools/build/sources.mjs',
+    'src/tools/build/portable.mjs',
     'src/frames/danfojs/build.mjs',
     ...Object.values(DANFO_BUNDLE.alias),
     'tsconfig.json',

@@ -1,9 +1,9 @@
 // Bundles the packages that consist of hundreds of files, because a bundle loads several times as fast.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { typescriptFiles } from './build-sources.mjs';
+import { DANFO_BUNDLE } from '../../frames/danfojs/build.mjs';
 import { root } from './checkout.mjs';
-import { DANFO_BUNDLE } from './frames/danfojs/build.mjs';
+import { typescriptFiles } from './sources.mjs';
 
 /** The oldest supported version of Node. */
 export const NODE_TARGET = 'node20.19';

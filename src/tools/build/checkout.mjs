@@ -1,9 +1,9 @@
 // What the scripts that install and build have in common.
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const root = dirname(dirname(fileURLToPath(import.meta.url)));
+export const root = resolve(fileURLToPath(import.meta.url), '../../../..');
 
 /** @param {string} message */
 export function say(message) {
