@@ -69,7 +69,7 @@ export default figure<Overview>({
       faults: offer.faults,
       labels: [
         ...offer.labels,
-        [HEADING],
+        overviewHeading(faults),
         ...titles,
         ...(load ? baselineOffer(load).labels : []),
         ...(outage ? timelineTitles(outage.timeline) : []),
@@ -80,6 +80,9 @@ export default figure<Overview>({
   numbers: ({ faults, statistics }) => faultNumbers(faults, statistics),
   ...captionsFrom(caption),
 });
+
+const overviewHeading = ({ means }: ChosenFaults): Names =>
+  means.some(({ baseline }) => baseline) ? [HEADING] : ['Performance with a fault', HEADING];
 
 async function query(data: Queryable, options: FigureOptions): Promise<Overview> {
   const { xRange: _x, yRange: _y, ...choices } = choicesIn(options);
@@ -149,7 +152,7 @@ function spec(overview: Overview, widthPx = COLUMN_PX): Spec {
   };
   return stackSpec(
     [...roleTable(inTable, statistics, width), ...overviewPanels(load, outage, faults.choices, width)],
-    relabel(faults.choices, HEADING),
+    relabel(faults.choices, ...overviewHeading(faults)),
     caption(overview),
     widthPx,
   );

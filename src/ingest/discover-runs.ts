@@ -57,11 +57,11 @@ type StatedSettings = ReturnType<typeof settingsOfOptions>;
 
 /** @param scratch a folder for the result of a query */
 export async function discoverRuns(options: DiscoveryOptions, scratch = ''): Promise<Discovery> {
-  const stated = settingsOfOptions(options);
   const found = hasQuery(options)
     ? await findRunsOfQuery(options, scratch)
     : await findRuns(options.paths, options);
   const { locations, ignored, notes, columns, query } = found;
+  const stated = settingsOfOptions(options);
   const { mapping, notes: mappingNotes } = loadMapping(options.mapping, locations);
   rejectUnusedOptions(options, locations, mapping);
 

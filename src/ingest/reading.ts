@@ -62,8 +62,21 @@ function shapeOf({ log, series }: RunToIngest): Shape {
 function descriptionOf({ row, told }: RunToIngest): ShownRow {
   const { database, fault, target_role, severity, severity_unit, workers, inject_at_s } = row;
   const parameters = (told?.extraColumns?.parameters ?? []).map((name) => [name, told?.facts?.[name]]);
-  const settings = { ...Object.fromEntries(parameters), ...JSON.parse(row.client_settings ?? '{}') };
-  return { database, ...settings, fault, target_role, severity, severity_unit, inject_at_s, workers };
+  const { rate, ...settings } = {
+    ...Object.fromEntries(parameters),
+    ...JSON.parse(row.client_settings ?? '{}'),
+  };
+  return {
+    database,
+    ...settings,
+    fault,
+    target_role,
+    severity,
+    severity_unit,
+    inject_at_s,
+    workers,
+    offered_per_s: rate,
+  };
 }
 
 function storedSample(shape: Shape, runs: readonly RunToIngest[]): Sample {

@@ -11,7 +11,7 @@ const SHOWN_VALUES = 4;
 const SHOWN_CHARACTERS = 110;
 
 export async function refusalFor(file: UnclearFile): Promise<UserError> {
-  const view = await viewFile(file.path);
+  const view = await viewFile(file.path, file.likely.folder);
   if (!view?.columns.some(({ values }) => values.length > 0)) return file;
   const shown = view.columns.slice(0, SHOWN_COLUMNS);
   const width = Math.max(...shown.map(({ name }) => name.length));

@@ -7,7 +7,9 @@ export type Shape = 'runs' | 'series' | 'requests';
 interface LikelyReading {
   shape?: Shape;
   parameters?: readonly string[];
-  /** The values, in lower case, that mark failed requests in a column. */
+  /** A folder in which files with similar names have other runs. */
+  folder?: string;
+  /** A column that has words for failure, and its commonest values in lower case. */
   failure?: { heading: string; words: readonly string[] };
 }
 

@@ -380,7 +380,8 @@ export function severityWords({
 }: FaultSeverity): string {
   if (share != null && severity === null) return `${100 * share} %`;
   if (share != null) return `${100 * share} % = ${severityWords({ fault, severity, severity_unit: unit })}`;
-  if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
+  // 2022 gave the time of a crash as its severity
+  if (severity === null || unit === null || unit === 's_after_start') return '';
   if (severity === faultDescription(fault)?.zeroLevelSeverity) return ZERO_LEVEL_LABEL;
   const amount = AMOUNT_FORMAT.format(severity);
   if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;

@@ -16,6 +16,7 @@ test.for([
   ['ok', 'err', 'reply'],
   ['', 'read timed out', 'reply'],
   ['get', 'err', 'what'],
+  ['done', 'Timeout ', 'reply'],
   ['put', 'err', 'op'],
 ] as const)(
   'a column with %j and %j stops the import, and the offered query finds the failures',
@@ -31,4 +32,10 @@ test.for([
 test('similar words, and the phases of an experiment, are no failures', async (context) => {
   assert.equal(successesOf(await readLog(context, logOf('ferry', 'failover'))), 300);
   assert.equal(successesOf(await readLog(context, logOf('before', 'failure', 'phase'))), 300);
+});
+
+test('beside a word for success, the offered query counts any other value as a failure', async (context) => {
+  const log = `${logOf('ok', 'timeout')}30,4,503\n30.1,4,busy\n`;
+  const query = await offeredQuery(readLog(context, log));
+  assert.equal(successesOf(await readLog(context, '', { paths: [], query })), 250);
 });

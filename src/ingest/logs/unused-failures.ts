@@ -39,7 +39,7 @@ export async function requireNoHiddenFailures(duck: Duck, file: PlainFile, copyP
 function countWords(duck: Duck, file: PlainFile, column: string): Promise<WordCounts[]> {
   return wholeFile(duck, file, 'columns').query<WordCounts>(
     `SELECT arg_max(word, n) FILTER (is_failure) AS example, sum(n * is_failure::INTEGER)::DOUBLE AS failures,
-       list(word ORDER BY word) FILTER (is_failure) AS words
+       list(word ORDER BY n DESC, word)[:100] AS words
      FROM (SELECT coalesce(lower(trim(cell)), '') AS word, n, regexp_matches(word, ${literal(FAILURE_WORD.source)}) AS is_failure
        FROM (SELECT (${column})::VARCHAR AS cell, count(*) AS n FROM file GROUP BY 1))`,
   );

@@ -13,6 +13,7 @@ export const MEASURES: Record<Shape, readonly string[]> = {
   series: [
     'time_s',
     'width_s',
+    'missing_rows',
     'kind',
     'throughput_per_s',
     'failed_per_s',
@@ -111,7 +112,7 @@ export function standardNameNear(heading: string, shape: Shape): string | undefi
   if (/^(disruption|downtime)$/.test(stem)) return 'outage_s';
   const meaning = meaningOf(name);
   // `failures` may count failed nodes, and `requests` may have been chosen
-  if (meaning && meaning.form !== 'count') return meaning.measure;
-  if (/^p\d+$/.test(stem)) return 'p99_ms, or to leave it out';
+  if (meaning && meaning.form !== 'count' && known.includes(meaning.measure)) return meaning.measure;
+  if ((meaning && meaning.form !== 'count') || /^p\d+$/.test(stem)) return 'to leave it out';
   return closestName(name, known, name.length < 8 ? 1 : 2);
 }

@@ -5,12 +5,13 @@ import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { findColumn, unitIn } from '../logs/column-names.js';
 import { unitOfUnixTime } from '../logs/dates.js';
 import { UNIT_NS, type Unit } from '../logs/layout.js';
+import { FAILURE_WORD, isUsualSuccess } from '../logs/meanings.js';
 import { clockName } from '../series/clock.js';
 import { dataRateUnit } from '../series/data-rate.js';
 import { evenness, usualStep } from '../series/groups.js';
-import { meaningOf } from '../series/headings.js';
+import { ALL_REQUESTS, meaningOf } from '../series/headings.js';
 import { differencesOf } from '../series/numbers.js';
-import { measureIn } from '../totals/headings.js';
+import { isPlainLatency, measureIn } from '../totals/headings.js';
 import type { Shape, UnclearFile } from '../unclear-file.js';
 import { DESCRIPTIONS, MEASURES, standardNameNear } from './columns.js';
 import { type FileColumn, type FileView, LINE, nameSql } from './file-columns.js';
@@ -19,9 +20,11 @@ interface Item {
   name: string;
   sql: string;
   comment?: string;
+  /** For a clock: the usual time between its rows, in seconds. */
+  stepS?: number;
 }
 
-export function draftQuery({ source, columns }: FileView, { likely }: UnclearFile): string {
+export function draftQuery({ source, columns, hasSeveralFiles }: FileView, { likely }: UnclearFile): string {
   if (columns.length === 1 && columns[0]?.name === LINE)
     return `select regexp_extract(${LINE}, 'WORDS ([0-9.]+)', 1)::double as STANDARD_NAME\nfrom ${source}\nwhere ${LINE} like '%WORDS%'`;
   const clock = likely.shape === 'runs' ? undefined : findClock(columns);
@@ -31,20 +34,46 @@ export function draftQuery({ source, columns }: FileView, { likely }: UnclearFil
   const itemsOverTime = shape === 'requests' ? requestItems : seriesItems;
   const results = clock ? itemsOverTime(clock, others) : runItems(others);
   const failing = columns.find(({ name }) => name === likely.failure?.heading);
-  const failureWords = likely.failure?.words.map(literal).join(', ');
-  if (failing)
-    results.push({ name: 'outcome', sql: `if(lower(${failing.sql}) in (${failureWords}), 'error', 'ok')` });
+  if (failing && likely.failure) results.push(outcomeItem(failing, likely.failure.words));
   const free = others.filter(({ sql }) => !results.some((item) => item.sql.split(/[\s(),]+/).includes(sql)));
   const parameters = free.filter(
     (column) => likely.parameters?.includes(column.name) ?? isParameter(column, shape),
   );
-  const items = [...describingItems(free, parameters, shape), ...results];
+  const file = {
+    name: 'file',
+    sql: 'filename',
+    comment: 'each file is a configuration; regexp_extract takes parts of its name',
+  };
+  const describing = [...(hasSeveralFiles ? [file] : []), ...describingItems(free, parameters, shape)];
+  const items = [...describing, ...results];
   const lines = items.map(({ name, sql, comment }, i) => {
     const comma = i < items.length - 1 ? ',' : '';
     return `  ${sql === name ? name : `${sql} as ${name}`}${comma}${comment ? `  -- ${comment}` : ''}`;
   });
-  return ['select', ...lines, `from ${source}`].join('\n');
+  const partition =
+    describing.length > 0 ? `partition by ${describing.map(({ sql }) => sql).join(', ')} ` : '';
+  const window = items.some(({ sql }) => sql.includes(' over run'))
+    ? [`window run as (${partition}order by ${clock?.sql})`]
+    : [];
+  return ['select', ...lines, `from ${source}`, ...window].join('\n');
 }
+
+/** Where a word for success occurs, any other value is a failure. */
+function outcomeItem({ sql }: FileColumn, words: readonly string[]): Item {
+  const successes = words.filter(isUsualSuccess);
+  const listed =
+    successes.length > 0
+      ? successes
+      : words.filter((word) => FAILURE_WORD.test(word) || /^[45]\d\d$/.test(word));
+  const [ifListed, otherwise] = successes.length > 0 ? ['ok', 'error'] : ['error', 'ok'];
+  return {
+    name: 'outcome',
+    sql: `if(lower(trim(${sql})) in (${listed.map(literal).join(', ')}), '${ifListed}', '${otherwise}')`,
+    comment: `its values: ${JSON.stringify(words.slice(0, SHOWN_WORDS))}`,
+  };
+}
+
+const SHOWN_WORDS = 8;
 
 const numbersOf = ({ values }: FileColumn): number[] => values.filter((value) => typeof value === 'number');
 const isNumeric = (column: FileColumn): boolean => numbersOf(column).length > 0;
@@ -80,14 +109,16 @@ function findClock(columns: readonly FileColumn[]): FileColumn | undefined {
 function timeItem(name: string, column: FileColumn): Item {
   const { name: heading, sql } = column;
   const [first] = column.values;
-  if (first instanceof Date) return { name, sql: `epoch(${sql})` };
+  const step = usualStep(differencesOf(Float64Array.from(column.values, Number).sort()));
+  if (first instanceof Date) return { name, sql: `epoch(${sql})`, stepS: step / 1000 };
   const wanted: Unit = name.endsWith('_ms') ? 'ms' : 's';
   const unit = meaningOf(heading)?.unit ?? unitIn(heading) ?? unitOfUnixTime(String(first));
-  const hasLongSteps = name === 'time_s' && usualStep(differencesOf(numbersOf(column))) >= 100;
+  const hasLongSteps = name === 'time_s' && step >= 100;
   const likelyUnit = unit ?? (hasLongSteps ? 'ms' : wanted);
   const factor = UNIT_NS[likelyUnit] / UNIT_NS[wanted];
   const scaled = factor > 1 ? `${sql} * ${factor}` : `${sql} / ${Math.round(1 / factor)}`;
-  return { name, sql: factor === 1 ? sql : scaled, comment: unit ? undefined : `if it is in ${likelyUnit}` };
+  const comment = unit ? undefined : `if it is in ${likelyUnit}`;
+  return { name, sql: factor === 1 ? sql : scaled, comment, stepS: step * factor };
 }
 
 function requestItems(clock: FileColumn, columns: readonly FileColumn[]): Item[] {
@@ -108,7 +139,15 @@ function requestItems(clock: FileColumn, columns: readonly FileColumn[]): Item[]
 function seriesItems(clock: FileColumn, columns: readonly FileColumn[]): Item[] {
   const time = timeItem('time_s', clock);
   const measures = measureItems('series', columns, time);
-  if (measures.some(({ name }) => name === 'throughput_per_s')) return [time, ...measures];
+  const [throughput, failed] = ['throughput_per_s', 'failed_per_s'].map((name) =>
+    measures.find((item) => item.name === name),
+  );
+  if (throughput && failed && ALL_REQUESTS.test(throughput.sql) && !/ok|succ/i.test(throughput.sql))
+    Object.assign(throughput, {
+      sql: `${throughput.sql} - ${failed.sql}`,
+      comment: `${throughput.comment}, and includes the failures`,
+    });
+  if (throughput) return [time, ...measures];
   const dataRate = columns.findLast((column) => dataRateUnit([{ heading: column.name }]));
   const only = dataRate ?? onlyUnnamed(columns, 'series');
   if (!only) return [time, { name: 'throughput_per_s', sql: 'COLUMN' }, ...measures];
@@ -147,6 +186,8 @@ function measureItems(shape: Shape, columns: readonly FileColumn[], time?: Item)
   return MEASURES[shape].flatMap((name) => {
     const column = ranked.find((candidate) => nameOf(candidate) === name);
     if (!column || name === 'time_s' || !/_m?s$/.test(name)) return [];
+    if (isPlainLatency(column.name))
+      return { ...timeItem(name, column), comment: 'if it is a mean latency, in this unit' };
     if (!name.endsWith('_per_s')) return timeItem(name, column);
     return rateItem(name, column, time, duration && timeItem('seconds', duration));
   });
@@ -166,14 +207,12 @@ function rateItem(name: string, column: FileColumn, time?: Item, duration?: Item
   const { sql } = column;
   const { form, factor = 1 } = meaningOf(column.name) ?? {};
   const changes = differencesOf(numbersOf(column));
-  const change = (value: string) => `(lead(${value}) over () - ${value})`;
+  const change = (value: string) => `(lead(${value}) over run - ${value})`;
   if (time && changes.every((rise) => rise >= 0) && changes.filter(Boolean).length > 2)
     return { name, sql: `${change(sql)} / ${change(time.sql)}`, comment: 'if it is a running total' };
-  const seconds = time
-    ? `coalesce(${change(time.sql)}, ${time.sql} - lag(${time.sql}) over ())`
-    : `(${duration?.sql ?? 'SECONDS'})`;
+  const seconds = time?.stepS ? Number(time.stepS.toPrecision(3)) : `(${duration?.sql ?? 'SECONDS'})`;
   if (form === 'count') return { name, sql: `${sql} / ${seconds}`, comment: 'if it is a count' };
-  const comment = name === 'throughput_per_s' ? 'if it is successful requests per second' : undefined;
+  const comment = name === 'throughput_per_s' ? 'if it is requests per second' : undefined;
   return { name, sql: factor === 1 ? sql : `${sql} * ${factor}`, comment };
 }
 

@@ -1,6 +1,6 @@
 // Shows a file as a query sees it: the SQL that reads it, and its columns with their first values.
 
-import { relative } from 'node:path';
+import { basename, relative } from 'node:path';
 import { isInside } from '../../common/paths.js';
 import { type Duck, escapeGlob, literal, openDuck } from '../../dataset/duck.js';
 import { gnuplotTable } from '../logs/gnuplot.js';
@@ -19,6 +19,8 @@ export interface FileColumn {
 export interface FileView {
   /** What follows `from`. */
   source: string;
+  /** Whether the source also reads the files with similar names, and has the column `filename`. */
+  hasSeveralFiles?: boolean;
   columns: FileColumn[];
 }
 
@@ -46,7 +48,17 @@ export function readerSql(paths: readonly string[]): string {
 }
 
 /** Undefined if DuckDB cannot read the file, not even as lines of text. */
-export async function viewFile(path: string): Promise<FileView | undefined> {
+export async function viewFile(path: string, folder?: string): Promise<FileView | undefined> {
+  const view = await viewOneFile(path);
+  if (!view || !folder) return view;
+  const pattern = `${escapeGlob(folder)}/**/${escapeGlob(basename(path)).replace(/\d+/g, '*')}`;
+  const source = view.source
+    .replace(filesSql([path]), () => literal(pattern))
+    .replaceAll('(select ', '(select filename, ');
+  return { ...view, source, hasSeveralFiles: true };
+}
+
+async function viewOneFile(path: string): Promise<FileView | undefined> {
   using duck = await openDuck({ threads: '1' });
   const lines = `(select unnest(string_split(content, chr(10))) as ${LINE} from read_text(${filesSql([path])}))`;
   const table = await viewOf(duck, alignedSource(readHead(path), lines) ?? readerSql([path]));

@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import { readInput } from '../../common/inputs.js';
 import { isInside } from '../../common/paths.js';
@@ -55,9 +56,35 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
       `the query does not read ${unread}. Write “from ${areFiles ? 'data' : `'${join(unread, '*.csv')}'`}” in it, or give only the query`,
     );
   const names = await storeResult(query.duck, query.sql);
+  rejectOverriddenOptions(names, options);
   const result = { duck: query.duck, shape: shapeOf(names), names, path: join(scratch, 'query') };
   const locations = await runsOfResult(result, options);
-  return { locations, ignored: [], notes: [], columns: [], query: { text, files: query.files } };
+  const [firstFile, ...otherFiles] = new Set(query.files);
+  const note = `read ${firstFile} and ${counted(otherFiles.length, 'other file')}`;
+  const notes = otherFiles.length > 0 ? [{ about: 'query', note }] : [];
+  return { locations, ignored: [], notes, columns: [], query: { text, files: query.files } };
+}
+
+/** The options that these columns leave without an effect. */
+const COLUMNS_OF_OPTIONS = {
+  fault: ['fault'],
+  injectAt: ['inject_at_s', 'lift_at_s'],
+  liftAt: ['inject_at_s', 'lift_at_s'],
+  database: ['database'],
+  workers: ['workers'],
+  duration: ['duration_s'],
+} as const;
+
+function rejectOverriddenOptions(names: readonly string[], options: Options): void {
+  for (const [option, columns] of Object.entries(COLUMNS_OF_OPTIONS)) {
+    const column = columns.find((name) => names.includes(name));
+    if (column && Reflect.get(options, option) !== undefined)
+      throw new UserError(
+        `${flagOf(option)} cannot be combined with the query’s column ${column}: use only columns, or only options`,
+      );
+  }
+  if (options.values && shapeOf(names) !== 'requests')
+    throw new UserError('--values only applies to a query of requests: leave it out');
 }
 
 const isPartOf = (path: string, file: string): boolean =>
@@ -79,7 +106,9 @@ async function storeResult({ connection }: Duck, sql: string): Promise<string[]>
     const isNumber =
       isNumberColumn(name) ||
       (NUMBER_TYPE.test(type) && !/^(client|key|value|outcome|final|error)$/.test(name));
-    return `${isNumber ? `if(isfinite(${column}::DOUBLE), ${column}::DOUBLE, NULL)` : `${column}::VARCHAR`} AS ${column}`;
+    // as text, a FLOAT of 1.1 does not become 1.10000002
+    const number = `${column}${type === 'FLOAT' ? '::VARCHAR' : ''}::DOUBLE`;
+    return `${isNumber ? `if(isfinite(${number}), ${number}, NULL)` : `${column}::VARCHAR`} AS ${column}`;
   });
   await connection.run(`CREATE TABLE raw_result AS ${sql}`).catch(throwQueryError);
   await connection.run(`CREATE TABLE result AS SELECT ${columns} FROM raw_result`).catch((cause: Error) => {

@@ -10,6 +10,10 @@ import { type Intervals, OPTIONAL_MEASURES } from '../series/run.js';
 import type { Total, TotalKind, TotalsRun } from '../totals/run.js';
 import { numberOf, type QueryRow, textOf, wrongValue } from './settings.js';
 
+/** A gap that lacks only this fraction of a whole step is a missing row. */
+const GAP_TOLERANCE = 0.2;
+const MAX_MISSING_ROWS = 1e6;
+
 type Measured = Omit<TotalsRun, 'settings'>;
 
 function kindOf(row: QueryRow): TotalKind {
@@ -50,11 +54,34 @@ export function seriesOf(runName: string, rows: readonly QueryRow[], zeroS: numb
   if (byKind.size > 1 && byKind.has(ANY_REQUEST))
     throw wrongValue('kind', 'read or write in all rows of a series, or in none', null);
   const kinds = [...byKind]
-    .map(([kind, own]) => intervalsIn(runName, kind, own, zeroS))
+    .map(([kind, own]) => intervalsIn(runName, kind, withGapsSettled(runName, own), zeroS))
     .filter(({ time_s }) => time_s.length > 0);
   if (kinds.length === 0) return { totals: [], failure: 'the query gives it no throughput' };
   const clock = { zeroNs: BigInt(Math.round(zeroS * 1e6)) * 1000n, isUnix: zeroS > 1e9 };
   return { totals: [], series: { clock, kinds } };
+}
+
+/** `group by` makes no row for a time without requests, so a gap may be an outage. Only the query can say. */
+function withGapsSettled(runName: string, rows: readonly QueryRow[]): readonly QueryRow[] {
+  const times = rows.map((row) => Number(row['time_s']));
+  const step = usualStep(differencesOf(times));
+  return rows.flatMap((row, i) => {
+    const width = numberOf(row, 'width_s') || step;
+    const missingCount = Math.floor((at(times, i + 1) - at(times, i)) / width + GAP_TOLERANCE) - 1;
+    const meaning = textOf(row, 'missing_rows');
+    if (!(missingCount > 0) || meaning === 'unknown') return [row];
+    if (missingCount > MAX_MISSING_ROWS)
+      throw wrongValue('time_s', `times on one clock, such as ${times[i]}`, times[i + 1]);
+    if (meaning !== 'zero')
+      throw new UserError(
+        `in the run ${runName}, rows are missing between time_s ${times[i]} and ${times[i + 1]}. If nothing succeeded then, add 'zero' as missing_rows. If that was not measured, add 'unknown' as missing_rows`,
+      );
+    const zeros = Array.from({ length: missingCount }, (_, n) => ({
+      time_s: at(times, i) + (n + 1) * width,
+      throughput_per_s: 0,
+    }));
+    return [row, ...zeros];
+  });
 }
 
 function intervalsIn(runName: string, kind: TotalKind, rows: readonly QueryRow[], zeroS: number): Intervals {

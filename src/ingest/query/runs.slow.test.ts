@@ -57,7 +57,7 @@ test('faults, roles and levels describe runs, and a row without a result is a fa
 test('a time is the start of its interval, and a missing row stays missing', async (context) => {
   const [run] = await runsOf(
     context,
-    'select range as time_s, 10 * range as throughput_per_s from range(6, 0, -1) where range <> 4',
+    "select range as time_s, 10 * range as throughput_per_s, 'unknown' as missing_rows from range(6, 0, -1) where range <> 4",
   );
   const { time_s = [], width_s = [], throughput_per_s = [] } = run?.series?.kinds[0] ?? {};
   assert.deepEqual(
@@ -70,10 +70,18 @@ test('a time is the start of its interval, and a missing row stays missing', asy
   );
 });
 
+test('seconds without a request are only an outage if the query says so', async (context) => {
+  const query = (more: string) =>
+    `select range // 10 / 2 as time_s, count(*) as throughput_per_s ${more} from range(70) where range not between 30 and 49 group by all`;
+  await assertUserError(runsOf(context, query('')), /rows are missing between time_s 1 and 2\.5/);
+  const [run] = await runsOf(context, query(", 'zero' as missing_rows"));
+  assert.deepEqual(Array.from(run?.series?.kinds[0]?.throughput_per_s ?? []), [10, 10, 10, 0, 0, 10, 10]);
+});
+
 test('a stated width counts', async (context) => {
   const [run] = await runsOf(
     context,
-    'select 10 * range as time_s, 2 as width_s, 5 as throughput_per_s from range(2)',
+    "select 10 * range as time_s, 2 as width_s, 5 as throughput_per_s, 'unknown' as missing_rows from range(2)",
   );
   assert.deepEqual(run?.series?.kinds[0]?.width_s, [2, 2]);
 });
@@ -121,3 +129,24 @@ test.for([
 ] as const)('%s is an error', async ([query, message], context) => {
   await assertUserError(runsOf(context, query), message);
 });
+
+test('each standard column of a run is kept', async (context) => {
+  const total = { seconds: 6, throughput_per_s: 900, failed_per_s: 5, mean_ms: 2, p50_ms: 1.1, p99_ms: 30 };
+  const columns = Object.entries({ ...total, outage_s: 4, failover_s: 3 }).map(
+    ([name, value]) => `${value}::float as ${name}`,
+  );
+  const [run] = await runsOf(context, `select 'read' as kind, 'cold' as note, ${columns}`);
+  assert.deepEqual(
+    [run?.totals, run?.outage],
+    [[{ kind: 'read', note: 'cold', ...total }], { outage_s: 4, failover_s: 3 }],
+  );
+});
+
+test.for([{ fault: 'pause' }, { liftAt: 30 }, { values: 'baseline=crash' }])(
+  '%j is not silently overridden',
+  async (options, context) => {
+    const query =
+      "select range as time_s, 9 as throughput_per_s, 'crash' as fault, 20 as inject_at_s from range(40)";
+    await assertUserError(runsOf(context, query, options), /^--(fault|lift-at|values) /);
+  },
+);

@@ -108,7 +108,12 @@ async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun
 }
 
 const nameOf = (row: QueryRow, columns: readonly string[]): string =>
-  columns.map((heading) => namePart({ heading, value: textOf(row, heading) })).join('/');
+  columns
+    .map((heading) => ({ heading, value: textOf(row, heading) }))
+    .map((label) =>
+      /^(true|false)$/.test(label.value) ? `${label.heading}-${label.value}` : namePart(label),
+    )
+    .join('/');
 
 async function logsOf(
   { path, names }: QueryResult,

@@ -43,6 +43,9 @@ const OTHER_QUANTITY = anyOf(
     'index idx seq bytes [kmg]i?b(ps|it)? active pending inflight smooth(ed)? rolling moving time',
 );
 
+/** Such a heading counts all requests, and not only those that succeeded. */
+export const ALL_REQUESTS = /req|total|attempt/i;
+
 const known = new Map<string, Meaning | undefined>();
 
 export function meaningOf(heading: string): Meaning | undefined {

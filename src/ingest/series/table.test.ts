@@ -171,6 +171,34 @@ test.for([
   assert.deepEqual([rates[0]?.slice(0, 6), column('width_s')], [RATES, [Array(length).fill(1)]]);
 });
 
+test('counts of interleaved systems, with a gap, are divided by their step', async (context) => {
+  const seconds = [0, 2, 4, 6, 20, 22];
+  const text = `system,time_s,requests,errors\n${seconds.map((s) => `a,${s},200,20\nb,${s},400,0\n`).join('')}`;
+  const offered = await offeredQuery(read(context, text));
+  const query = offered.replace('select', "select 'unknown' as missing_rows,");
+  assert.deepEqual((await read(context, '', { paths: [], query })).rates, [
+    Array(6).fill(90),
+    Array(6).fill(200),
+  ]);
+});
+
+test('running totals of two systems are not subtracted from each other', async (context) => {
+  const totals = (name: string, step: number) => rows((i) => `${name},${i},${step * i}`, 250);
+  const { rates } = await readAsOffered(context, `system,t,requests\n${totals('a', 7)}${totals('b', 9)}`);
+  assert.deepEqual(
+    rates.map((own) => [...new Set(own)]),
+    [[7], [9]],
+  );
+});
+
+test('thousands of operations are offered as operations', async (context) => {
+  const { rates } = await readAsOffered(
+    context,
+    `time,kops_per_sec\n${rows((i, rate) => `${i * 1000},${rate / 1000}`)}`,
+  );
+  assert.deepEqual(rates, [RATES]);
+});
+
 test('no column is offered as the throughput if several are equally likely', async (context) => {
   const text = `time,etcd,tikv\n${rows((i, rate) => `${i},${rate},${2 * rate}`)}`;
   assert.match(await offeredQuery(read(context, text)), /COLUMN as throughput_per_s/);
@@ -186,7 +214,7 @@ test.for([
   ['a count of all requests', 'requests', (i: number) => (i < 3 ? '1000,0' : '1000,400')],
 ] as const)('failures may be part of the throughput with %s', async ([, heading, cells], context) => {
   const text = `t,${heading},errors\n${rows((i) => `${i},${cells(i)}`)}`;
-  await assertUserError(read(context, text), new RegExp(`${heading} may include errors`));
+  await assertUserError(read(context, text), new RegExp(`${heading} may or may not include errors`));
 });
 
 test('a wrong cell is reported with its place', async (context) => {

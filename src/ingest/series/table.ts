@@ -20,6 +20,7 @@ import {
 } from './columns.js';
 import { dataRateUnit } from './data-rate.js';
 import { stepsIn, usualStep } from './groups.js';
+import { ALL_REQUESTS } from './headings.js';
 import { intervalsOf, type Stamp, toMicroseconds } from './intervals.js';
 import { readingsIn, usedMeasures } from './measures.js';
 import { at, fractionOf } from './numbers.js';
@@ -116,9 +117,6 @@ function seriesOf(table: SeriesTable, parts: readonly Part[], stamp: Stamp): Ser
   };
 }
 
-/** Such a heading counts all requests, and not only those that succeeded. */
-const ALL_REQUESTS = /req|total|attempt/i;
-
 /** Returns notes. @throws UnclearFile if the throughput may or may not include the failures */
 function subtractFailures(
   table: SeriesTable,
@@ -147,10 +145,7 @@ function subtractFailures(
     ];
   }
   if (rest.includes(0) || (countsAll && !throughput.isTold))
-    throw unclearSeries(
-      table,
-      `${throughput.heading} may include ${failed.heading}. If so, subtract that in the query`,
-    );
+    throw unclearSeries(table, `${throughput.heading} may or may not include ${failed.heading}`);
   return [`${throughput.heading} is taken for the requests that succeeded, without the failed ones`];
 }
 

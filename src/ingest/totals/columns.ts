@@ -5,6 +5,7 @@ import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { isSameName, unitIn } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import { NO_COLUMN } from '../logs/table.js';
+import { isMissingNumber } from '../missing-values.js';
 import { meansNoFault, roleNamed, withoutTrial } from './fault-words.js';
 import type { Grid } from './grid.js';
 import {
@@ -21,7 +22,7 @@ import {
 } from './headings.js';
 import type { ExtraColumn } from './parameters.js';
 import { kindNamed } from './run.js';
-import { isStatusColumn } from './status.js';
+import { isStatusColumn, meansFailed } from './status.js';
 
 export interface MeasureColumn extends MetricHeading {
   heading: string;
@@ -145,11 +146,14 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     free.add(severity);
     delete described.severity;
   }
-  const outages = [...free].filter(isOutage);
-  if (!measures.some(({ name }) => isResult(name))) for (const heading of outages) take(heading);
+  const hasOtherResults = measures.some(({ name }) => isResult(name));
+  const outages = [...free].filter(
+    (heading) => isOutage(heading) && (!hasOtherResults || valuesIn(heading).every(mayBeSeconds)),
+  );
+  for (const heading of outages) if (!hasOtherResults || !mayBeChosen(valuesIn(heading))) take(heading);
   const firstResult = grid.headings.findIndex(
     (heading) =>
-      (outages.includes(heading) && !free.has(heading)) ||
+      (outages.includes(heading) && !hasOtherResults) ||
       countsSuccesses(heading) ||
       measures.some((column) => column.heading === heading && isResult(column.name)),
   );
@@ -175,6 +179,13 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     unused: [...free].filter((heading) => !candidates.includes(heading) && !outages.includes(heading)),
   };
 }
+
+const mayBeSeconds = (cell: string): boolean =>
+  /^[\d.,]+(e-?\d+)?$/i.test(cell) || isMissingNumber(cell) || meansFailed(cell);
+
+/** The length of an injected outage repeats, and has whole seconds. */
+const mayBeChosen = (cells: readonly string[]): boolean =>
+  cells.every((cell) => /^\d*$/.test(cell) && cells.indexOf(cell) !== cells.lastIndexOf(cell));
 
 /** A count that the user named is not replaced by a rate from another column. */
 function covers(

@@ -182,13 +182,20 @@ function describeRun(
   };
 }
 
-/** Without its summary, only a stated length or the lift shows that a tool outlived the fault. */
+/** A chosen limit. The stated time of a fault may be a little early. */
+const MIN_LINES_AFTER_FAULT = 10;
+
+/** Without its summary, only a stated length, the lift or further lines show that a tool outlived the fault. */
 function cutOffInFault({ tool, series }: TotalsLocation['run'], told: StatedRun): string | undefined {
   const [intervals] = series?.kinds ?? [];
   if (!intervals || (told.fault ?? NO_FAULT) === NO_FAULT) return undefined;
   const last = intervals.time_s.length - 1;
   const nextLineS = at(intervals.time_s, last) + 2 * at(intervals.width_s, last);
-  if (told.duration_s ? told.duration_s <= nextLineS : told.stated?.lift) return undefined;
+  const faultS = Number(told.stated?.inject?.at(-1)?.text ?? 0);
+  const goesOn =
+    last >= MIN_LINES_AFTER_FAULT && at(intervals.time_s, last - MIN_LINES_AFTER_FAULT) >= faultS;
+  const outlivedFault = told.stated?.lift || (goesOn && at(intervals.throughput_per_s, last) > 0);
+  if (told.duration_s ? told.duration_s <= nextLineS : outlivedFault) return undefined;
   return `the output of ${tool} has no summary. If you stopped it yourself, state its length with --duration`;
 }
 

@@ -124,3 +124,16 @@ test.for(['None', 'inf', '-1', '?', 'N/A', 'FAILED', '\x1b[31m-\x1b[0m'])(
     assert.deepEqual(Array.from(runs[0]?.series?.kinds[0]?.mean_ms ?? []), [Number.NaN, 2, 3]);
   },
 );
+
+test.for([
+  ['measured', 'fault,outage_s,tps crash,5,50 crash,10,51 pause,3,60 pause,7,62', [5, 10, 3, 7]],
+  ['measured, and last', 'fault,tps,outage_s crash,50,1.5 crash,51,1.4', [1.5, 1.4]],
+  ['chosen', 'system,outage_s,tps a,5,50 a,10,40 b,5,60 b,10,52', []],
+  ['described in words', 'trial,tps,failover_s 1,50,>30 1,51,>30', []],
+] as const)('an outage beside a throughput that is %s', async ([, table, outages], context) => {
+  const { runs, total } = await read(context, table);
+  assert.deepEqual(
+    [runs.flatMap(({ outage }) => outage?.outage_s ?? []), total?.throughput_per_s],
+    [outages, 50],
+  );
+});

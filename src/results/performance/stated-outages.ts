@@ -21,16 +21,26 @@ export interface StatedOutages extends NamedConfiguration {
 /** A table without a fault column is stored as runs without a fault, but its outages had a cause. */
 const UNSTATED_FAULT = { fault: 'Fault not stated', target_role: NOT_KNOWN } as const;
 
-/** The configurations with a stated outage, and those of the same import whose runs all failed. */
+/** The configurations with a stated outage, and those of the same files that lack one. */
 export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
   const byRun = await statedOutageByRun(data);
   if (byRun.size === 0) return [];
   const all = (await namedConfigurations(data)).filter(({ source }) => source === 'imported');
-  const stated = all.filter(({ trials }) => trials.some(({ run_id }) => byRun.has(run_id)));
-  const campaigns = new Set(stated.map(({ campaign }) => campaign));
-  const allFailed = all.filter(({ trials, campaign }) => trials.length === 0 && campaigns.has(campaign));
+  const siblings = await data.query<{ run_id: string }>(
+    `SELECT run_id FROM sources WHERE sha256 IN (SELECT sha256 FROM sources JOIN builtin.stated_outages USING (run_id))`,
+  );
+  const siblingIds = new Set(siblings.map(({ run_id }) => run_id));
+  const ofSameFiles = all.filter(({ trials, excluded }) =>
+    [...trials, ...excluded.map(({ run }) => run)].some(({ run_id }) => siblingIds.has(run_id)),
+  );
+  const statesFaults = ofSameFiles.some(({ fault }) => fault !== NO_FAULT);
+  // a baseline is not expected to have an outage
+  const expected = ofSameFiles.filter(
+    ({ fault, trials }) =>
+      !statesFaults || fault !== NO_FAULT || trials.some(({ run_id }) => byRun.has(run_id)),
+  );
 
-  return [...stated, ...allFailed].map((configuration) => {
+  return expected.map((configuration) => {
     const times: StatedOutages['times'] = {};
     for (const measure of STATED_MEASURES) {
       const values = configuration.trials.flatMap(({ run_id }) => byRun.get(run_id)?.[measure] ?? []);
@@ -39,9 +49,6 @@ export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
     const runIds = new Set(configuration.trials.map(({ run_id }) => run_id));
     const failed = new Set(
       configuration.excluded.map(({ run }) => run.run_id).filter((id) => !runIds.has(id)),
-    );
-    const statesFaults = all.some(
-      ({ campaign, fault }) => campaign === configuration.campaign && fault !== NO_FAULT,
     );
     return {
       ...(statesFaults ? configuration : withUnstatedFault(configuration)),

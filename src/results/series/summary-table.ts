@@ -67,13 +67,13 @@ const MEANS_SQL = `
   FROM (${PHASED_SERIES_SQL}) GROUP BY run_id, kind, fault_s, duration_s
   QUALIFY was_sent OR NOT bool_or(was_sent) OVER (PARTITION BY run_id)`;
 
-/** The times that no row covers. Less than half a step is the jitter of a clock. Before its first row, a load tool connects. */
+/** The times that no row covers. Less than half a step is the jitter of a clock. Before its first row, a series has not begun. */
 const MISSING_SQL = `
   SELECT run_id, kind, from_s, least(next_s, duration_s) AS to_s FROM (
     SELECT run_id, kind, lag(time_s + width_s, 1, 0) OVER (PARTITION BY run_id, kind ORDER BY time_s) AS from_s, time_s AS next_s FROM builtin.series
     UNION ALL SELECT run_id, kind, max(time_s + width_s), 'infinity'::DOUBLE FROM builtin.series GROUP BY run_id, kind
-  ) JOIN means USING (run_id, kind) JOIN (SELECT run_id, client_version FROM runs) USING (run_id)
-  WHERE least(next_s, duration_s) - from_s > step_s / 2 AND NOT (client_version IS NOT NULL AND from_s = 0 AND next_s <= coalesce(fault_s, next_s))`;
+  ) JOIN means USING (run_id, kind)
+  WHERE least(next_s, duration_s) - from_s > step_s / 2 AND NOT (from_s = 0 AND next_s <= coalesce(fault_s, next_s))`;
 
 /** Joins adjacent spans of time, from the first fault on. */
 function joinedSpansSql(spans: string): string {

@@ -61,6 +61,7 @@ test.for<[string, string, RunOptions?]>([
   ['the stderr of pgbench', PGBENCH],
   ['one client of pgbench aborted', lines(1, 5, pgbenchLine) + ABORT + lines(6, 12, pgbenchLine)],
   ['its length is stated', SYSBENCH_BANNER + SYSBENCH, { duration: 12 }],
+  ['it goes on long after the fault', `pgbench (17.2)\n${lines(1, 30, pgbenchLine)}`],
   ['the fault was lifted', SYSBENCH_BANNER + SYSBENCH, { liftAt: 11 }],
 ])('a log without a summary is measured: %s', async ([, text, options], context) => {
   const data = await importLog(context, text, { ...CRASH, ...options });

@@ -178,3 +178,41 @@ test('an import shows its first rows and its unused columns once', async (contex
   );
   assert.deepEqual([stdout.match(/shard/g)?.length, stdout.match(/no fault is stated/g)?.length], [1, 1]);
 });
+
+test('the refusal of a folder offers a query over all similar files', async (context) => {
+  const series = (rate: number) => `Timestamp(ms),speed\n0,${rate}\n1000,${rate}\n2000,0\n3000,${rate}\n`;
+  const { cwd, run } = folderWith(context, { 'runs/a/t1.csv': series(5), 'runs/b/t2.csv': series(7) });
+  const [, command] = (await run('ingest', 'runs', '--out', 'data')).stderr.split('\nnpm run ingest -- ');
+  const { stdout } = await execa(`node '${MAIN}' ingest ${command}`, { cwd, shell: true });
+  assert.match(stdout, /^Read a time series: 2 runs, 8 intervals/);
+});
+
+const svgOf = async (context: TestContext, figure: string, query: string) => {
+  const { cwd, run } = folderWith(context);
+  const { all } = await run('figures', '--only', figure, '--query', query);
+  const path = join(cwd, `figures/query/${figure}.svg`);
+  assert.ok(existsSync(path), all);
+  return readFileSync(path, 'utf8').replace(/\s/g, ' ');
+};
+
+test('a system without a stated outage keeps its row', async (context) => {
+  const rows = "from (values ('etcd', 1.5, 2), ('stuck', null, 3)) rows(database, outage_s, p50_ms)";
+  assert.match(await svgOf(context, 'stated-outages', rows), /stuck.*not stated|not stated.*stuck/);
+});
+
+test('curves at different rates are named by their parameter, or by the level of their crash', async (context) => {
+  const curves = (columns: string) =>
+    `select ${columns}, 100 * i + n as offered_per_s, 90 * i as throughput_per_s, n + i as mean_ms from range(1, 4) a(i), range(1, 3) b(n)`;
+  assert.match(await svgOf(context, 'baseline', curves('n as down')), /down=1.*down=2|down=2.*down=1/);
+  const crashes = curves("'crash' as fault, n as severity, 'nodes' as severity_unit");
+  assert.match(await svgOf(context, 'node-throughput', crashes), /2 nodes/);
+});
+
+test('a series that begins late has no missing rows', async (context) => {
+  const { run } = folderWith(context);
+  const query =
+    "select range as time_s, 9 as throughput_per_s, 'crash' as fault, 8 as inject_at_s from range(5, 12)";
+  const { all } = await run('figures', '--only', 'timeline', '--query', query);
+  assert.match(all, /9\/s before the fault/);
+  assert.doesNotMatch(all, /missing/);
+});

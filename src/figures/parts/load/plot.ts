@@ -129,11 +129,21 @@ export function seriesOf({ curves, choices }: LoadPlot): LoadSeries[] {
     const hasVariants = firsts.some((other) => other !== first && systemKey(other) === systemKey(first));
     const label = joinWithCommas(
       hasSystems && systemLabel(first, firsts, choices),
-      hasVariants && (variantOf(first) || first.scenario),
+      hasVariants && (variantOf(first) || differingSettings(first, firsts) || first.scenario),
     );
     return { label: label && relabel(choices, label), points: curves[i] ?? [] };
   });
   return series.sort(seriesOrder);
+}
+
+/** `variant` lacks a parameter if the loads alone tell all configurations apart. */
+function differingSettings(own: ConfigurationSummary, all: readonly ConfigurationSummary[]): string {
+  const settingsOf = ({ client_settings }: ConfigurationSummary) => JSON.parse(client_settings ?? '{}');
+  const differing = Object.entries(settingsOf(own)).filter(
+    ([name, value]) =>
+      name !== 'rate' && all.some((other) => String(settingsOf(other)[name]) !== String(value)),
+  );
+  return own.source === 'imported' ? differing.map((pair) => pair.join('=')).join(', ') : '';
 }
 
 function seriesOrder(a: LoadSeries, b: LoadSeries): number {
