@@ -30,6 +30,9 @@ export function withoutDeadLinks(page: string, isThere: (path: string) => boolea
 /** Generated text in a page stands between two markers: `<!-- name -->` and `<!-- /name -->`. */
 const MARKED_SECTION = /<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g;
 
+/** A generated number in a sentence of the project's own pages: `<!--=name-->26 ms<!--/-->`. */
+export const MARKED_NUMBER = /<!--=([\w-]+)-->([^<]*)<!--\/-->/g;
+
 export function emptyMarkers(name: string): string {
   return `<!-- ${name} -->\n<!-- /${name} -->`;
 }

@@ -26,7 +26,7 @@ import {
   readPage,
 } from './dataset-page.js';
 import { withLicence } from './licence-line.js';
-import { emptyMarkers, fillMarkers, withoutDeadLinks } from './markdown.js';
+import { emptyMarkers, fillMarkers, MARKED_NUMBER, withoutDeadLinks } from './markdown.js';
 import { withStudySection } from './study-section.js';
 
 const DOTS_PER_PX = 2;
@@ -37,7 +37,7 @@ const DOTS_PER_PX = 2;
  * @param attachments gets the pictures, and the files that the page names. Without it, the page does without them
  */
 export async function packedPage(folder: string, attachments?: Attachments): Promise<string> {
-  const own = readPage(folder);
+  const own = readPage(folder).replace(MARKED_NUMBER, '$2');
   const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
   const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
   const data = await openDataset(folder, { threads: '1' }); // so that the same dataset gives the same bytes

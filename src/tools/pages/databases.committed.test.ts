@@ -5,81 +5,20 @@ import { packagePath } from '../../common/paths.js';
 import { downtimeMatrix } from '../../format/matrix/matrix.js';
 import { USABLE } from '../../results/core/run-filters.js';
 import { DATABASES } from '../../vocabulary/databases.js';
-import { closeCommitted, countRuns, openCommitted, rangeOf } from '../testing/committed-datasets.js';
-import { passagesOf, QUOTED, testNumbersOnPage } from '../testing/pages.js';
+import { closeCommitted, countRuns, openCommitted } from '../testing/committed-datasets.js';
+import { LOST_WITH_ETCD_LEADER, LOST_WITHOUT_ETCD_LEADER } from './numbers/databases.js';
 
-// Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
+// Checks the claims of data/DATABASES.md that are not generated.
 
 const PAGE = 'data/DATABASES.md';
 afterAll(closeCommitted);
 
 const DATA = 'shipped/failover';
 const RESTARTS = 'shipped/restarts';
-const LOST_PRIMARY = "database LIKE 'postgres%' AND scenario NOT IN ('handed-over', 'server-killed')";
 
-const inDoubt = (database: string) =>
-  rangeOf(DATA, 'in_doubt', 'impact', `scenario = 'killed' AND database = '${database}'`);
-const writeRate = (databases: string) =>
-  rangeOf(
-    'shipped/databases',
-    'during / 1000',
-    'evidence',
-    `scenario = 'slow-disk' AND metric = 'write_rate' AND database IN (${databases})`,
-  );
-
-async function settingOf(scenario: string, sql: string): Promise<string> {
-  const rows = await (await openCommitted('shipped/databases')).query<{ value: number }>(
-    `SELECT DISTINCT ${sql} AS value FROM runs WHERE scenario = '${scenario}'`,
-  );
-  return rows.map(({ value }) => value).join();
-}
-
-testNumbersOnPage(
-  PAGE,
-  passagesOf(PAGE).filter((part) => !part.startsWith('|')),
-  {
-    '**Some means hide': async () => {
-      const groups = await (await openCommitted(DATA)).query<{ mean: number }>(
-        `SELECT round(avg(disruption_s)) AS mean FROM impact JOIN runs USING (run_id) WHERE database = 'postgres' AND scenario = 'killed'
-         GROUP BY store_leader = target_node ORDER BY store_leader = target_node`,
-      );
-      return groups.map(({ mean }) => `${mean} s`);
-    },
-    'all nodes lose power': async () => {
-      const planned = (sql: string) => rangeOf(RESTARTS, sql, 'impact', "fault = 'power-cut'");
-      return [`${await planned('inject_at_s')} s`, `${await planned('lift_at_s - inject_at_s')} s`];
-    },
-    '**dqlite** elects': QUOTED,
-    '**etcd** elects': QUOTED,
-    '**Writes in doubt**': async () => [await inDoubt('etcd'), await inDoubt('dqlite')],
-    '**PostgreSQL** with': QUOTED,
-    '**Where Patroni': async () => {
-      const [together, apart] = ['=', '<>'].map((is) => `${LOST_PRIMARY} AND store_leader ${is} target_node`);
-      assert.equal(await countRuns(DATA, together!), await countRuns(DATA, apart!));
-      return Promise.all(
-        [together!, apart!].map(async (where) => `${await rangeOf(DATA, 'failover_s', 'impact', where)} s`),
-      );
-    },
-    '**Valkey**': QUOTED,
-    '**MongoDB** elects': QUOTED,
-    '**NATS** lets': QUOTED,
-    '**Galera** commits': QUOTED,
-    '**Hardly any CPU time**': async () => [`${await settingOf('cpu-starved', 'severity')} CPU`],
-    '**The slow disk**': async () => [
-      await settingOf('slow-disk', 'severity / 1000'),
-      `${await settingOf('slow-disk', 'lift_at_s - inject_at_s')} s`,
-    ],
-    '**The disks were not': async () => [
-      await writeRate("'etcd', 'postgres', 'postgres-sync'"),
-      await writeRate("'dqlite', 'cowsql'"),
-    ],
-    'the shortest timeouts': QUOTED,
-    '**The load**': async () => [
-      await rangeOf(DATA, 'offered_per_s', '(SELECT run_id FROM runs)', 'true'),
-      `${await rangeOf(DATA, `regexp_extract(client_settings, '"operation_timeout_s":(\\d+)', 1)`, '(SELECT run_id FROM runs)', 'true')} s`,
-    ],
-  },
-);
+test('Patroni’s etcd had its leader on the lost primary in half of the trials', async () => {
+  assert.equal(await countRuns(DATA, LOST_WITH_ETCD_LEADER), await countRuns(DATA, LOST_WITHOUT_ETCD_LEADER));
+});
 
 test('each database has its promise with a source, and only etcd promises strict serializability', () => {
   const [, section] = readFileSync(packagePath(PAGE), 'utf8').split('## What each system promises');

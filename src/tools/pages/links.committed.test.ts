@@ -4,8 +4,11 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { readPage } from '../../pages/readme/dataset-page.js';
+import { MARKED_NUMBER } from '../../pages/readme/markdown.js';
 import { packedPage } from '../../pages/readme/packed-page.js';
 import { pack } from '../../sharing/pack.js';
+import { assertTells } from '../testing/facts.js';
 import { brokenLinks } from '../testing/links.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
@@ -23,4 +26,13 @@ test.for([
   for (const file of ['README.md', 'performance.csv', 'fault_labels.csv', ...named])
     assert.ok(files.includes(file), file);
   assert.deepEqual(brokenLinks(folder, files), []);
+});
+
+test('the page of a package has the generated numbers without their markers', async () => {
+  const folder = packagePath('data/library');
+  const numbers = [...readPage(folder).matchAll(MARKED_NUMBER)].map(([, , number = '']) => number);
+  assert.ok(numbers.length > 0);
+  const packed = await packedPage(folder);
+  assertTells(packed, ...numbers);
+  assert.doesNotMatch(packed, /<!--[=/]/);
 });

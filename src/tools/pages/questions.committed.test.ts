@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
 import { scenarioNames } from '../../../collect/reading/read-scenario.js';
+import { packagePath } from '../../common/paths.js';
 import {
   closeCommitted,
   countRuns,
@@ -8,14 +10,14 @@ import {
   openCommitted,
   ratesDuringFault,
 } from '../testing/committed-datasets.js';
-import { passagesOf } from '../testing/pages.js';
 
 // Holds the answers to users' questions in data/OPERATORS.md against the data. Their numbers are on the pages of the datasets.
 
 const PAGE = 'data/OPERATORS.md';
 afterAll(closeCommitted);
 
-const rows = passagesOf(PAGE)
+const rows = readFileSync(packagePath(PAGE), 'utf8')
+  .split('\n')
   .filter((part) => /^\| .*\? \|/.test(part))
   .map((row) => row.split(' | '));
 

@@ -1,6 +1,6 @@
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { inspect } from 'node:util';
-import { packagePath } from '../../common/paths.js';
+import { packagePath, relativeWithSlashes } from '../../common/paths.js';
 import {
   CHOICE_OPTIONS,
   type FIGURE_OPTIONS,
@@ -19,14 +19,46 @@ import { fillMarkers } from '../../pages/readme/markdown.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
+import { closeCommitted } from '../testing/committed-datasets.js';
 import { commandReference } from './command-reference.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { comparisonTables } from './comparison.js';
 import { readComparison } from './comparison-cells.js';
 import { comparisonPictures } from './comparison-pictures.js';
+import { fillNumbers } from './numbers/fill.js';
+import { NUMBERS_BY_PAGE } from './numbers/index.js';
 import { waitsTable } from './operators.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
+  const withTables = await pagesWithTables();
+  const otherPaths = (await manualPaths()).filter((path) => !withTables.some((page) => page.path === path));
+  const pages = [...withTables, ...(await Promise.all(otherPaths.map(unchangedPage)))];
+  const updates: PageUpdate[] = [];
+  try {
+    for (const page of pages) updates.push(await withNumbers(page));
+  } finally {
+    closeCommitted();
+  }
+  return updates;
+}
+
+async function manualPaths(): Promise<string[]> {
+  const files = await readdir(packagePath('docs'), { recursive: true });
+  const docs = files.filter((file) => file.endsWith('.md')).map((file) => packagePath('docs', file));
+  return [packagePath('README.md'), packagePath('data/README.md'), ...docs];
+}
+
+async function unchangedPage(path: string): Promise<PageUpdate> {
+  const text = await readFile(path, 'utf8');
+  return { path, before: text, after: text };
+}
+
+async function withNumbers(update: PageUpdate): Promise<PageUpdate> {
+  const page = relativeWithSlashes(packagePath(), update.path);
+  return { ...update, after: await fillNumbers(page, update.after, NUMBERS_BY_PAGE[page] ?? {}) };
+}
+
+async function pagesWithTables(): Promise<PageUpdate[]> {
   const comparison = await readComparison();
   const pages = [
     await fillTables('docs/reference/commands.md', { commands: commandReference() }),

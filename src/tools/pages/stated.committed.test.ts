@@ -1,64 +1,61 @@
 import assert from 'node:assert/strict';
-import { afterAll } from 'vitest';
-import { USABLE } from '../../results/core/run-filters.js';
-import { closeCommitted, openCommitted, recoveryRange, studyShare } from '../testing/committed-datasets.js';
-import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+import { readFileSync } from 'node:fs';
+import { afterAll, test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { closeCommitted, openCommitted, queryNumber } from '../testing/committed-datasets.js';
+import { assertTells } from '../testing/facts.js';
+import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit } from './numbers/readme.js';
 
-// Compares the numbers in README.md with the data.
+// Checks the claims of README.md that are not generated.
 
 afterAll(closeCommitted);
 
-const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
+const slowFollowerWrites = (dataset: string, database: string, column: string): Promise<number> =>
+  underCpuLimit(dataset, column, `target_role = 'follower' AND kind = 'write' AND database = '${database}'`);
 
-/** The outages after a leader crash in the comparison, in seconds. All ten trials must have recovered. */
-async function crashOutages(database: string): Promise<number[]> {
-  const rows = await (await openCommitted('shipped/failover')).query<{ outage: number; recovered: boolean }>(
-    `SELECT disruption_s AS outage, recovered FROM impact JOIN runs USING (run_id)
-     WHERE ${USABLE} AND scenario = 'killed' AND database = '${database}'`,
+test.for([
+  ['shipped/severity', 'etcd'],
+  ['shipped/three-systems', 'postgres-sync'],
+] as const)(
+  'in three trials of %s, a slow follower leaves %s about a third of its writes',
+  async ([dataset, database]) => {
+    assert.equal(await slowFollowerWrites(dataset, database, 'trials'), 3);
+    assert.ok(Math.abs((await slowFollowerWrites(dataset, database, 'ratio')) - 1 / 3) < 0.05);
+  },
+);
+
+test('a slow follower does not slow the leader-only client of etcd', async () => {
+  assert.ok((await slowFollowerWrites('shipped/severity', 'etcd-leader', 'ratio_ci_low')) > 0.9);
+});
+
+test('the outage after a crash is the mean of three trials that recovered', async () => {
+  const data = await openCommitted('shipped/study');
+  const trials = await data.query<{ recovered: boolean }>(`SELECT recovered ${STUDY_CRASHES}`);
+  assert.deepEqual(
+    trials.map(({ recovered }) => recovered),
+    [true, true, true],
   );
-  assert.equal(rows.length, 10);
-  assert.ok(rows.every(({ recovered }) => recovered));
-  return rows.map(({ outage }) => outage);
-}
+});
 
-async function slowFollowerWrites(dataset: string, database: string) {
-  const [row] = await (await openCommitted(dataset)).query<Record<'ratio' | 'ratio_ci_low', number>>(
-    `FROM performance_summary WHERE fault = 'cpu-limit' AND severity = 0.1 AND target_role = 'follower'
-     AND kind = 'write' AND metric = 'throughput_per_s' AND database = '${database}'`,
+test('under leader faults, every write of dqlite was read again', async () => {
+  const others = `SELECT sum(lost_writes + unverified_writes) ${DQLITE_FAILOVERS}`;
+  assert.equal(await queryNumber('shipped/failover', others), 0);
+});
+
+test.for([
+  ['shipped/study', 'dqlite'],
+  ['shipped/failover', 'dqlite'],
+  ['shipped/severity', 'etcd'],
+  ['shipped/three-systems', 'postgres-sync'],
+  ['known-bugs', 'dqlite'],
+  ['silent-loss', 'dqlite'],
+] as const)('the README names the versions that %s has of %s', async ([dataset, database]) => {
+  const readme = readFileSync(packagePath('README.md'), 'utf8');
+  const data = await openCommitted(dataset);
+  const versions = await data.query<{ version: string }>(
+    "SELECT DISTINCT split_part(coalesce(database_version, dqlite_version), '-', 1) AS version FROM runs WHERE database = $database",
+    { database },
   );
-  assert.ok(row, database);
-  return row;
-}
-
-const FINDINGS = passagesOf('README.md', 'Findings').filter((one) => one.startsWith('- '));
-
-testNumbersOnPage('README.md', FINDINGS, {
-  '**A slow leader': async () => [
-    await studyShare('cpu-limit-leader', 'read', 1),
-    await studyShare('cpu-limit-leader', 'write'),
-  ],
-  '**A slow follower hurts': async () => {
-    assert.ok((await slowFollowerWrites('shipped/severity', 'etcd-leader')).ratio_ci_low > 0.9);
-    const rows = [
-      await slowFollowerWrites('shipped/severity', 'etcd'),
-      await slowFollowerWrites('shipped/three-systems', 'postgres-sync'),
-    ];
-    return rows.map(({ ratio }) => `${Math.round(100 * ratio)} %`);
-  },
-  '**A leader crash': async () => {
-    const dqlite = (await crashOutages('dqlite')).map(Math.round);
-    const etcd = (await crashOutages('etcd')).map(Math.ceil);
-    return [`${Math.min(...dqlite)} to ${Math.max(...dqlite)} s`, `${Math.max(...etcd)} s`];
-  },
-  '**Requests need a timeout': async () => [
-    (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
-  ],
-  '**dqlite lost no writes': async () => {
-    const [row] = await (await openCommitted('shipped/failover')).query<Record<string, number>>(
-      `SELECT count(*)::INTEGER AS runs, sum(verified_writes)::INTEGER AS kept, sum(lost_writes + unverified_writes)::INTEGER AS others
-       FROM impact JOIN runs USING (run_id) WHERE ${USABLE} AND database = 'dqlite'`,
-    );
-    assert.equal(row!.others, 0);
-    return [row!.kept!.toLocaleString('en-US'), row!.runs!];
-  },
+  assert.ok(versions.length > 0);
+  for (const { version } of versions) assertTells(readme, version);
 });

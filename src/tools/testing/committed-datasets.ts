@@ -4,7 +4,7 @@ import type { Dataset } from '../../dataset/open.js';
 import { openDataset } from '../../open/dataset.js';
 import { NOT_REPLACED } from '../../results/core/run-filters.js';
 
-// These functions compute numbers from the datasets in `data/`, so that tests can check the numbers that the Markdown pages state.
+// These functions compute numbers from the datasets in `data/`, for the Markdown pages and their tests.
 
 const openDatasets = new Map<string, Dataset>();
 
@@ -21,6 +21,16 @@ export function closeCommitted(): void {
 }
 
 export const IS_CONFIRMED_AND_CHECKED = 'fault_confirmed AND consistency IS NOT NULL';
+
+/** Returns the number that a query selects. It must select exactly one. */
+export async function queryNumber(dataset: string, sql: string): Promise<number> {
+  const data = await openCommitted(dataset);
+  const [row, ...others] = await data.query<{ value: number | null }>(
+    `SELECT value::DOUBLE AS value FROM (${sql}) AS selected(value)`,
+  );
+  assert.ok(row?.value != null && others.length === 0, `expected one number in data/${dataset} from: ${sql}`);
+  return row.value;
+}
 
 export async function countRuns(dataset: string, where: string): Promise<number> {
   const [row] = await (await openCommitted(dataset)).query<{ n: number }>(
@@ -44,6 +54,10 @@ export async function rangeOf(dataset: string, value: string, table: string, whe
     `SELECT (${value})::DOUBLE AS value FROM ${table} JOIN runs USING (run_id) WHERE ${NOT_REPLACED} AND (${where})`,
   );
   return formatRange(rows.map((row) => row.value));
+}
+
+export function rangeOfRuns(dataset: string, value: string, where = 'true'): Promise<string> {
+  return rangeOf(dataset, value, '(SELECT run_id FROM runs)', where);
 }
 
 /** Returns the range of the downtime in the runs that `where` selects. Runs in which no write succeeded before the lift are left out. */
@@ -89,13 +103,6 @@ function formatRange(values: readonly number[], digits = 0): string {
   assert.ok(values.length > 0, 'no run meets the condition');
   const [min, max] = [Math.min(...values).toFixed(digits), Math.max(...values).toFixed(digits)];
   return min === max ? min : `${min} to ${max}`;
-}
-
-/** The throughput of a setting of the shipped study in per cent of “No fault”, from its slices. @param name the start of its runs' names */
-export async function studyShare(name: string, kind = 'read', decimals = 0): Promise<string> {
-  const rateOf = (start: string) => studyMean(start, 'sum(ok) / sum(seconds)', kind);
-  const baseline = await rateOf(kind === 'read' ? 'no-fault-w09' : 'no-fault-writes-w09');
-  return `${((100 * (await rateOf(name))) / baseline).toFixed(decimals)} %`;
 }
 
 /** The mean over the trials of a setting of the shipped study. @param ofTrial SQL that sums up the slices of a trial */

@@ -150,11 +150,9 @@ test('the README’s commands print what it shows', async () => {
   await mkdir(folder);
   await writeFile(join(folder, 'results.csv'), table);
   const examples = [...README.matchAll(/```console\n\$ npm run (\w+) -- (.*?)\n(.*?)```/gs)];
-  // `failover` needs a cluster, and measures other numbers each time
-  const repeatable = examples.filter(([, script]) => script !== 'failover');
-  assert.equal(repeatable.length, 3);
+  assert.equal(examples.length, 3);
   const withoutSizes = (text: string) => text.replace(/\d+ bytes/g, 'SIZE');
-  for (const [, script, args, shown = ''] of repeatable) {
+  for (const [, script, args, shown = ''] of examples) {
     const printed = withoutSizes(await run(`${script} ${args}`, 0, folder));
     for (const part of shown.split('…'))
       assert.ok(printed.includes(withoutSizes(part).trim()), `${part}\n${printed}`);
