@@ -2,9 +2,10 @@ import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { packagePath } from '../../common/paths.js';
 import { outageCell, timeCell } from '../../format/cells.js';
 import { headingOf } from '../../format/measures.js';
+import { NOT_RECOVERED } from '../../format/outage.js';
 import { markdownTable } from '../../format/tables/markdown.js';
 import { withDataset } from '../../open/dataset.js';
-import { type Impact, impacts } from '../../results/derived/impacts.js';
+import { type Impact, impacts, isUnrecovered } from '../../results/derived/impacts.js';
 
 /** Names of scenarios in `collect/scenarios/lost-leader/`, from the shortest wait to the longest. */
 const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
@@ -37,7 +38,7 @@ function waitRows(
       const loss = losses.findLast((one) => clientLabel(one) === column);
       return [
         column,
-        (loss && (measure === 'disruption_s' ? outageCell(loss) : timeCell(loss, measure))) ?? '',
+        (loss && (measure === 'disruption_s' ? outageOrInconclusive(loss) : timeCell(loss, measure))) ?? '',
       ];
     };
     return {
@@ -46,6 +47,21 @@ function waitRows(
       ...Object.fromEntries(columns.map(cell)),
     };
   });
+}
+
+/** These runs are short. One that ended too soon to show recovery says nothing against it, so it is counted apart. */
+function outageOrInconclusive(loss: Impact): string {
+  const unrecovered = loss.runs.filter(isUnrecovered);
+  const stillDown = unrecovered.filter(({ ending }) => ending === 'worse').length;
+  const inconclusive = unrecovered.length - stillDown;
+  if (inconclusive === 0) return outageCell(loss);
+  const recovered = loss.runs.filter((run) => !isUnrecovered(run));
+  const parts = [
+    recovered.length > 0 && outageCell({ ...loss, runs: recovered }),
+    stillDown > 0 && `${NOT_RECOVERED} in ${stillDown} of ${loss.runs.length}`,
+    `inconclusive in ${inconclusive} of ${loss.runs.length}`,
+  ];
+  return parts.filter(Boolean).join(', ');
 }
 
 function clientLabel({ client_settings, dqlite_version }: Impact): string {
