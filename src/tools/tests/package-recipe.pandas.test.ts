@@ -8,6 +8,7 @@ import { pythonWithPandas } from '../../setup/pandas.js';
 import { copyForSharing } from '../../sharing/copy-for-sharing.js';
 import { pack } from '../../sharing/pack.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
+import { closeCommitted, studyMean } from '../testing/committed-datasets.js';
 import { ingestLogs } from '../testing/logs.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { openDatasetOfLoads } from '../testing/open-client.js';
@@ -51,4 +52,13 @@ test('three lines of pandas in the sharing guide give the README’s ratio from 
   assert.equal(recipe.split('\n').length, 3);
   const { stdout } = await execa(await pythonWithPandas(), ['-c', recipe], { cwd: packagePath() });
   assert.match(stdout, /CPU limit, 0\.1 CPU +0\.104/);
+});
+
+test('the README’s three lines of pandas print the bars of its picture', async () => {
+  const [, recipe = ''] = /```python\n(.*?)\n```/s.exec(readFileSync(packagePath('README.md'), 'utf8')) ?? [];
+  const { stdout } = await execa(await pythonWithPandas(), ['-c', recipe], { cwd: packagePath() });
+  const baseline = await studyMean('no-fault-writes-w09', 'sum(ok) / sum(seconds)', 'write').finally(
+    closeCommitted,
+  );
+  assert.match(stdout, new RegExp(`No fault[^]* 9 +${Math.floor(baseline)}\\.`));
 });
