@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { describe, test, vi } from 'vitest';
+import { campaignPaths, readCampaign, writeCampaign } from '../../../collect/campaign/campaign.js';
+import { runIdOf } from '../../../collect/campaign/study-columns.js';
+import { subjectsOf } from '../../../collect/campaign/subjects.js';
+import { systemOf } from '../../../collect/model/system.js';
+import { configurationsOf, withFault } from '../../../collect/study/configurations.js';
+import { prepareFault } from '../../../collect/study/faults.js';
+import { prepareRun } from '../../../collect/study/prepare-run.js';
+import { interleavedConfigurations, plannedUnbrokenRuns } from '../../../collect/study/trial.js';
+import { packagePath } from '../../common/paths.js';
+import { afterFile } from '../../tools/testing/after-file.js';
+import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { type PlanOptions, planReproduction } from './plan.js';
+
+vi.mock('../../../collect/study/faults.js', () => ({ prepareFault: vi.fn() }));
+// as on a machine with more than two CPUs
+vi.mock('../../../collect/study/cpu-faults.js', () => ({ contendedCores: () => '4-5' }));
+
+/** The study in campaign.json as each version stored it, and the runs with which 0.6.0 continues it: ID, cluster, and slices of reads and writes. */
+const STORED = JSON.parse(
+  readFileSync(packagePath('src/tools/testing/fixtures/stored-studies.json'), 'utf8'),
+);
+
+const STACK = { database: 'mydb', label: 'My database' };
+const SYSTEMS = [
+  { release: 'trixie' },
+  { release: 'etcd' },
+  { release: 'leaderless', stack: { ...STACK, nodes: ['a', 'b', 'c'], hasLeader: false } },
+  { release: 'single', stack: { ...STACK, nodes: ['a'], hasLeader: true } },
+];
+const folder = temporaryFolder(afterFile);
+
+describe.for([
+  ['for the first time', false],
+  ['after it was stored again', true],
+] as const)('a study that is read %s', ([, isStoredAgain]) => {
+  async function read(version: string) {
+    const { format, study } = STORED[version];
+    writeFileSync(campaignPaths(folder).plan, JSON.stringify({ format, study, runs: SYSTEMS }));
+    if (isStoredAgain) await writeCampaign(await readCampaign(folder), folder);
+    const campaign = await readCampaign(folder);
+    assert(campaign.study);
+    return { ...campaign, study: campaign.study };
+  }
+
+  async function resume(version: string, options: PlanOptions = {}, cpus = [0, 1]) {
+    const plan = await planReproduction([], options, cpus);
+    return plan.campaign(plan, { study: (await read(version)).study, folder });
+  }
+
+  test.for(Object.keys(STORED))('has the same runs in the same order, if %s began it', async (version) => {
+    const runs = subjectsOf(await read(version)).flatMap((subject) => {
+      const all = configurationsOf(systemOf(subject), subject.study);
+      const unbroken = plannedUnbrokenRuns(all, subject.study).map(({ configuration }) => configuration);
+      return [...interleavedConfigurations(all, subject.study), ...unbroken].map((configuration) => {
+        const { cluster, turns } = configuration;
+        return `${runIdOf(configuration, subject, 1)} on ${cluster}, ${turns.read}+${turns.write}`;
+      });
+    });
+    assert.deepEqual(runs, STORED[version].runs);
+  });
+
+  test.for([
+    ['0.5.0', { hasShortPeriod: false, hogCores: undefined }],
+    ['1e5deaab', { hasShortPeriod: true, hogCores: '4-5' }],
+    ['0.6.0', { hasShortPeriod: true, hogCores: undefined }],
+  ] as const)('injects CPU faults as %s did', async ([version, expected]) => {
+    const limit = withFault({ kind: 'cpu-limit', role: 'leader', amount: 0.1 });
+    await prepareRun(limit, { roles: { leader: {} } } as never, (await read(version)).study, 'trixie');
+    const [, context] = vi.mocked(prepareFault).mock.lastCall ?? [];
+    const hasShortPeriod = context?.cpuPeriodMs !== undefined;
+    assert.deepEqual({ hasShortPeriod, hogCores: context?.hogCores }, expected);
+  });
+
+  test.for(['0.5.0', '1e5deaab', '0.6.0'])(
+    'is continued by the command that %s began it with',
+    async (version) => {
+      assert.equal((await resume(version)).study?.trials, STORED[version].study.trials);
+      await assert.rejects(resume(version, { faults: [{ kind: 'crash' }] }), /--faults/);
+      await assert.rejects(resume(version, { kind: 'read' }), /--kind/);
+      await assert.rejects(resume(version, { writeSeconds: 20 }), /--write-seconds/);
+    },
+  );
+
+  test('needs its own faults again', async () => {
+    await resume('1e5deaab with --faults', { faults: [{ kind: 'network-delay', amount: 5 }], trials: 9 });
+    await assert.rejects(resume('1e5deaab with --faults'), /--faults/);
+  });
+
+  test('needs the same CPUs only if it chose them', async () => {
+    await resume('0.5.0', {}, [2, 3]);
+    await resume('1e5deaab', {}, [2, 3]);
+    await assert.rejects(resume('0.6.0', {}, [2, 3]), /value of cpus/);
+  });
+});
