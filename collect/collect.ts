@@ -72,7 +72,7 @@ export async function collect(
     tryResults,
     readKeys,
     cutsPower,
-    cpus: campaign.study?.design?.cpus,
+    cpus: campaign.study?.design.cpus,
   };
   const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);
   try {

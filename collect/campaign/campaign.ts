@@ -6,14 +6,13 @@ import { writeFileWhole } from '../../src/common/files.js';
 import { requireShallow } from '../../src/common/nesting.js';
 import { parseRelease } from '../../src/vocabulary/databases.js';
 import { DEFAULT_RELEASE, nextRelease } from '../../src/vocabulary/releases.js';
-import { LEGACY_NODE_ADDRESS } from '../../src/vocabulary/runtimes.js';
-import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
+import type { PlannedRun } from '../model/planned-run.js';
 import type { OwnBuild, Runtime } from '../model/runtime.js';
 import type { OfSystem } from '../model/system.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Study } from '../study/configurations.js';
-import { contendedCores } from '../study/cpu-faults.js';
+import { upgradeRun, upgradeStudy } from './upgrade.js';
 
 export interface Campaign {
   name: string;
@@ -76,7 +75,7 @@ export function needsOf({ runtime, runs, stacks, study, systems = [] }: Campaign
     return [release, client?.release ?? release, (hasUpgrade && nextRelease(release)) || release];
   });
   const workloads = new Set(runs.map(({ workload }) => workload));
-  for (const { release } of systems) releases.push(release, study?.design?.client.release ?? release);
+  for (const { release } of systems) releases.push(release, study?.design.client.release ?? release);
   if (study) workloads.add(STUDY_WORKLOAD);
   return { runtime, releases: [...new Set(releases)], workloads, hasStacks: stacks !== undefined };
 }
@@ -114,17 +113,8 @@ export async function readCampaign(folder: string): Promise<Campaign> {
       throw new Error(
         `a newer dqlite-reliability wrote this file (format ${format}, expected at most ${FORMAT}): update dqlite-reliability`,
       );
-    // A resumed campaign must behave like its earlier runs. When format 0 was written, some runtimes removed a node's IP address as soon
-    // as the node exited. That now needs the node setting `address: 'goes'`, so the setting is added to such a plan
-    const losesAddress = format === 0 && LEGACY_NODE_ADDRESS[campaign.runtime] === 'goes';
-    const runs = campaign.runs.map(({ fault, ...run }: PlannedRun & { fault?: PlannedFault | null }) => ({
-      ...run,
-      // an older plan has a single `fault`, or null, in place of `faults`
-      faults: run.faults ?? (fault ? [fault] : []),
-      ...(losesAddress && run.client && { nodeSettings: { ...run.nodeSettings, address: 'goes' } }),
-    }));
-    if (campaign.study?.unbroken && !campaign.study.design) campaign.study.hogCpus = contendedCores();
-    return { ...campaign, runs };
+    const runs = campaign.runs.map((run: PlannedRun) => upgradeRun(run, format, campaign.runtime));
+    return { ...campaign, ...(campaign.study && { study: upgradeStudy(campaign.study) }), runs };
   } catch (cause) {
     throw new UserError(`${plan} cannot be read as a campaign: ${(cause as Error).message}`, { cause });
   }

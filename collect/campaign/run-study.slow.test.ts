@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { PassThrough, Transform } from 'node:stream';
 import { test } from 'vitest';
 import { UserError } from '../../src/common/errors.js';
+import { DEFAULT_STUDY } from '../../src/tools/testing/default-study.js';
 import { fakeMachine } from '../../src/tools/testing/fake-machine.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { type ClusterSpec, LimitRemoved } from '../model/cluster.js';
@@ -12,7 +13,7 @@ import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
 import type { MachineFacts } from '../model/runtime.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
-import { designOf, type Study, withFault, withoutFault } from '../study/configurations.js';
+import { type Study, withFault, withoutFault } from '../study/configurations.js';
 import { readCampaign } from './campaign.js';
 import { hostFacts } from './host-facts.js';
 import { runStudy } from './run-study.js';
@@ -103,7 +104,7 @@ function studyIn(
     failingCluster = 0,
     hostLoss = undefined as string | undefined,
     remoteMachines = [] as MachineFacts[],
-    design = designOf({}),
+    design = DEFAULT_STUDY.design as Study['design'],
     machine = fakeMachine(),
   } = {},
 ) {
@@ -117,10 +118,9 @@ function studyIn(
     turns: { read: Number(!hasWrites), write: Number(hasWrites) },
   }));
   const study = {
+    ...DEFAULT_STUDY,
     trials: 1,
     seconds: { read: 0, write: 0 },
-    unbroken: ['write'] as const,
-    without: [],
     settings,
     design,
     usual: { memory: {} },
@@ -255,13 +255,12 @@ test('each run prints its rate', async (context) => {
 test('each combination has its own settings, label and baseline', async (context) => {
   const folder = temporaryFolder(context);
   const combinations = [10, 2000].map((value_bytes) => ({
+    ...DEFAULT_STUDY,
     trials: 1,
     seconds: { read: 0, write: 0 },
-    unbroken: ['write'] as const,
-    without: [],
     usual: { memory: {} },
     settings: [{ ...withoutFault(9), turns: { read: 0, write: 1 } }],
-    design: { ...designOf({}), client: { keys: 5, value_bytes } },
+    design: { ...DEFAULT_STUDY.design, client: { keys: 5, value_bytes } },
     combination: { name: `bytes${value_bytes}`, label: `${value_bytes} B` },
   }));
   const { made } = await studyIn(folder).run(1, { combinations });
@@ -275,7 +274,7 @@ test('each combination has its own settings, label and baseline', async (context
 });
 
 test('the node that pinned hogs will hit is pinned in the baseline too', async (context) => {
-  const design = { ...designOf({}), pinned: { node: 0, others: '2,3' } };
+  const design = { ...DEFAULT_STUDY.design, pinned: { node: 0, others: '2,3' } };
   const { run, events } = studyIn(temporaryFolder(context), { design });
   const { made } = await run(1, { settings: [{ ...withoutFault(9), turns: { read: 1, write: 0 } }] });
   assert.equal(made[0]?.node_settings, '{"pinned":"node"}');
@@ -293,7 +292,7 @@ test('a default crash rate that the cluster cannot serve is lowered, and stays s
 });
 
 test('without preloading, only the keys that were written exist', async (context) => {
-  const design = { ...designOf({}), client: { keys: 200_000 }, preload: false as const };
+  const design = { ...DEFAULT_STUDY.design, client: { keys: 200_000 }, preload: false as const };
   const { run, clusters } = studyIn(temporaryFolder(context), { design });
   const { made } = await run(1, { settings: [{ ...withoutFault(9), turns: { read: 0, write: 1 } }] });
   assert.ok(clusters[0]!.values.size < 200_000);
@@ -305,7 +304,7 @@ test.for([
   ['write', { read: 0, write: 1 }],
 ] as const)('a mix of only %ss is not stored as both', async ([kind, mix], context) => {
   const folder = temporaryFolder(context);
-  const design = { ...designOf({}), client: { keys: 50, mix } };
+  const design = { ...DEFAULT_STUDY.design, client: { keys: 50, mix } };
   await studyIn(folder, { hasWrites: true, limitsCpu: true, design }).run(1);
   const slices = captureOf(folder, 'no-fault-mixed').read('slices.csv');
   assert.deepEqual(new Set(slices.match(/read|write|mixed/g)), new Set([kind]));
@@ -371,7 +370,11 @@ test('a limit that another program removed fails only its own run', async (conte
 
 test('a mixed workload has unbroken runs of reads and writes, which record their CPUs', async (context) => {
   const folder = temporaryFolder(context);
-  const design = { ...designOf({}), client: { keys: 50, mix: { read: 0.5, write: 0.5 } }, cpus: '0,2' };
+  const design = {
+    ...DEFAULT_STUDY.design,
+    client: { keys: 50, mix: { read: 0.5, write: 0.5 } },
+    cpus: '0,2',
+  };
   await studyIn(folder, { hasWrites: true, limitsCpu: true, design }).run(1);
   const { read } = captureOf(folder, 'no-fault-mixed');
   assert.deepEqual(new Set(read('results/attempts.csv').match(/read|write/g)), new Set(['read', 'write']));
@@ -416,12 +419,12 @@ test('a runtime that allows only one cluster at a time is named', async (context
   mkdirSync(join(folder, 'captures'));
   const notes: string[] = [];
   const campaign = { runs: [{ run_id: 'whole', release: 'trixie', workload: 'registers', faults: [] }] };
-  const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [], usual: { trixie: {} } };
+  const study = { ...DEFAULT_STUDY, trials: 1, seconds: { read: 0, write: 0 }, usual: { trixie: {} } };
   const signal = AbortSignal.abort();
   const runtime = { name: 'process', up: async () => signal.throwIfAborted() };
   const options = { runtime, machine: fakeMachine(), signal, progress: progressInto(notes) };
   await assert.rejects(runStudy({ ...campaign, study } as never, folder, options as never));
-  assert.match(notes[0]!, /only 1 of its 5 clusters at a time, because of the runtime process/);
+  assert.match(notes[0]!, /only 1 of its 8 clusters at a time, because of the runtime process/);
 });
 
 test('each run of writes has a new cluster to itself', async (context) => {
@@ -515,10 +518,10 @@ test('one cluster runs even if memory seems too small for it', () => {
   assert.equal(clustersThatFit(2000, 1e9), 1);
 });
 
-test('a study that 0.5.0 began stores its slices of both reads and writes', async (context) => {
+test('a study without unbroken runs stores its slices of both reads and writes', async (context) => {
   const folder = temporaryFolder(context);
   const settings = [{ ...withoutFault(9), turns: { read: 1, write: 1 } }];
-  await studyIn(folder).run(1, { unbroken: undefined, settings });
+  await studyIn(folder).run(1, { unbroken: [], settings });
   const slices = captureOf(folder, 'no-fault').read('slices.csv');
   assert.deepEqual(slices.match(/read|write/g), ['read', 'read', 'read', 'write', 'write', 'write']);
 });

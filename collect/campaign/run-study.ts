@@ -35,7 +35,7 @@ import { faultsOfStudy, runIdOf, studyColumns } from './study-columns.js';
 import { clustersThatFit, TimeLeft } from './study-size.js';
 import { type Subject, subjectsOf } from './subjects.js';
 
-/** Assumed for a study of 0.5.0, which did not record the memory that a cluster uses. */
+/** Assumed if the normal usage lacks the memory of a cluster. */
 const UNKNOWN_CLUSTER_MB = 1500;
 
 interface StudyRunOptions {

@@ -4,7 +4,7 @@ import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import type { KnownColumns } from '../study/capture.js';
-import { configurationsOf, designOf, type StudyConfiguration } from '../study/configurations.js';
+import { configurationsOf, type StudyConfiguration } from '../study/configurations.js';
 import { clientSettingsOf } from '../study/design.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
 import type { Campaign } from './campaign.js';
@@ -21,7 +21,7 @@ export function studyColumns(
   provenance: RuntimeProvenance,
   remoteMachines: readonly MachineFacts[],
 ): KnownColumns {
-  const design = designOf(subject.study);
+  const design = subject.study.design;
   const planned = plannedRunOf(configuration, severity, subject, trial);
   const columns = plannedColumns(planned, campaign);
   const pinned = pinnedRolesOf(subject).join(' and ');
@@ -90,6 +90,6 @@ function plannedRunOf(
     ...system,
     ...{ scenario, workers, faults, trial, block: trial, position: 1 },
     ...{ workload: 'reads', durationS: 0, driverRole: 'client' },
-    client: clientSettingsOf(systemOf(subject), designOf(study)),
+    client: clientSettingsOf(systemOf(subject), study.design),
   };
 }

@@ -7,12 +7,7 @@ import { textTable } from '../../src/common/table.js';
 import { voterCountOf } from '../model/node-roles.js';
 import { systemOf } from '../model/system.js';
 import { describePlan } from '../planning/plan.js';
-import {
-  configurationsOf,
-  countClusters,
-  designOf,
-  type StudyConfiguration,
-} from '../study/configurations.js';
+import { configurationsOf, countClusters, type StudyConfiguration } from '../study/configurations.js';
 import { formatFaultLevel } from '../study/fault-table.js';
 import { interleavedConfigurations } from '../study/trial.js';
 import type { Campaign } from './campaign.js';
@@ -59,7 +54,7 @@ export function describeCampaign(campaign: Campaign, freeBytes: number): string 
 function describeSubject(subject: Subject, freeBytes: number): string {
   const { study } = subject;
   const system = systemOf(subject);
-  const { client, crash } = designOf(study);
+  const { client, crash } = study.design;
   const configurations = configurationsOf(system, study);
   const loadOf = ({ turns }: StudyConfiguration) =>
     [turns.read > 0 && 'reads', turns.write > 0 && 'writes'].filter(Boolean).join(', ');
@@ -92,7 +87,7 @@ function describeNodes(subject: Subject): string[] {
   const { nodes, can } = systemOf(subject);
   const parts = [counted(nodes.length, 'node')];
   if (can('more-voters')) parts.push(counted(voterCountOf(subject.nodeSettings), 'voter'));
-  const { pinned } = designOf(subject.study);
+  const { pinned } = subject.study.design;
   for (const role of pinnedRolesOf(subject))
     parts.push(`${role} on CPU ${pinned?.[role]} (also in the baseline)`);
   if (pinned)

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { DEFAULT_STUDY } from '../../src/tools/testing/default-study.js';
 import { NEW_TRIAL, TimeLeft } from './study-size.js';
 
 // four runs in a trial: 1 and 9 workers, the control, and a follower's crash
 const study = {
+  ...DEFAULT_STUDY,
   trials: 2,
   seconds: { read: 48, write: 6 },
-  unbroken: ['write'],
   kind: 'write',
   faults: [{ kind: 'crash' }],
-  without: [],
 } as const;
 
 test('the time left follows the first cluster, and then the runs that have been timed', () => {

@@ -1,7 +1,7 @@
 // How much time and memory a study needs.
 
 import { systemOf } from '../model/system.js';
-import { configurationsOf, countClusters, designOf } from '../study/configurations.js';
+import { configurationsOf, countClusters } from '../study/configurations.js';
 import { clientSettingsOf } from '../study/design.js';
 import { interleavedConfigurations, plannedUnbrokenRuns, type TrialStep } from '../study/trial.js';
 import type { Subject } from './subjects.js';
@@ -25,7 +25,7 @@ export const NEW_TRIAL: TrialProgress = { hasInterleavedRuns: false, runIds: [] 
 
 /** Guesses how long each new cluster takes to store its keys. */
 export function storingSeconds(subject: Subject): number {
-  const design = designOf(subject.study);
+  const design = subject.study.design;
   if (design.preload === false) return 0;
   const system = systemOf(subject);
   const { keys, value_bytes } = clientSettingsOf(system, design);
@@ -95,7 +95,7 @@ const MEMORY = { loadGeneratorMB: 64, emptyNodeMB: 20, copiesOnNode: 3, bytesPer
 /** For before the first cluster has been measured. */
 export function estimateClusterMB(subject: Subject): number {
   const system = systemOf(subject);
-  const design = designOf(subject.study);
+  const design = subject.study.design;
   const { keys, value_bytes } = clientSettingsOf(system, design);
   const storedKeys = design.preload === false ? 0 : keys;
   const dataMB = (storedKeys * (value_bytes + MEMORY.bytesPerKey)) / 2 ** 20;

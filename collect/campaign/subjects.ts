@@ -1,5 +1,5 @@
 import { type OfSystem, systemOf } from '../model/system.js';
-import { designOf, type Study } from '../study/configurations.js';
+import type { Study } from '../study/configurations.js';
 import type { Role } from '../study/fault-table.js';
 import { type Campaign, systemsOf } from './campaign.js';
 
@@ -14,7 +14,7 @@ export function subjectsOf(campaign: Pick<Campaign, 'study' | 'systems' | 'runs'
   const studies = campaign.study.combinations ?? [campaign.study];
   return systemsOf(campaign).flatMap(({ release, stack }) =>
     studies.map((study) => {
-      const { nodes: nodeSettings } = designOf(study);
+      const { nodes: nodeSettings } = study.design;
       return { release, stack, nodeSettings, combination: study.combination, study };
     }),
   );
@@ -24,5 +24,5 @@ export function subjectsOf(campaign: Pick<Campaign, 'study' | 'systems' | 'runs'
 export function pinnedRolesOf(subject: Subject): Role[] {
   if (subject.study.without.includes('cpu-contention-pinned')) return [];
   const roles: Role[] = systemOf(subject).can('leader') ? ['leader', 'follower'] : ['node'];
-  return roles.filter((role) => designOf(subject.study).pinned?.[role] !== undefined);
+  return roles.filter((role) => subject.study.design.pinned?.[role] !== undefined);
 }

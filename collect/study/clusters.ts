@@ -9,7 +9,6 @@ import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
 import { KeptClusters } from '../run/kept-clusters.js';
-import { designOf } from './configurations.js';
 import { clientSettingsOf, maxWorkers } from './design.js';
 import type { ConfiguredCluster, MeasureOptions } from './measure-clusters.js';
 import { awaitMembers } from './members.js';
@@ -35,7 +34,7 @@ export async function withClusters<T>(
   const start = async (plan: PlannedCluster, slot: number): Promise<ConfiguredCluster> => {
     const cluster = await slots.up(slot, spec);
     started.push(cluster);
-    if (system.can('go-client')) await awaitMembers(cluster, designOf(study).nodes, signal);
+    if (system.can('go-client')) await awaitMembers(cluster, study.design.nodes, signal);
     return { ...plan, cluster };
   };
 
@@ -76,7 +75,7 @@ export class ClusterSlots {
 }
 
 function clusterSpecOf({ study, system, release, seed, signal }: ClusterOptions): ClusterSpec {
-  const design = designOf(study);
+  const design = study.design;
   // each slice later chooses its own operation type, number of workers and duration
   const workload = 'reads';
   const workers = maxWorkers(design);

@@ -1,14 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { groupBy } from '../../src/common/group.js';
+import { DEFAULT_STUDY } from '../../src/tools/testing/default-study.js';
 import { systemOf } from '../model/system.js';
 import { configurationsOf, HEALTHY } from './configurations.js';
 
 const clustersOf = (jobs?: number) =>
-  groupBy(
-    configurationsOf(systemOf({ release: 'trixie' }), { without: [], unbroken: ['write'] }, jobs),
-    ({ cluster }) => cluster,
-  );
+  groupBy(configurationsOf(systemOf({ release: 'trixie' }), DEFAULT_STUDY, jobs), ({ cluster }) => cluster);
 const workersOnBaselinesCluster = (jobs?: number) =>
   new Set(
     clustersOf(jobs)
@@ -25,12 +23,12 @@ test('the curve shares the baseline’s cluster if not all clusters fit', () => 
 });
 
 const namesOfWrites = (study: object) =>
-  configurationsOf(systemOf({ release: 'trixie' }), { without: [], ...study })
+  configurationsOf(systemOf({ release: 'trixie' }), { ...DEFAULT_STUDY, ...study })
     .filter(({ turns }) => turns.write > 0)
     .map(({ name, workers }) => (name === 'no-fault' ? workers : name));
 
 test('writes are measured for the curve, the control and each fault on both roles', () => {
-  const study = { unbroken: ['write'], faults: [{ kind: 'network-delay', amount: 5 }] };
+  const study = { faults: [{ kind: 'network-delay', amount: 5 }] };
   assert.deepEqual(namesOfWrites(study), [
     1,
     9,
@@ -41,21 +39,6 @@ test('writes are measured for the curve, the control and each fault on both role
 });
 
 test('a study of reads measures no writes', () => {
-  const study = { unbroken: ['write'], faults: [{ kind: 'network-delay', amount: 5 }] };
+  const study = { faults: [{ kind: 'network-delay', amount: 5 }] };
   assert.deepEqual(namesOfWrites({ ...study, kind: 'read' }), []);
-});
-
-test('a study that 0.5.0 began keeps its configurations', () => {
-  assert.deepEqual(namesOfWrites({}), [
-    1,
-    2,
-    4,
-    9,
-    16,
-    'slow-cpu-leader-3hogs',
-    'memory-leader-50pct',
-    'cpu-limit-follower-25pct',
-    'crash-follower',
-    'memory-follower-50pct',
-  ]);
 });

@@ -5,7 +5,6 @@ import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
 import type { Combination } from '../model/planned-run.js';
 import type { System } from '../model/system.js';
 import type { Design } from './design.js';
-import { earlierDesign, UNSTORED_DESIGN, UNSTORED_FAULTS } from './earlier-design.js';
 import {
   type FaultLevel,
   hasHogs,
@@ -23,25 +22,26 @@ export interface Study {
   trials: number;
   /** If interleaved, the time for all configurations of a trial. For unbroken runs, the length of each. */
   seconds: Record<OperationType, number>;
-  /**
-   * The operation types that are not interleaved: each configuration gets one run on a new cluster. Missing
-   * in a study that 0.5.0 began.
-   */
-  unbroken?: readonly OperationType[];
-  /** Missing in a study from before study files. Read it with `designOf`. */
-  design?: Design;
+  /** The operation types that are not interleaved: each configuration gets one run on a new cluster. */
+  unbroken: readonly OperationType[];
+  design: Design;
+  faults: readonly FaultLevel[];
+  /** Default: true. */
+  hasControl?: boolean;
+  /** Whether a CPU limit has a shorter period than the kernel's default. Default: true. */
+  hasShortCpuPeriod?: boolean;
+  /** Whether the cluster is confined to two CPUs only while hogs run. Default: false. */
+  confinesHogRuns?: boolean;
+  /** What a command must ask for to continue the study, if no study file describes it. */
+  resumedBy?: Pick<Study, 'design' | 'faults'> & { ignores: readonly ('cpus' | 'seconds')[] };
   /** If the file has lists: a study for each combination of their values. These are measured, `trials` times. */
   combinations?: readonly Study[];
   /** Set in each of those studies. */
   combination?: Combination;
   /** Whether the leader crash may get a lower rate than its design has. */
   hasDefaultCrashRate?: boolean;
-  /** Only in a study from before study files: the CPUs to which the cluster is confined while hogs run. */
-  hogCpus?: string | undefined;
   /** The text of the resolved study file. */
   file?: string;
-  /** May be missing in a study from before study files. */
-  faults?: readonly FaultLevel[];
   /** The only operation type to measure. Default: both. A mixed workload counts as `write`. */
   kind?: OperationType;
   /** The fault types that the machine cannot inject. */
@@ -93,6 +93,8 @@ const SLICES_PER_ROUND = {
   lastingReadsOnly: { read: 4, write: 0 },
 };
 
+const DEFAULT_WORKERS = 9;
+
 /** The kernel refuses a lower CPU limit. */
 const MIN_CPUS = 0.01;
 
@@ -117,8 +119,8 @@ export function configurationsOf(
 
 /** The baseline, the other points of the curve, and the control. */
 function faultFreeConfigurations(system: System, study: StudyScope): StudyConfiguration[] {
-  const { workers: baselineWorkers, curve: readCurve } = designOf(study);
-  const writeCurve = writeCurveOf(system, study);
+  const { workers: baselineWorkers, curve: readCurve, dqlite } = study.design;
+  const { writeCurve } = system.can('dqlite-settings') ? dqlite : study.design;
   const workerCounts = Array.from(new Set([...readCurve, ...writeCurve, baselineWorkers]));
   workerCounts.sort((a, b) => a - b);
 
@@ -128,21 +130,13 @@ function faultFreeConfigurations(system: System, study: StudyScope): StudyConfig
     const write = writeCurve.includes(workers) ? 1 : 0;
     return { ...withoutFault(workers), cluster: CURVE, turns: { read, write } };
   });
-  if (study.unbroken) configurations.push(control(baselineWorkers));
+  if (study.hasControl !== false) configurations.push(control(baselineWorkers));
   return configurations;
 }
 
-function writeCurveOf(system: System, study: StudyScope): readonly number[] {
-  if (!study.unbroken) return earlierDesign(system).writers;
-  const design = designOf(study);
-  return system.can('dqlite-settings') ? design.dqlite.writeCurve : design.writeCurve;
-}
-
 function faultConfigurations(system: System, study: StudyScope): StudyConfiguration[] {
-  const { workers, dqlite } = designOf(study);
-  const levels = study.faults ?? UNSTORED_FAULTS;
-  const faults = study.unbroken ? onRoles(levels, system) : earlierDesign(system).faults;
-  const configurations = faults.map((fault) => withFault(fault, workers));
+  const { workers, dqlite } = study.design;
+  const configurations = onRoles(study.faults, system).map((fault) => withFault(fault, workers));
   if (!system.can('benchmark-2022')) return configurations;
 
   const names = new Set(configurations.map(({ name }) => name));
@@ -194,7 +188,7 @@ export function control(workers: number): StudyConfiguration {
   };
 }
 
-export function withFault(fault: StudyFault, workers = UNSTORED_DESIGN.workers): StudyConfiguration {
+export function withFault(fault: StudyFault, workers = DEFAULT_WORKERS): StudyConfiguration {
   const { stem = fault.kind, isSwitched } = STUDY_FAULTS[fault.kind];
   const scenario = `${stem}-${fault.role}`;
   const name = scenario + levelSuffix(fault);
@@ -231,14 +225,6 @@ export function slicesPerRound(configuration: StudyConfiguration, operationType:
 
 export function countClusters(configurations: readonly StudyConfiguration[]): number {
   return new Set(configurations.map(({ cluster }) => cluster)).size;
-}
-
-/** A study from before study files has the fixed design of the release that began it. */
-export function designOf({ design, faults }: Pick<Study, 'design' | 'faults'>): Design {
-  if (design) return design;
-  if (!faults) return UNSTORED_DESIGN;
-  const dqlite = { ...UNSTORED_DESIGN.dqlite, readFaults: [] };
-  return { ...UNSTORED_DESIGN, dqlite };
 }
 
 /** Returns a fault's severity in its own unit. A fraction of normal usage gives two significant digits. */

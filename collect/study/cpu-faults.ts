@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { allowedCpus } from '../observe/process.js';
 
-/** For a study from before study files, which confined a cluster only while hogs ran. Returns the first two CPUs that this process may use, or undefined if it has no more. */
+/** Returns the first two CPUs that this process may use, or undefined if it has no more. */
 export function contendedCores(
   count = availableParallelism(),
   allowed = [...allowedCpus(process.pid)][0] ?? '0-1',

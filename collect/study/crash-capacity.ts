@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import type { System } from '../model/system.js';
 import { withClusters } from './clusters.js';
 import { fractionsOf } from './combinations.js';
-import { designOf } from './configurations.js';
 import type { Design } from './design.js';
 import { endLoad } from './measure-clusters.js';
 import { startSlicedLoad } from './sliced-load.js';
@@ -17,7 +16,7 @@ const DRIVER_WORKERS = 64;
 /** Measures how many of the leader crash's requests a healthy cluster serves in a second. */
 export function findCrashCapacity(options: TrialOptions): Promise<number> {
   const { study, system, signal, folder } = options;
-  const design = crashAsClosedLoop(designOf(study), system);
+  const design = crashAsClosedLoop(study.design, system);
   const kind = system.can('reads') ? 'mixed' : 'write';
   options.onStage('measuring the throughput for the leader crash');
   const plan = { name: 'capacity', configurations: [] };

@@ -8,13 +8,7 @@ import type { Node } from '../model/node.js';
 import { voterCountOf } from '../model/node-roles.js';
 import type { System } from '../model/system.js';
 import { type HostCpu, hostCpu, otherCpuFractionBetween, ownCpuNs } from '../observe/host-cpu.js';
-import {
-  designOf,
-  type NormalUsage,
-  type OperationType,
-  type Study,
-  type StudyConfiguration,
-} from './configurations.js';
+import type { NormalUsage, OperationType, Study, StudyConfiguration } from './configurations.js';
 import { type EndState, endStateOf } from './end-state.js';
 import type { HeldFault } from './faults.js';
 import type { Slice, SliceRunner } from './interleave.js';
@@ -76,7 +70,7 @@ export async function measureClusters(
   schedule: Schedule,
   options: MeasureOptions,
 ): Promise<MeasuredRun[]> {
-  const design = designOf(options.study);
+  const design = options.study.design;
   const warmUpType = warmUpOperationType(options);
   const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
   const runs = await prepareRuns(clusters, options);
@@ -102,13 +96,13 @@ export async function measureNormalUsage(
 ): Promise<NormalUsage> {
   const { study, folder } = options;
   const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
-  const normalUsage = await warmUpBeforeFaults(clusters, warmUpOperationType(options), designOf(study), true);
+  const normalUsage = await warmUpBeforeFaults(clusters, warmUpOperationType(options), study.design, true);
   for (const cluster of clusters) await endLoad(cluster, join(folder, cluster.name));
   return normalUsage;
 }
 
 function warmUpOperationType({ system, study }: MeasureOptions): OperationType {
-  return system.can('reads') && designOf(study).preload !== false ? 'read' : 'write';
+  return system.can('reads') && study.design.preload !== false ? 'read' : 'write';
 }
 
 async function startLoad(started: ConfiguredCluster, options: MeasureOptions): Promise<ReadyCluster> {
@@ -116,7 +110,7 @@ async function startLoad(started: ConfiguredCluster, options: MeasureOptions): P
   const load = await startSlicedLoad(started.cluster, signal, onStoring);
   await load.run({ kind: 'write', workers: 1, ms: 0 }); // returns when the keys are stored
   onStoring(undefined);
-  const voterCount = system.can('go-client') ? voterCountOf(designOf(study).nodes) : undefined;
+  const voterCount = system.can('go-client') ? voterCountOf(study.design.nodes) : undefined;
   const roles = await findRoles(started.cluster, system.can('leader'), voterCount);
   await pinNodes(started.cluster, roles, study);
   return { ...started, load, roles };
@@ -124,7 +118,7 @@ async function startLoad(started: ConfiguredCluster, options: MeasureOptions): P
 
 /** Pinning changes a node's speed by itself. So a node that pinned hogs will hit is pinned in every run. */
 async function pinNodes(cluster: Cluster, roles: Roles, study: Study): Promise<void> {
-  const { pinned } = designOf(study);
+  const { pinned } = study.design;
   if (!pinned || study.without.includes('cpu-contention-pinned')) return;
   for (const node of [...cluster.nodes, cluster.driver.node]) {
     const role = (['leader', 'follower', 'node'] as const).find((name) => roles[name]?.name === node.name);
@@ -200,7 +194,7 @@ async function finishCluster(
       injector: run.failure ? undefined : run.fault?.describe(),
       newLeader: endState.newLeader,
       failure: run.failure ?? removedLimitFailure(run) ?? endState.failure ?? emptyReadsFailure(slices),
-      cpus: cluster.cpus ?? designOf(options.study).cpus,
+      cpus: cluster.cpus ?? options.study.design.cpus,
       otherCpuFraction,
       folder,
     };

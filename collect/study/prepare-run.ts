@@ -3,7 +3,8 @@ import type { Cluster } from '../model/cluster.js';
 import { shortPeriodMs } from '../model/cpu-budget.js';
 import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
-import { designOf, type Study, type StudyConfiguration, severityOf } from './configurations.js';
+import { type Study, type StudyConfiguration, severityOf } from './configurations.js';
+import { contendedCores } from './cpu-faults.js';
 import type { EndState } from './end-state.js';
 import { type HeldFault, prepareFault } from './faults.js';
 import type { SliceRunner } from './interleave.js';
@@ -36,7 +37,7 @@ export async function prepareRun(
   const normalUsage = study.usual?.[release] ?? {};
   const target = fault && roles[fault.role];
   const severity = fault ? severityOf(fault, normalUsage) : null;
-  const hasShortPeriod = study.unbroken && fault?.kind === 'cpu-limit';
+  const hasShortPeriod = study.hasShortCpuPeriod !== false && fault?.kind === 'cpu-limit';
   const cpuPeriodMs = hasShortPeriod ? shortPeriodMs(severity ?? 1) : undefined;
 
   const run: PreparedRun = {
@@ -61,8 +62,8 @@ export async function prepareRun(
       severity: severity ?? 0,
       release,
       cpuPeriodMs,
-      hogCores: study.hogCpus,
-      pinnedCore: designOf(study).pinned?.[fault.role],
+      hogCores: study.confinesHogRuns ? contendedCores() : undefined,
+      pinnedCore: study.design.pinned?.[fault.role],
     });
   } catch (error) {
     run.failure = injectionFailure(error);

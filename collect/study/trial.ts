@@ -10,7 +10,6 @@ import type { SliceOrder } from '../model/load.js';
 import { type ClusterOptions, type PlannedCluster, withClusters } from './clusters.js';
 import {
   configurationsOf,
-  designOf,
   type NormalUsage,
   type OperationType,
   type Study,
@@ -139,7 +138,7 @@ function planInterleavedClusters(
 
 /** @param timeFraction the fraction of the trial's measuring time that this batch gets */
 function interleavedSchedule(timeFraction: number, { study, random, onStage }: TrialOptions): Schedule {
-  const { workers } = designOf(study);
+  const { workers } = study.design;
   return async (runs) => {
     const slicesByRun: SlicesByRun = new Map();
     for (const operationType of interleavedOperationTypes(study)) {
@@ -169,7 +168,7 @@ function measureUnbroken(
 }
 
 function unbrokenSchedule(operationType: OperationType, study: Study): Schedule {
-  const { mix } = designOf(study).client;
+  const { mix } = study.design.client;
   const workload = mix ? workloadOf(mix) : operationType;
   const rarerFraction = Math.min(mix?.read || 1, mix?.write || 1);
   const seconds = study.seconds[operationType];
@@ -217,8 +216,8 @@ export function plannedUnbrokenRuns(
   configurations: readonly StudyConfiguration[],
   study: Study,
 ): UnbrokenRun[] {
-  return (study.unbroken ?? []).flatMap((operationType) => {
-    const suffix = designOf(study).client.mix ? 'mixed' : `${operationType}s`;
+  return study.unbroken.flatMap((operationType) => {
+    const suffix = study.design.client.mix ? 'mixed' : `${operationType}s`;
     return configurations
       .filter((configuration) => slicesPerRound(configuration, operationType) > 0)
       .map((configuration) => ({
@@ -244,7 +243,7 @@ function countSlices(configurations: readonly StudyConfiguration[], study: Study
   return count;
 }
 
-function interleavedOperationTypes({ unbroken = [] }: Study): OperationType[] {
+function interleavedOperationTypes({ unbroken }: Study): OperationType[] {
   const operationTypes: OperationType[] = ['read', 'write'];
   return operationTypes.filter((operationType) => !unbroken.includes(operationType));
 }

@@ -5,7 +5,6 @@ import { readCampaign } from '../../../collect/campaign/campaign.js';
 import { systemOf } from '../../../collect/model/system.js';
 import {
   configurationsOf,
-  designOf,
   HEALTHY,
   type Study,
   type StudyConfiguration,
@@ -21,9 +20,10 @@ import { measuredSummaries } from '../../results/performance/summaries.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
+import { DEFAULT_STUDY } from '../testing/default-study.js';
 
 const COMPARISONS = 40;
-const FAULT_WORKERS = designOf({}).workers;
+const FAULT_WORKERS = DEFAULT_STUDY.design.workers;
 const TWINS = 4;
 const WHOLE_RUN_S = 30;
 
@@ -70,10 +70,9 @@ export async function compareWithItself(folder: string, trials = 4): Promise<voi
 /** Measures each fault in whole runs of 30 s, with the limits of a campaign of `reproduce`, and returns the dataset. */
 export async function measureWholeRuns(folder: string, campaign: string, trials = 3): Promise<string> {
   const usual = (await readCampaign(campaign)).study?.usual;
-  const settings = configurationsOf(systemOf({ release: DEFAULT_RELEASE }), {
-    without: [],
-    unbroken: [],
-  }).filter(({ workers }) => workers === FAULT_WORKERS);
+  const settings = configurationsOf(systemOf({ release: DEFAULT_RELEASE }), DEFAULT_STUDY).filter(
+    ({ workers }) => workers === FAULT_WORKERS,
+  );
   return measureStudy(folder, 'whole', {
     trials,
     seconds: { read: WHOLE_RUN_S, write: WHOLE_RUN_S },
@@ -105,11 +104,15 @@ async function ratiosIn(dataset: string): Promise<Map<string, RatioEstimate | nu
   );
 }
 
-async function measureStudy(folder: string, name: string, study: Omit<Study, 'without'>): Promise<string> {
+async function measureStudy(
+  folder: string,
+  name: string,
+  study: Partial<Study> & Pick<Study, 'trials' | 'seconds'>,
+): Promise<string> {
   const folders = { campaign: join(folder, `${name}-captures`), dataset: join(folder, name) };
   const hasAddedSwap = await setUpSwap(1024);
   const plan = { name, scenarios: [], trials: 1, durationS: 1, seed: 2022 };
-  await measureOnce({ ...plan, study: { ...study, without: [] } }, folders).finally(
+  await measureOnce({ ...plan, study: { ...DEFAULT_STUDY, ...study } }, folders).finally(
     () => hasAddedSwap && setUpSwap(null),
   );
   return folders.dataset;

@@ -15,6 +15,7 @@ import { measuredSummaries } from '../../results/performance/summaries.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
 import { reproduce } from '../../workflows/reproduce/reproduce.js';
+import { DEFAULT_STUDY } from '../testing/default-study.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 /** Makes one trial of some faults beside "No fault", and returns the means. */
@@ -31,10 +32,10 @@ async function measure(
     turns,
   }));
   const study = {
+    ...DEFAULT_STUDY,
+    design: { ...DEFAULT_STUDY.design, crash: undefined },
     trials: 1,
     seconds: { read: 4, write: 0 },
-    unbroken: ['write'] as const,
-    without: [],
     settings,
   };
   const plan = {

@@ -68,7 +68,7 @@ test('our study file plans the runs of the shipped study', async () => {
 });
 
 test('a study is confined to two physical cores, unless its file says otherwise', async () => {
-  const cpusOf = async (text?: string) => (await campaignOf(text)).study.design?.cpus;
+  const cpusOf = async (text?: string) => (await campaignOf(text)).study.design.cpus;
   assert.deepEqual(
     [await cpusOf(), await cpusOf('cpus: 1'), await cpusOf('cpus: all')],
     ['0,2', '0', undefined],
@@ -102,7 +102,7 @@ test('a dry run lists the configurations, the memory and the time', async () => 
 test('options override the file', async () => {
   const { study } = await campaignOf(MINE, { kind: 'read', trials: 7, faults: [{ kind: 'crash' }] });
   assert.deepEqual(
-    [study.kind, study.trials, study.faults, study.design?.client.mix],
+    [study.kind, study.trials, study.faults, study.design.client.mix],
     ['read', 7, [{ kind: 'crash' }], undefined],
   );
 });
@@ -167,18 +167,6 @@ test('a study is only continued with the design that it began with', async () =>
   await assert.rejects(resume(study, MINE.replace('nodes: 5', '')), /value of nodes/);
   await assert.rejects(resume(study, `${MINE}cpus: 1`), /value of cpus/);
   await assert.rejects(resume(study, MINE, { faults: [{ kind: 'crash' }] }), /--faults/);
-});
-
-test('a study from before study files is resumed with the options that it began with', async () => {
-  const begun = { trials: 2, seconds: { read: 48, write: 20 }, unbroken: ['write'], without: [] };
-  assert.equal((await resume(begun)).study?.trials, 2);
-  const options = { kind: 'read', faults: [{ kind: 'crash' }] } as const;
-  assert.equal(
-    (await resume({ ...begun, ...options }, undefined, { ...options, trials: 9 })).study?.trials,
-    9,
-  );
-  await assert.rejects(resume({ ...begun, kind: 'read' }), /--kind/);
-  await assert.rejects(resume(begun, undefined, { writeSeconds: 6 }), /--write-seconds/);
 });
 
 test('--full and --today plan scenarios instead of a study', async () => {

@@ -134,10 +134,10 @@ function planResumption(
   possible: Selection,
 ): CampaignPlan {
   const { file, options, systems } = request;
-  if (options.writeSeconds && !existing.study?.unbroken)
+  if (options.writeSeconds && !existing.study?.unbroken.includes('write'))
     throw otherStudyError(existing.folder, '--write-seconds');
   if (!existing.study) {
-    // an earlier release made this campaign, of scenarios alone
+    // this campaign has only scenarios
     if (file || options.faults || options.kind) throw otherStudyError(existing.folder, 'its design');
     return { durationS: SHORT.durationS, trials: options.trials ?? 1, scenarios: [] };
   }
@@ -145,7 +145,7 @@ function planResumption(
   const study = resumedStudy(existing.study, request);
   requireSameStudy(study, existing.study, existing.folder);
   const plan = studyPlan(systems, study, possible);
-  // An earlier release may have planned other scenarios for dqlite. Other systems need theirs in the plan,
+  // The stored campaign may have other scenarios for dqlite. Other systems need theirs in the plan,
   // because they start anew if they have changed.
   return isOnlyDqlite(systems) && !file ? { ...plan, scenarios: [] } : plan;
 }

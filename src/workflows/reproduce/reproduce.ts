@@ -4,6 +4,7 @@ import { requireEnoughHosts } from '../../../collect/campaign/machines.js';
 import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
 import { localResources } from '../../../collect/observe/resources.js';
 import { findCapacity } from '../../../collect/runtimes/capacity.js';
+import { contendedCores } from '../../../collect/study/cpu-faults.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
@@ -153,20 +154,20 @@ async function findCampaignToResume(
       `${dirname(folders.campaign)} has the campaign ${stored.name}, not ${name}: ` +
         'choose another --out, or add --fresh',
     );
-  warnAboutEarlierMethod(stored);
+  warnAboutBias(stored);
   return { study: stored.study, folder: folders.campaign };
 }
 
-function warnAboutEarlierMethod({ study }: Campaign): void {
+function warnAboutBias({ study }: Campaign): void {
   if (!study) return;
-  if (!study.unbroken)
+  if (!study.unbroken.includes('write'))
     say(
-      'NOTE: 0.5.0 began this study, so its writes are measured in slices, ' +
+      'NOTE: this study was begun with its writes in slices, ' +
         'which biases them. For the present method, add --fresh',
     );
-  if (study.hogCpus)
+  if (study.confinesHogRuns && contendedCores())
     say(
-      'NOTE: an earlier release began this study, so only its runs with CPU hogs are confined to two CPUs, ' +
+      'NOTE: this study was begun with only its runs with CPU hogs confined to two CPUs, ' +
         'which biases them. For the present method, add --fresh',
     );
 }

@@ -1,22 +1,17 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { describe, test, vi } from 'vitest';
+import { describe, test } from 'vitest';
 import { campaignPaths, readCampaign, writeCampaign } from '../../../collect/campaign/campaign.js';
 import { runIdOf } from '../../../collect/campaign/study-columns.js';
 import { subjectsOf } from '../../../collect/campaign/subjects.js';
 import { systemOf } from '../../../collect/model/system.js';
 import { configurationsOf, withFault } from '../../../collect/study/configurations.js';
-import { prepareFault } from '../../../collect/study/faults.js';
 import { prepareRun } from '../../../collect/study/prepare-run.js';
 import { interleavedConfigurations, plannedUnbrokenRuns } from '../../../collect/study/trial.js';
 import { packagePath } from '../../common/paths.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { type PlanOptions, planReproduction } from './plan.js';
-
-vi.mock('../../../collect/study/faults.js', () => ({ prepareFault: vi.fn() }));
-// as on a machine with more than two CPUs
-vi.mock('../../../collect/study/cpu-faults.js', () => ({ contendedCores: () => '4-5' }));
 
 /** The study in campaign.json as each version stored it, and the runs with which 0.6.0 continues it: ID, cluster, and slices of reads and writes. */
 const STORED = JSON.parse(
@@ -63,15 +58,15 @@ describe.for([
   });
 
   test.for([
-    ['0.5.0', { hasShortPeriod: false, hogCores: undefined }],
-    ['1e5deaab', { hasShortPeriod: true, hogCores: '4-5' }],
-    ['0.6.0', { hasShortPeriod: true, hogCores: undefined }],
+    ['0.5.0', { hasShortPeriod: false, confinesHogRuns: false }],
+    ['1e5deaab', { hasShortPeriod: true, confinesHogRuns: true }],
+    ['0.6.0', { hasShortPeriod: true, confinesHogRuns: false }],
   ] as const)('injects CPU faults as %s did', async ([version, expected]) => {
+    const { study } = await read(version);
     const limit = withFault({ kind: 'cpu-limit', role: 'leader', amount: 0.1 });
-    await prepareRun(limit, { roles: { leader: {} } } as never, (await read(version)).study, 'trixie');
-    const [, context] = vi.mocked(prepareFault).mock.lastCall ?? [];
-    const hasShortPeriod = context?.cpuPeriodMs !== undefined;
-    assert.deepEqual({ hasShortPeriod, hogCores: context?.hogCores }, expected);
+    const { minSliceMs } = await prepareRun(limit, { roles: {} } as never, study, 'trixie');
+    const { confinesHogRuns = false } = study;
+    assert.deepEqual({ hasShortPeriod: minSliceMs !== undefined, confinesHogRuns }, expected);
   });
 
   test.for(['0.5.0', '1e5deaab', '0.6.0'])(

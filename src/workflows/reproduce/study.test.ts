@@ -4,6 +4,7 @@ import type { StackDescription } from '../../../collect/model/stack.js';
 import { systemOf } from '../../../collect/model/system.js';
 import { configurationsOf } from '../../../collect/study/configurations.js';
 import { resolveStudy, toStudy } from '../../../collect/study/resolve.js';
+import { DEFAULT_STUDY } from '../../tools/testing/default-study.js';
 import { runCli } from '../../tools/testing/run-cli.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
 import { limitsOfStacks, selectionOf, studyPlan, systemsName } from './study.js';
@@ -22,8 +23,8 @@ const systemsOf = (changes: object) => ({
 });
 const faultsOf = (changes: object, without: readonly FaultKind[] = []) =>
   configurationsOf(systemOf({ release: 'mydb', stack: { ...STACK, ...changes } }), {
+    ...DEFAULT_STUDY,
     without,
-    unbroken: ['write'],
   })
     .filter(({ fault }) => fault)
     .map(({ scenario }) => scenario);

@@ -3,9 +3,8 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { systemOf } from '../../../collect/model/system.js';
-import { designOf, type Study } from '../../../collect/study/configurations.js';
+import type { Study } from '../../../collect/study/configurations.js';
 import { scenariosOf } from '../../../collect/study/design.js';
-import { UNSTORED_FAULTS } from '../../../collect/study/earlier-design.js';
 import { UserError } from '../../common/errors.js';
 import { DATABASE_NAMES } from '../../vocabulary/database-names.js';
 import { RELEASE_NAMES } from '../../vocabulary/databases.js';
@@ -57,30 +56,31 @@ export const isOnlyDqlite = ({ names }: Systems): boolean => names.every((name) 
 
 /** What a study asks of its machines. */
 export function selectionOf(study: Study): Selection {
-  const levels = [...(study.faults ?? []), ...designOf(study).dqlite.readFaults];
-  return { scenarios: scenariosOf(designOf(study)), faults: [...new Set(levels.map(({ kind }) => kind))] };
+  const levels = [...study.faults, ...study.design.dqlite.readFaults];
+  return { scenarios: scenariosOf(study.design), faults: [...new Set(levels.map(({ kind }) => kind))] };
 }
 
 /** @throws UserError if the file and the options ask for another study than the one that has begun. Only `trials` may differ */
 export function requireSameStudy(wanted: Study, begun: Study, folder: string): void {
+  const ignored = begun.resumedBy?.ignores ?? [];
   const fieldsOf = (study: Study): Record<string, unknown> => {
-    const { writeCurve, cpus, ...design } = designOf(study);
+    const { writeCurve, cpus, ...design } = study.design;
     const fields = {
-      'faults (--faults)': study.faults ?? UNSTORED_FAULTS,
+      'faults (--faults)': study.faults,
       ...design,
       'kind (--kind)': study.kind,
       write_curve: writeCurve,
-      ...(begun.unbroken && {
+      ...(!ignored.includes('seconds') && {
         read_seconds: study.seconds.read,
         'write_seconds (--write-seconds)': study.seconds.write,
       }),
-      ...(begun.design && { cpus }),
+      ...(!ignored.includes('cpus') && { cpus }),
       'a list in nodes or client': study.combinations?.map((part) => part.design),
     };
     // the stored study has lost its undefined fields
     return JSON.parse(JSON.stringify(fields));
   };
-  const [now, before] = [fieldsOf(wanted), fieldsOf(begun)];
+  const [now, before] = [fieldsOf(wanted), fieldsOf({ ...begun, ...begun.resumedBy })];
   const changed = Object.keys({ ...now, ...before }).find(
     (name) => !isDeepStrictEqual(now[name], before[name]),
   );
@@ -136,7 +136,7 @@ export function limitsOfStacks({ stacks }: Systems, { kind, design }: Partial<St
 /** Warns of nodes that do not vote, unless the file chose the number of voters. */
 export function votersNotes(study: Study): string[] {
   const notes = (study.combinations ?? [study]).flatMap(({ design }) => {
-    const { count = 3, voters } = design?.nodes ?? {};
+    const { count = 3, voters } = design.nodes ?? {};
     if (count === 3 || voters !== undefined) return [];
     return `only 3 of the ${count} nodes are voters. For more, set nodes.voters`;
   });
