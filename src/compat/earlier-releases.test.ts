@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { VERSION } from '../common/version.js';
-import { ALL_TABLES } from '../open/tables.js';
+import { ALL_TABLES, PACKED_TABLES } from '../open/tables.js';
 import { releasedColumns } from '../tools/testing/released-columns.js';
 import { EARLIER_RELEASES, isUpTo, unknownTo } from './earlier-releases.js';
 
@@ -9,7 +9,8 @@ test.for(EARLIER_RELEASES)(
   'every column and value that %s did not declare is listed as unknown to it',
   (release) => {
     const unknown = unknownTo(release);
-    for (const { name: table, file, columns } of ALL_TABLES) {
+    const tables = isUpTo(release, '0.5.0') ? ALL_TABLES : PACKED_TABLES;
+    for (const { name: table, file, columns } of tables) {
       const released = releasedColumns(release, file);
       if (!file.startsWith('results/')) assert.equal(unknown.table(table), !released, table);
       // packages for these releases have no estimates

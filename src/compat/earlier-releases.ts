@@ -1,7 +1,7 @@
 // What earlier releases refuse in a package. A test compares this with the tables that each release declared.
 
 /** The newest first. */
-export const EARLIER_RELEASES = ['0.5.0', '0.4.0', '0.3.0', '0.2.0'] as const;
+export const EARLIER_RELEASES = ['0.6.0', '0.5.0', '0.4.0', '0.3.0', '0.2.0'] as const;
 
 export type EarlierRelease = (typeof EARLIER_RELEASES)[number];
 
@@ -21,9 +21,13 @@ const oneOf =
 
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
+  '0.6.0': {
+    tables: ['stated_outages'],
+    columns: { performance: ['label'], performance_summary: ['label', 'baseline_mean'] },
+  },
   '0.5.0': {
-    tables: ['series', 'stated_outages'],
-    columns: { runs: ['machines'], performance: ['block_id', 'label'] },
+    tables: ['series'],
+    columns: { runs: ['machines'], performance: ['block_id'] },
     values: { 'service_levels.served': oneOf('') },
   },
   '0.4.0': {

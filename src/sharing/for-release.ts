@@ -61,8 +61,9 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
 /** Removes what the release does not know from the folder that `copyForSharing` made, and says what that was. */
 export async function convertFor(release: EarlierRelease, copy: string): Promise<DataPackage> {
   const content: DataPackage = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
-  const leftOut = [...tablesRecomputedBy(release, content.resources), ...SERIES_TABLES];
-  if (content.resources.some(({ name }) => name === 'series'))
+  const lacksSeries = unknownTo(release).table('series');
+  const leftOut = [...tablesRecomputedBy(release, content.resources), ...(lacksSeries ? SERIES_TABLES : [])];
+  if (lacksSeries && content.resources.some(({ name }) => name === 'series'))
     say(
       `note: left out for ${release}: the throughput over time (series and series_summary). The runs keep their totals`,
     );
@@ -71,7 +72,8 @@ export async function convertFor(release: EarlierRelease, copy: string): Promise
     if (leftOut.includes(resource.name)) await rm(join(copy, resource.path));
     else resources.push(await withoutUnknown(release, copy, resource));
   }
-  const text = dataPackageText({ ...content, ...(content.format > 2 && { format: 2 }), resources });
+  const format = isUpTo(release, '0.5.0') ? Math.min(content.format, 2) : content.format;
+  const text = dataPackageText({ ...content, format, resources });
   await writeFile(join(copy, PACKAGE_FILE), text);
   return parseDataPackage(text, PACKAGE_FILE);
 }

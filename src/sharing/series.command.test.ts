@@ -57,6 +57,14 @@ test('series are not packed for a release that cannot read them', async () => {
   assert.match(await run('dataset pack quick old.tar --for 0.5.0', 1), /0\.5\.0 cannot read time series/);
 });
 
+test('a package for 0.6.0 keeps its series, and their format', async () => {
+  assert.doesNotMatch(await run('dataset pack quick kept.tar --for 0.6.0'), /throughput over time/);
+  await run('dataset unpack kept.tar --out kept');
+  const { format, resources } = await readDataPackage(join(cwd, 'kept'));
+  const tables = resources.map(({ name }) => name).filter((name) => name.includes('series'));
+  assert.deepEqual([format, tables], [4, ['series', 'series_summary']]);
+});
+
 test('the runs of a load tool are packed for that release without their progress lines', async () => {
   const progress = [1, 2, 3, 4].map(
     (second) => `progress: ${second}.0 s, 68.0 tps, lat 1.5 ms stddev 0.1, 0 failed\n`,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { packagePath } from '../../common/paths.js';
 import type { EarlierRelease } from '../../compat/earlier-releases.js';
 
-/** `ALL_TABLES` of each release, by file. A column is `name`, with `?` if it is optional, and `=a|b` if it has fixed values. */
+/** `ALL_TABLES` of each release, and `PACKED_TABLES` from 0.6.0 on, by file. A column is `name`, with `?` if it is optional, and `=a|b` if it has fixed values. */
 const TABLES: Record<EarlierRelease, Record<string, string>> = JSON.parse(
   readFileSync(packagePath('src/tools/testing/fixtures/released-columns.json'), 'utf8'),
 );

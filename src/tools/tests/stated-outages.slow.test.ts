@@ -132,5 +132,6 @@ test('a copy keeps stated outages, in a format that earlier releases refuse', as
     ),
   );
   assert.deepEqual(sums, [{ stated: 16, impact: 16 }]);
+  await assert.rejects(requireReadableBy('0.6.0', copy), /0\.6\.0 cannot read stated outages/);
   await assert.rejects(requireReadableBy('0.5.0', copy), /0\.5\.0 cannot read stated outages/);
 });
