@@ -61,7 +61,8 @@ async function installAndBuild() {
  */
 function needsOnlyDrawing() {
   const mayRunUserCode = args.some((arg) => USER_CODE_ARGUMENT.test(arg));
-  return command === 'figures' && !mayRunUserCode && lacksDevelopmentTools() && !hasAddedFigures();
+  const isLight = command === 'figures' || command === 'help';
+  return isLight && !mayRunUserCode && lacksDevelopmentTools() && !hasAddedFigures();
 }
 
 /** Importing a program runs it. It reads the command line itself. */

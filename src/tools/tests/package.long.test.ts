@@ -46,9 +46,32 @@ async function project(name: string, from: string): Promise<Installation> {
 
 async function assertWorks(installed: Installation, calledAs: string): Promise<void> {
   await assertShowsExample(installed, calledAs);
+  await assertDrawsAndQueries(installed);
   await assertExplores(installed);
   await assertPlays(installed);
   await assertKernel(installed);
+}
+
+/** Draws the README's picture, and the result of a query. */
+async function assertDrawsAndQueries(installed: Installation): Promise<void> {
+  const out = await mkdtemp(join(root, 'drawn-'));
+  const query = 'select range as workers, 90 * range as throughput_per_s, range as mean_ms from range(1, 4)';
+  for (const [figure, ...args] of [
+    ['leader-or-follower', '--width', 'full'],
+    ['baseline', '--query', query],
+  ] as const) {
+    const { exitCode, all } = await runInstalled(
+      installed,
+      'figures',
+      '--only',
+      figure,
+      '--out',
+      out,
+      ...args,
+    );
+    assert.equal(exitCode, 0, all);
+    assert.ok((await readdir(out)).includes(`${figure}.png`), all);
+  }
 }
 
 test('a project installs the tarball of a new clone', async () => {
