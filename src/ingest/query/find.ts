@@ -24,7 +24,7 @@ export interface QueryOptions {
    * docs/measurements.md. It may call the given files `data`.
    */
   query?: string;
-  /** Where relative paths in the query count from. Default: the working directory. @internal */
+  /** Where relative paths in the query count from. Default: the working directory. */
   queryFolders?: readonly string[];
 }
 
