@@ -5,6 +5,7 @@ import { adaptCommands } from '../../common/adapt-commands.js';
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
+import { isDataset } from '../../dataset/places.js';
 import { findModel, MODELS } from '../../vocabulary/models.js';
 import type { HistoryOptions } from '../check-histories.js';
 import { addFileOptions, chooseData, type DataOptions } from '../data-or-log.js';
@@ -102,9 +103,9 @@ See docs/reference/check.md for how runs are judged.`,
     )
     .action(async (paths: string[], given: GivenOptions, command: Command) => {
       if (given.data === undefined) return checkFiles(paths, given, command);
-      using chosen = await chooseData(given);
-      if (chosen.database) program.error('--database is for a results file. In a dataset, choose a --run');
-      const options = { ...given, data: chosen.data } as CheckOptions;
+      using chosen = hasOnlyTables(given.data) ? undefined : await chooseData(given);
+      if (chosen?.database) program.error('--database is for a results file. In a dataset, choose a --run');
+      const options = { ...given, data: chosen?.data ?? given.data } as CheckOptions;
       const [dir, extra] = paths;
       if (given.expect !== undefined || given.out !== undefined)
         program.error(
@@ -158,6 +159,10 @@ See docs/reference/check.md for how runs are judged.`,
     });
   addFileOptions(checkCommand);
 };
+
+/** The tables of a dataset can be checked without its datapackage.json. */
+const hasOnlyTables = (folder: string): boolean =>
+  !isDataset(folder) && existsSync(join(folder, 'attempts.parquet'));
 
 type GivenOptions = Partial<CheckOptions> & HistoryOptions & DataOptions;
 
