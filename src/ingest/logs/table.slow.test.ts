@@ -231,7 +231,7 @@ const REFUSED: [string | Buffer, RegExp][] = [
   [gzipSync(TABLE).subarray(0, -4), /cannot be unpacked/],
   ['sent_s;latency_ms\n1;1.250\n', /1\.250 .*thousands/],
   ['due_s,latency_ms\n0,-1\n', /line 2, column latency_ms: .*0 or more/],
-  ['host,cpu\na,1\n', /no heading names a throughput or a latency.*throughput=cpu/s],
+  ['host,cpu\na,1\n', /no known headings/],
 ];
 
 test('a table that cannot be right is refused, with its place', async (context) => {

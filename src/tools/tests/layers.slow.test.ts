@@ -145,6 +145,8 @@ const SQL_STANDS_IN = [
   'src/ingest/',
   'src/tools/bench/',
   'src/tools/testing/',
+  // the sentences of the project's own pages quote single values of its datasets
+  'src/tools/pages/numbers/',
   // its query is an example, which the user edits
   'src/pages/explore/browser/query-form.ts',
 ];

@@ -124,7 +124,7 @@ test.for([
   ['label,block_id,threads,ops_per_sec\nbaseline,1,8,1000\nslow-disk,1,8,200\n', /fault=label/],
   [
     `second,ops_per_sec,label\n${[...Array(12).keys()].map((s) => (s > 8 ? `${s},0,down` : `${s},100${s},ok`)).join('\n')}`,
-    /as a time series/,
+    /Read a time series/,
   ],
 ] as const)(
   'a column named label in table %# of a user keeps its meaning',
