@@ -9,6 +9,7 @@ import { clientSchema } from '../../../collect/model/client-settings.js';
 import type { Cluster, NetworkShell } from '../../../collect/model/cluster.js';
 import { usageOf } from '../../../collect/model/cluster.js';
 import { addressOf, CLIENT_NODE, type Node } from '../../../collect/model/node.js';
+import { DEFAULT_VOLUME_MB } from '../../../collect/model/node-roles.js';
 import { cgroupOf } from '../../../collect/observe/cgroup.js';
 import { pollUntil } from '../../../collect/observe/clock.js';
 import { composeRuntime } from '../../../collect/runtimes/compose.js';
@@ -66,7 +67,7 @@ export async function watchedCluster(release = 'trixie') {
     release,
     driver: CLIENT_NODE.name,
     load: { ...work, settings, ratePerS: 40, seed: 1 },
-    volumeMB: 256,
+    volumeMB: DEFAULT_VOLUME_MB,
     ...(release === 'trixie' && { nodeSettings: { count: 4, voters: 5, newcomers: 1, timeouts: 'short' } }),
   });
   const voters = cluster.nodes.slice(0, 3);
