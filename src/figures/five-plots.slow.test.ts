@@ -102,6 +102,21 @@ test('an outage stands below the axis of the bars, with its own trials', async (
   assert.doesNotMatch(String(cellTextsIn(spec)), /Crash/);
 });
 
+test('an outage that some trials did not recover from takes one line', async (t) => {
+  const crash = (trial: number, toS: number) => ({
+    outage: { fromS: 5, toS },
+    run: on('leader', 'crash', { inject_at_s: 5, trial }),
+  });
+  const data = await openDatasetOfLoads(t, {
+    healthy: {},
+    limited: { run: memory(50) },
+    recovered: crash(1, 9),
+    unrecovered: crash(2, 99),
+  });
+  const spec = await specOf(data, 'leader-throughput');
+  assertTells(JSON.stringify(spec), 'Crash: down for 4.0 s, not recovered in 1 of 2.');
+});
+
 test('the caption has lost writes first', async () => {
   assertTells(
     await captionOf(troubled, 'leader-latency', 'long'),

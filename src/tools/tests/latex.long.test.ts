@@ -74,7 +74,7 @@ test('the error for an unknown figure names the known ones', async () => {
   assert.notEqual(exitCode, 0);
   assert.match(
     unwrapped(log),
-    /^! No figure is called 'baselin'; there are: every-request, baseline, .*published/m,
+    /^! No figure is called 'baselin'; there are: overview, baseline, .*published/m,
   );
 });
 

@@ -4,6 +4,7 @@ import { capitalize } from '../../../common/capitalize.js';
 import { formatMeanTrials } from '../../../format/impact.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
+import { isUnrecovered } from '../../../results/derived/impacts.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { barTable, labelWidth } from '../bar-table.js';
 import type { BarColumn, BarRow } from '../bars/types.js';
@@ -84,7 +85,9 @@ function outageLines(plot: BarPlot): string[] {
     .map((outage) => {
       const system = bySystem(all).length > 1 && systemLabel(outage, all, plot.choices);
       const name = joinWithCommas(plot.labelOf(outage), system) + ownLoadWords([outage], plot.means);
-      return `${name}: ${outage.text}${formatMeanTrials([outage])}.`;
+      // such a text ends with its own count: `not recovered in 2 of 5`
+      const countsTrials = outage.runs.length > 1 && outage.runs.some(isUnrecovered);
+      return `${name}: ${outage.text}${countsTrials ? '' : formatMeanTrials([outage])}.`;
     });
 }
 
