@@ -85,7 +85,11 @@ test('each worker writes 100 keys of 32 bytes with values of 1,024, and then onl
 test('three CPU hogs run in their own containers, each with the CPU weight of a node', async () => {
   const hogs = await cluster.startCpuHogs(3);
   try {
-    const [node, started] = [groupOf(await one('raft1')), (await containers()).map(groupOf)];
+    const node = groupOf(await one('raft1'));
+    // the toolkit's helper shell is no node either
+    const started = (await containers())
+      .filter(({ Args }) => Args.join(' ').includes('while :'))
+      .map(groupOf);
     assert.equal(started.length, 3);
     assert.deepEqual(new Set(started.map(weight)), new Set([weight(node)]));
     assert.equal(new Set([node, ...started].map((folders) => folders('cpu'))).size, 4);

@@ -7,7 +7,7 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { ingest } from '../../ingest/ingest.js';
 import { openDataset } from '../../open/dataset.js';
-import { RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
+import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const SCENARIO = `title: In good order, and not
@@ -23,7 +23,7 @@ faults:
   - { kind: pause, target: follower, inject_at: 48, lift_at: 63, flaps: 3 }
 `;
 
-for (const runtime of RUNTIME_NAMES.filter((name) => name !== 'hosts')) {
+for (const runtime of STARTING_RUNTIMES.filter((name) => name !== 'hosts')) {
   test(`leadership moves, members come and go, and nodes end in good order, in one run (${runtime})`, async (context) => {
     const folder = await mkdtemp(join(tmpdir(), 'orderly-'));
     context.onTestFinished(() => rm(folder, { recursive: true }));
