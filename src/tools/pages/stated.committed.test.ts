@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
-import { packagePath } from '../../common/paths.js';
 import { closeCommitted, openCommitted, queryNumber } from '../testing/committed-datasets.js';
-import { assertTells } from '../testing/facts.js';
-import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit } from './numbers/readme.js';
+import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit, versions } from './numbers/readme.js';
 
 // Checks the claims of README.md that are not generated.
 
@@ -42,20 +39,7 @@ test('under leader faults, every write of dqlite was read again', async () => {
   assert.equal(await queryNumber('shipped/failover', others), 0);
 });
 
-test.for([
-  ['shipped/study', 'dqlite'],
-  ['shipped/failover', 'dqlite'],
-  ['shipped/severity', 'etcd'],
-  ['shipped/three-systems', 'postgres-sync'],
-  ['known-bugs', 'dqlite'],
-  ['silent-loss', 'dqlite'],
-] as const)('the README names the versions that %s has of %s', async ([dataset, database]) => {
-  const readme = readFileSync(packagePath('README.md'), 'utf8');
-  const data = await openCommitted(dataset);
-  const versions = await data.query<{ version: string }>(
-    "SELECT DISTINCT split_part(coalesce(database_version, dqlite_version), '-', 1) AS version FROM runs WHERE database = $database",
-    { database },
-  );
-  assert.ok(versions.length > 0);
-  for (const { version } of versions) assertTells(readme, version);
+test('the releases whose clients hung are those with the known weaknesses', async () => {
+  const isDqlite = "database = 'dqlite'";
+  assert.equal(await versions('silent-loss', isDqlite), await versions('known-bugs', isDqlite));
 });

@@ -1,36 +1,65 @@
 import { USABLE } from '../../../results/core/run-filters.js';
-import { queryNumber, recoveryRange } from '../../testing/committed-datasets.js';
+import { openCommitted, queryNumber, recoveryRange } from '../../testing/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
 
 const STUDY = 'shipped/study';
+const CPU_LIMIT = 0.1;
+const IS_DQLITE = "database = 'dqlite'";
 const WITHOUT_DEADLINE = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 export const STUDY_CRASHES = `FROM impact JOIN runs USING (run_id) WHERE ${USABLE} AND scenario = 'leader-killed'`;
 export const DQLITE_FAILOVERS = `FROM impact JOIN runs USING (run_id) WHERE ${USABLE} AND database = 'dqlite'`;
 
 export const README_NUMBERS: PageNumbers = {
+  studied: () => versions(STUDY, IS_DQLITE),
+  compared: () => versions('shipped/failover', IS_DQLITE),
+  postgres: () => versions('shipped/three-systems', "database = 'postgres-sync'"),
+  etcd: () => versions('shipped/severity', "database = 'etcd'"),
+  releases: () => versions('known-bugs', IS_DQLITE),
+  losing: () => versions('known-bugs', 'run_id IN (SELECT run_id FROM impact WHERE lost_writes > 0)'),
+  limit: async () => CPU_LIMIT,
   reads: async () => `${await studyPercent('ratio', 'leader', 'read', 1)}%`,
   writes: async () => `${await studyPercent('ratio', 'leader', 'write')}%`,
   follower: async () => `${await studyPercent('ratio', 'follower', 'write')}%`,
   interval: async () =>
     `${await studyPercent('ratio_ci_low', 'follower', 'write')} to ${await studyPercent('ratio_ci_high', 'follower', 'write')}%`,
-  trials: () => underCpuLimit(STUDY, 'trials', "database = 'dqlite'"),
+  trials: () => underCpuLimit(STUDY, 'trials', IS_DQLITE),
   crash: async () => `${Math.round(await queryNumber(STUDY, `SELECT avg(disruption_s) ${STUDY_CRASHES}`))} s`,
+  crashes: () => queryNumber(STUDY, `SELECT count(*) ${STUDY_CRASHES}`),
+  cut: () => timesACrash('cut-off'),
+  freeze: () => timesACrash('frozen'),
   kept: () => queryNumber('shipped/failover', `SELECT sum(verified_writes) ${DQLITE_FAILOVERS}`),
   runs: () => queryNumber('shipped/failover', `SELECT count(*) ${DQLITE_FAILOVERS}`),
   hang: async () =>
     (await recoveryRange('silent-loss', 'downtime_s / 60', WITHOUT_DEADLINE)).replace(' s', ' minutes'),
 };
 
-/** Returns a column of `performance_summary` for throughput at 0.1 CPU. All rows that `where` selects must agree. */
+/** Returns a column of `performance_summary` for throughput under the CPU limit. All rows that `where` selects must agree. */
 export function underCpuLimit(dataset: string, column: string, where: string): Promise<number> {
   return queryNumber(
     dataset,
     `SELECT DISTINCT ${column} FROM performance_summary
-     WHERE fault = 'cpu-limit' AND severity = 0.1 AND metric = 'throughput_per_s' AND ${where}`,
+     WHERE fault = 'cpu-limit' AND severity = ${CPU_LIMIT} AND metric = 'throughput_per_s' AND ${where}`,
   );
 }
 
 async function studyPercent(column: string, role: string, kind: string, decimals = 0): Promise<string> {
   const ratio = await underCpuLimit(STUDY, column, `target_role = '${role}' AND kind = '${kind}'`);
   return (100 * ratio).toFixed(decimals);
+}
+
+/** Lists the versions of the runs that `where` selects, without Debian's revision. */
+export async function versions(dataset: string, where: string): Promise<string> {
+  const data = await openCommitted(dataset);
+  const rows = await data.query<{ version: string }>(
+    `SELECT DISTINCT split_part(coalesce(database_version, dqlite_version), '-', 1) AS version
+     FROM runs WHERE ${where} ORDER BY version`,
+  );
+  return new Intl.ListFormat('en-GB').format(rows.map(({ version }) => version));
+}
+
+/** Returns dqlite's mean outage in a scenario, as a rounded multiple of that after a crash. */
+async function timesACrash(scenario: string): Promise<number> {
+  const meanOutage = (name: string) =>
+    queryNumber('shipped/failover', `SELECT avg(disruption_s) ${DQLITE_FAILOVERS} AND scenario = '${name}'`);
+  return Math.round((await meanOutage(scenario)) / (await meanOutage('killed')));
 }
