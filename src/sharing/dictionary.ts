@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../common/paths.js';
+import type { DataPackage } from '../dataset/datapackage.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
 import { PACKED_TABLES, TIDY_TABLES } from '../open/tables.js';
@@ -19,10 +20,18 @@ export function dictionary(
   );
 }
 
-/** Returns the DICTIONARY.md of a packed dataset. It describes only the tables among `files`. */
-export function packedDictionary(files: readonly { name: string; path: string }[]): string {
+type PackedFile = Pick<DataPackage['resources'][number], 'name' | 'path' | 'schema'>;
+
+/** A package for an earlier release lacks some columns. */
+function asPacked(table: TableDef, { path, schema }: PackedFile): TableDef {
+  const isPacked = (column: Column) => !schema || schema.fields.some(({ name }) => name === column.name);
+  return { ...table, file: path, columns: table.columns.filter(isPacked) };
+}
+
+/** Returns the DICTIONARY.md of a packed dataset. It describes only the tables and columns of `files`. */
+export function packedDictionary(files: readonly PackedFile[]): string {
   const tables = PACKED_TABLES.flatMap((table) =>
-    files.filter(({ name }) => name === table.name).map(({ path }) => ({ ...table, file: path })),
+    files.filter(({ name }) => name === table.name).map((file) => asPacked(table, file)),
   );
   const page = dictionary(tables);
   return `# Data dictionary

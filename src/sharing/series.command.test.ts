@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { beforeAll, test } from 'vitest';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { withDataset } from '../open/dataset.js';
@@ -63,6 +64,15 @@ test('a package for 0.6.0 keeps its series, and their format', async () => {
   const { format, resources } = await readDataPackage(join(cwd, 'kept'));
   const tables = resources.map(({ name }) => name).filter((name) => name.includes('series'));
   assert.deepEqual([format, tables], [4, ['series', 'series_summary']]);
+});
+
+test('the dictionary of a package for 0.6.0 lists only the columns that it has', async () => {
+  writeFileSync(join(cwd, 'totals.csv'), 'fault,role,throughput\nnone,,900\ncrash,leader,300\n');
+  await run('ingest totals.csv --out totals');
+  await run('dataset pack totals totals.tar --for 0.6.0');
+  const { stdout: dictionary } = await execa('tar', ['-xOf', 'totals.tar', 'totals/DICTIONARY.md'], { cwd });
+  assert.match(dictionary, /^\| `ratio` /m);
+  assert.doesNotMatch(dictionary, /^\| `(label|baseline_mean)` /m);
 });
 
 test('the runs of a load tool are packed for that release without their progress lines', async () => {
