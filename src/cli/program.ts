@@ -89,12 +89,17 @@ export function suggestChoice(message: string): string {
 /** The development tools are a separate program, src/tools/main.ts. In a checkout, these commands run it. */
 function toolLaunchers(): CommandDefinitions {
   if (!isCheckout) return {};
-  return { test: toolLauncher('test'), bench: toolLauncher('bench'), readme: toolLauncher('readme') };
+  return {
+    test: toolLauncher('test', 'check links, types and lint, and run the tests'),
+    bench: toolLauncher('bench', 'run a benchmark of the toolkit itself'),
+    readme: toolLauncher('readme', 'update the generated parts of the Markdown pages'),
+  };
 }
 
-function toolLauncher(name: string): DefineCommand {
+function toolLauncher(name: string, description: string): DefineCommand {
   return (program) => {
-    const command = program.command(name).description(`the same as npm run ${name}`);
+    const command = program.command(name).description(description);
+    command.addHelpText('after', `\nFor its arguments: npm run ${name} -- --help`);
     command.helpOption(false).allowUnknownOption().allowExcessArguments();
     command.action(runToolsProgram);
   };
