@@ -35,3 +35,8 @@ test('the help lists every command in the indented lines below “Commands:”',
     for (const one of command.commands) assert.match(listed, new RegExp(`^ {2}${one.name()} `, 'm'));
   }
 });
+
+test('the help of ingest explains the import options, and that of figures only names them', () => {
+  assert.match(helpOf('ingest'), /--time-zone <name> +the zone of times/);
+  assert.match(helpOf('figures'), /explained by ingest --help.*\n {2}--time-zone <name> *\n/s);
+});

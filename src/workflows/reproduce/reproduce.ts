@@ -158,7 +158,7 @@ async function findCampaignToResume(
   return { study: stored.study, folder: folders.campaign };
 }
 
-function warnAboutBias({ study }: Campaign): void {
+export function warnAboutBias({ study }: Campaign): void {
   if (!study) return;
   if (!study.unbroken.includes('write'))
     say(

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { describe, test } from 'vitest';
+import { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
+import { describe, onTestFinished, test, vi } from 'vitest';
 import { campaignPaths, readCampaign, writeCampaign } from '../../../collect/campaign/campaign.js';
 import { runIdOf } from '../../../collect/campaign/study-columns.js';
 import { subjectsOf } from '../../../collect/campaign/subjects.js';
@@ -11,7 +13,9 @@ import { interleavedConfigurations, plannedUnbrokenRuns } from '../../../collect
 import { packagePath } from '../../common/paths.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { recording } from '../../tools/testing/run-cli.js';
 import { type PlanOptions, planReproduction } from './plan.js';
+import { warnAboutBias } from './reproduce.js';
 
 /** The study in campaign.json as each version stored it, and the runs with which 0.6.0 continues it: ID, cluster, and slices of reads and writes. */
 const STORED = JSON.parse(
@@ -26,6 +30,16 @@ const SYSTEMS = [
   { release: 'single', stack: { ...STACK, nodes: ['a'], hasLeader: true } },
 ];
 const folder = temporaryFolder(afterFile);
+
+/** CPU hogs are confined only on a machine with more than two CPUs. */
+function pretendEightCpus() {
+  const count = vi.spyOn(os, 'availableParallelism').mockReturnValue(8);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    count.mockRestore();
+    syncBuiltinESMExports();
+  });
+}
 
 describe.for([
   ['for the first time', false],
@@ -62,11 +76,28 @@ describe.for([
     ['1e5deaab', { hasShortPeriod: true, confinesHogRuns: true }],
     ['0.6.0', { hasShortPeriod: true, confinesHogRuns: false }],
   ] as const)('injects CPU faults as %s did', async ([version, expected]) => {
+    pretendEightCpus();
     const { study } = await read(version);
     const limit = withFault({ kind: 'cpu-limit', role: 'leader', amount: 0.1 });
     const { minSliceMs } = await prepareRun(limit, { roles: {} } as never, study, 'trixie');
-    const { confinesHogRuns = false } = study;
+    const startCpuHogs = vi.fn();
+    const loaded = { cluster: { startCpuHogs, usage: async () => [] }, roles: { leader: {} } };
+    const hogs = withFault({ kind: 'cpu-contention', role: 'leader', amount: 1 });
+    await prepareRun(hogs, loaded as never, study, 'trixie');
+    const [count, cores] = startCpuHogs.mock.lastCall ?? [];
+    assert.equal(count, 1);
+    const confinesHogRuns = cores !== undefined;
     assert.deepEqual({ hasShortPeriod: minSliceMs !== undefined, confinesHogRuns }, expected);
+  });
+
+  test.for([
+    ['0.5.0', /^NOTE: .*writes in slices.*--fresh$/],
+    ['1e5deaab', /^NOTE: .*CPU hogs.*--fresh$/],
+    ['0.6.0', /^$/],
+  ] as const)('warns of the bias that %s had', async ([version, warning]) => {
+    pretendEightCpus();
+    const { stderr } = await recording(async () => warnAboutBias(await read(version)));
+    assert.match(stderr, warning);
   });
 
   test.for(['0.5.0', '1e5deaab', '0.6.0'])(
