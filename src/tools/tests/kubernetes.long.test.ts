@@ -47,7 +47,7 @@ test('the example for Kubernetes agrees with etcd’s log, and with etcdctl', as
   const { stdout, all, exitCode } = await runInstalled({ folder, command, env }, ...args);
   console.log(stdout);
   for (const fault of ['pod deleted', 'pod frozen', 'rolling restart'])
-    assert.match(stdout, new RegExp(`^${fault} .* 0 of [\\d,]+ .* 3$`, 'm'), all);
+    assert.match(stdout, new RegExp(`^${fault} .* 0 of [\\d,]+ +[\\d,]+ +3 `, 'm'), all);
   assert.equal(exitCode, 0, all);
 
   const out = join(folder, 'failover/etcd-on-kubernetes');
