@@ -15,9 +15,10 @@ const NAME = `test-parts-${process.pid}`;
 const SCENARIO = JSON.stringify({
   title: 'A follower pauses',
   question: 'Does a part of a campaign make its runs?',
-  workload: 'kvreadwrite',
+  // the 2022 benchmark begins before its followers vote, so an early fault could cost the quorum
+  workload: 'registers',
   workers: 2,
-  driver: 'leader',
+  client: { rate: 60 },
   fault: { kind: 'pause', target: 'follower', inject_at: 1, lift_at: 3 },
 });
 
