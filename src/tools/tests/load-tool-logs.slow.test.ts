@@ -8,17 +8,23 @@ import { outageTable } from '../../format/outage-table.js';
 import { formatRunResults } from '../../format/run-results.js';
 import { ingest } from '../../ingest/ingest.js';
 import type { RunOptions } from '../../ingest/stated-run.js';
-import { openDataset } from '../../open/dataset.js';
+import { openWithLateness } from '../../open/dataset.js';
+import { DEFAULT_LATENESS } from '../../results/core/lateness.js';
 import { impacts } from '../../results/derived/impacts.js';
 import { timelineOf } from '../../results/runs/timeline.js';
 import { singleRuns } from '../../results/runs/timeline-choice.js';
 import { writeFiles } from '../testing/logs.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
-async function importLog(context: TestContext, text: string, options: RunOptions = {}): Promise<Dataset> {
+async function importLog(
+  context: TestContext,
+  text: string,
+  options: RunOptions = {},
+  lateness = DEFAULT_LATENESS,
+): Promise<Dataset> {
   const out = join(temporaryFolder(context), 'data');
   await ingest({ paths: [join(writeFiles(context, { 'run.txt': text }), 'run.txt')], out, ...options });
-  const data = await openDataset(out);
+  const data = await openWithLateness(out, lateness);
   context.onTestFinished(() => data.close());
   return data;
 }
@@ -134,4 +140,28 @@ test('a log that becomes slow after a healthy period has not recovered', async (
     requestLog((second) => (second < 10 ? 5 : 2000)),
   );
   assert.equal((await impacts(data))[0]?.runs[0]?.recovered, false);
+});
+
+/** 20 workers, each of which sends its next request when the last is answered. */
+function closedLoopLog(latencyMsAt: (ms: number) => number): string {
+  let text = 'sent_s,latency_ms,outcome,worker\n';
+  for (let ms = 0; ms < 60_000; ms += latencyMsAt(ms))
+    text += lines(1, 20, (worker) => `${ms / 1000},${latencyMsAt(ms)},ok,${worker}`);
+  return text;
+}
+
+const SLOW_LOG = requestLog(() => 2500);
+
+test.for([
+  ['the last responses of a steady load', SLOW_LOG, {}, 0],
+  ['workers that wait together', closedLoopLog(() => 2800), {}, 0],
+  ['workers that a fault slows', closedLoopLog((ms) => (ms >= 10_000 && ms < 20_000 ? 2800 : 100)), CRASH, 0],
+  // the control: no response comes from 22.45 to 32.5 s
+  ['a load that sends nothing from 20 to 30 s', SLOW_LOG.replace(/^2\d[.,].*\n/gm, ''), {}, 10.05],
+] as const)('under a threshold of 3 s, waiting for less is no outage: %s', async (row, context) => {
+  const [, log, options, outageS] = row;
+  const data = await importLog(context, log, options, { afterS: 3 });
+  assert.deepEqual(await data.query('SELECT disruption_s, recovered FROM impact'), [
+    { disruption_s: outageS, recovered: true },
+  ]);
 });
