@@ -128,3 +128,13 @@ test('a run in which nothing succeeded is read, unless its values may have been 
   await assertUserError(readLog(context, zeros), /column status.*--values ok=0/);
   assert.deepEqual((await readLog(context, zeros, { values: 'ok=1' })).requests, ['request unknown 0-1']);
 });
+
+test('a log that ends with a long wait is asked for its duration', async (context) => {
+  const notesOf = async (lastLatencyMs: number, options = {}) => {
+    const log = `sent_s,latency_ms,outcome\n0,5,ok\n30,5,ok\n60,${lastLatencyMs},ok\n`;
+    return (await readLog(context, log, options)).notes;
+  };
+  assert.match(await notesOf(4800), /sent nothing in its last 4\.8 s.*--duration/);
+  assert.doesNotMatch(await notesOf(900), /sent nothing/);
+  assert.doesNotMatch(await notesOf(4800, { duration: 61 }), /sent nothing/);
+});

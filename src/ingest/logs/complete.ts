@@ -1,5 +1,6 @@
 import { counted } from '../../common/counted.js';
 import type { Flag } from '../../vocabulary/flags.js';
+import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
 import type { ColumnUse } from '../column-use.js';
 import type { RequestFacts } from '../complete-run.js';
 import type { RunToIngest } from '../run.js';
@@ -53,6 +54,10 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals,
     if (tool === 'pgbench')
       notes.push(
         'pgbench’s log just stops if its server dies. To count the time after that, give the planned duration',
+      );
+    else if (spanS - lastDueS > LATE_AFTER_S)
+      notes.push(
+        `it sent nothing in its last ${(spanS - lastDueS).toFixed(1)} s, and only waited for responses. That can count as an outage: if the load had ended as planned, give its --duration`,
       );
   } else if (lastDueS >= row.duration_s) {
     notes.push(
