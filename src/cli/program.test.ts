@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { runCli } from '../tools/testing/run-cli.js';
 import { newProgram } from './program.js';
 
 const program = newProgram();
@@ -39,4 +40,16 @@ test('the help lists every command in the indented lines below “Commands:”',
 test('the help of ingest explains the import options, and that of figures only names them', () => {
   assert.match(helpOf('ingest'), /--time-zone <name> +the zone of times/);
   assert.match(helpOf('figures'), /explained by ingest --help.*\n {2}--time-zone <name> *\n/s);
+});
+
+test('help takes the name of a subcommand', async () => {
+  const { stdout } = await runCli(['help', 'dataset', 'pack']);
+  assert.match(stdout, /^Usage: .*dataset.* pack /);
+});
+
+test.for(['test', 'bench', 'readme'])('the help of %s leads to its arguments', (name) => {
+  let help = '';
+  const command = newProgram().commands.find((candidate) => candidate.name() === name);
+  command?.configureOutput({ writeOut: (text) => (help += text) }).outputHelp();
+  assert.match(help, new RegExp(`npm run ${name} -- --help`));
 });

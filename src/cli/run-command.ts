@@ -13,8 +13,7 @@ import { Exit, printAside } from './terminal.js';
 export function runCommand(program: Command, args: readonly string[], output: Output): Promise<number> {
   return withOutput(output, async () => {
     try {
-      const [command, ...rest] = args;
-      const expanded = command === 'collect' ? [command, ...expandCampaignFile(rest)] : args;
+      const expanded = expandArguments(args);
       await withOwnInputs(() => program.parseAsync(expanded, { from: 'user' }));
       return 0;
     } catch (error) {
@@ -24,6 +23,14 @@ export function runCommand(program: Command, args: readonly string[], output: Ou
       return error instanceof Interrupted ? error.status : 1;
     }
   });
+}
+
+function expandArguments(args: readonly string[]): readonly string[] {
+  const [command, ...rest] = args;
+  if (command === 'collect') return [command, ...expandCampaignFile(rest)];
+  // Commander's help command reads only one name, so `help dataset pack` would explain `dataset`
+  const namesSubcommand = rest.length > 1 && !rest.some((word) => word.startsWith('-'));
+  return command === 'help' && namesSubcommand ? [...rest, '--help'] : args;
 }
 
 function printError(error: unknown, withStack: boolean): void {
