@@ -36,7 +36,7 @@ export const PERFORMANCE_SUMMARY = {
     double('ci_high?', 'Upper end of that interval'),
     double(
       'ratio?',
-      'The mean divided by baseline_mean, where 1 is no change; null without a baseline. A paired ratio leaves out trials whose block has no baseline, and the note says so',
+      'The mean divided by that of the baseline, where 1 is no change; null without a baseline. A paired ratio leaves out trials whose block has no baseline, and the note says so',
     ),
     double('ratio_ci_low?', 'Lower end of the ratio’s 95% confidence interval; null if a side has one trial'),
     double('ratio_ci_high?', 'Upper end of that interval'),
