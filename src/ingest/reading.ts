@@ -17,6 +17,8 @@ type ShownRow = Record<string, unknown>;
 interface Sample {
   /** Such as `12 intervals`. */
   size: string;
+  /** How many rows were read. */
+  count: number;
   rows: ShownRow[];
 }
 
@@ -39,10 +41,11 @@ export async function describeReading(
     .sort((a, b) => naturalOrder(a.row.run_id, b.row.run_id));
   let text = '';
   for (const [shape, runs] of groupBy(imported, shapeOf)) {
-    const { size, rows } =
+    const { size, count, rows } =
       shape === 'requests' ? await requestSample(duck, runs, folder) : storedSample(shape, runs);
     const tools = [...new Set(runs.flatMap(({ row }) => row.client_version ?? []))].join(' and ');
     text += `Read ${SHAPE_WORDS[shape]}${tools && ` from ${tools}`}: ${counted(runs.length, 'run')}, ${size}\n${tableOf(rows)}`;
+    if (count > Math.min(rows.length, SHOWN_ROWS)) text += '  …\n';
   }
   for (const [label, list] of [
     ['Columns', 'used'],
@@ -88,7 +91,7 @@ function storedSample(shape: Shape, runs: readonly RunToIngest[]): Sample {
         ...run.outage,
       })),
     );
-    return { size: counted(rows.length, 'row'), rows };
+    return { size: counted(rows.length, 'row'), count: rows.length, rows };
   }
   const all = runs.flatMap((run) => (run.series?.kinds ?? []).map((intervals) => ({ run, intervals })));
   const rows = all.slice(0, 1).flatMap(({ run, intervals }) =>
@@ -98,13 +101,8 @@ function storedSample(shape: Shape, runs: readonly RunToIngest[]): Sample {
       return { ...descriptionOf(run), kind: intervals.kind, ...values };
     }),
   );
-  return {
-    size: counted(
-      all.reduce((sum, { intervals }) => sum + intervals.time_s.length, 0),
-      'interval',
-    ),
-    rows,
-  };
+  const count = all.reduce((sum, { intervals }) => sum + intervals.time_s.length, 0);
+  return { size: counted(count, 'interval'), count, rows };
 }
 
 async function requestSample(duck: Duck, runs: readonly RunToIngest[], folder: string): Promise<Sample> {
@@ -126,6 +124,7 @@ async function requestSample(duck: Duck, runs: readonly RunToIngest[], folder: s
   const seconds = runs.reduce((sum, { row }) => sum + row.duration_s, 0);
   return {
     size: `${counted(total, 'request')} in ${cellOf(seconds)} s (${counts})`,
+    count: total,
     rows: requests.map((request) => ({ ...(run && descriptionOf(run)), ...request })),
   };
 }

@@ -174,9 +174,20 @@ test('an import shows its first rows and its unused columns once', async (contex
   const { stdout } = await run('ingest', 'trials.csv', '--out', 'data');
   assert.match(
     stdout,
-    /^Read a log of requests: 3 runs, 12 requests in 9\.0\d* s \(9 ok, 3 fail\)\n +sent_s +latency_ms +outcome\n +0 +1\.5 +ok\n +1 +1\.501 +ok\n +2 +1\.502 +ok\n/,
+    /^Read a log of requests: 3 runs, 12 requests in 9\.0\d* s \(9 ok, 3 fail\)\n +sent_s +latency_ms +outcome\n +0 +1\.5 +ok\n +1 +1\.501 +ok\n +2 +1\.502 +ok\n +…\n/,
   );
   assert.deepEqual([stdout.match(/shard/g)?.length, stdout.match(/no fault is stated/g)?.length], [1, 1]);
+});
+
+test.for([
+  ['three runs', 'threads,throughput\n1,900\n2,1700\n4,3000\n', false],
+  ['four runs', 'threads,throughput\n1,900\n2,1700\n4,3000\n8,4400\n', true],
+  ['a time series', 'time_s,throughput\n0,900\n1,910\n2,890\n3,905\n4,899\n', true],
+] as const)('the preview of %s shows whether more rows follow', async ([, text, hasMore], context) => {
+  const { run } = folderWith(context, { 'results.csv': text });
+  const { stdout } = await run('ingest', 'results.csv', '--fault', 'none', '--out', 'data');
+  assert.match(stdout, /^Read a /);
+  assert.equal(stdout.includes('\n  …\n'), hasMore);
 });
 
 test('the refusal of a folder offers a query over all similar files', async (context) => {
