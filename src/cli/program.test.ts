@@ -42,9 +42,14 @@ test('the help of ingest explains the import options, and that of figures only n
   assert.match(helpOf('figures'), /explained by ingest --help.*\n {2}--time-zone <name> *\n/s);
 });
 
-test('help takes the name of a subcommand', async () => {
-  const { stdout } = await runCli(['help', 'dataset', 'pack']);
-  assert.match(stdout, /^Usage: .*dataset.* pack /);
+test.for(['dataset pack', 'hosts check', 'kernel install'])('help explains %s', async (words) => {
+  const { stdout } = await runCli(['help', ...words.split(' ')]);
+  assert.equal(stdout, (await runCli([...words.split(' '), '--help'])).stdout);
+  assert.match(stdout, /^Usage: /);
+});
+
+test('help fails for an unknown command', async () => {
+  assert.equal((await runCli(['help', 'datasets', 'pack'])).exitCode, 1);
 });
 
 test.for(['test', 'bench', 'readme'])('the help of %s leads to its arguments', (name) => {

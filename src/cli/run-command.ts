@@ -13,7 +13,7 @@ import { Exit, printAside } from './terminal.js';
 export function runCommand(program: Command, args: readonly string[], output: Output): Promise<number> {
   return withOutput(output, async () => {
     try {
-      const expanded = expandArguments(args);
+      const expanded = expandArguments(program, args);
       await withOwnInputs(() => program.parseAsync(expanded, { from: 'user' }));
       return 0;
     } catch (error) {
@@ -25,12 +25,13 @@ export function runCommand(program: Command, args: readonly string[], output: Ou
   });
 }
 
-function expandArguments(args: readonly string[]): readonly string[] {
+function expandArguments(program: Command, args: readonly string[]): readonly string[] {
   const [command, ...rest] = args;
   if (command === 'collect') return [command, ...expandCampaignFile(rest)];
   // Commander's help command reads only one name, so `help dataset pack` would explain `dataset`
-  const namesSubcommand = rest.length > 1 && !rest.some((word) => word.startsWith('-'));
-  return command === 'help' && namesSubcommand ? [...rest, '--help'] : args;
+  const [name, ...below] = rest;
+  const group = program.commands.find((child) => child.name() === name && child.commands.length > 0);
+  return command === 'help' && group ? [group.name(), 'help', ...below] : args;
 }
 
 function printError(error: unknown, withStack: boolean): void {

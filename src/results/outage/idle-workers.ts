@@ -6,7 +6,7 @@ import { HEALTHY, MAX_LATE_SHARE, normalPauseS, type Pause, pausesBetween } from
 
 interface Worker {
   readonly kinds: Set<string>;
-  /** The seconds in which one of its requests was due that was in time, or which such a request filled, and those in which one was late. */
+  /** The seconds in which one of its requests was due that was in time, and those in which one was late. */
   readonly served: Set<number>;
   readonly late: Set<number>;
 }
@@ -50,12 +50,7 @@ function workersOf({ requests, lateAfterS }: Load): Worker[] {
       if (client < 0) continue;
       const { kinds, served, late } = workers.get(client);
       kinds.add(arrays.kind);
-      const dueSecond = spanOf(arrays.due[i]!, 1e9);
-      if (isInTime(arrays, i, lateAfterS)) {
-        served.add(dueSecond);
-        const doneSecond = Math.floor((arrays.done[i] ?? 0) / 1e9);
-        for (let second = dueSecond + 1; second < doneSecond; second++) served.add(second);
-      } else late.add(dueSecond);
+      (isInTime(arrays, i, lateAfterS) ? served : late).add(spanOf(arrays.due[i]!, 1e9));
     }
   return workers.all();
 }

@@ -15,8 +15,6 @@ export interface Cell {
   slow: number;
   /** The sum of the latencies of the requests in time. Missing if the requests are not stored. */
   waitNs?: number;
-  /** When the last of the requests in time ended. */
-  answeredS?: number;
   /** When the last of the late requests ended. */
   endedS?: number;
   /** When the first and the last late request were due. Missing if the requests are not stored. */
@@ -115,13 +113,12 @@ function cellsOf({ kinds, workload }: RunRequests, durationS: number, lateAfterS
     );
     for (let i = 0; i < length; i++) {
       const cell = rows.get(spanOf(due[i]!, 1e9));
-      const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];
       if (isInTime(arrays, i, lateAfterS)) {
         cell.offered++;
         cell.waitNs = (cell.waitNs ?? 0) + (done[i]! - due[i]!);
-        if (doneS > (cell.answeredS ?? 0)) cell.answeredS = doneS;
         continue;
       }
+      const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];
       const { reason, error_class } = causes[cause[i]!]!;
       // The writers of the 2022 benchmark meet each other's locks, and try again at once. Only its requests have an error class
       if (reason === 'busy' && error_class !== null) continue;

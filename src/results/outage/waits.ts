@@ -83,7 +83,7 @@ function stalledKinds({ durationS }: Load, since: readonly Cell[], normalS: numb
 
 /** No request was due for so long that the load must have stopped, as pgbench does when it loses its connection. */
 function silences({ cells, durationS, faultS }: Load, fromSecond: number): Wait[] {
-  const busy = busySeconds(cells);
+  const busy = [...new Set(cells.filter(({ offered }) => offered > 0).map(({ second }) => second))];
   const perS = tallyOf(cells).offered / ((busy.at(-1) ?? 0) + 1);
   // a load that is still connecting when the fault comes has no row before its silence
   const marks = faultS === null ? busy : [-1, ...busy];
@@ -97,12 +97,4 @@ function silences({ cells, durationS, faultS }: Load, fromSecond: number): Wait[
       share: 1,
     }));
   });
-}
-
-/** Under a threshold above 1 s, a load can wait through whole seconds for a response that is still in time. It has not stopped then. */
-function busySeconds(cells: readonly Cell[]): number[] {
-  const seconds = cells
-    .filter(({ offered }) => offered > 0)
-    .flatMap(({ second, answeredS = 0 }) => [second, ...secondsIn(second + 1, Math.floor(answeredS))]);
-  return [...new Set(seconds)].sort((a, b) => a - b);
 }
