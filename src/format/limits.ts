@@ -99,7 +99,8 @@ function* problemsOf(
   const losesTooMany = lost && maxLost !== undefined && lost.value > maxLost;
   if (losesTooMany) yield excessWords(lost, maxLost);
   if (run.repeated) return;
-  if (run.failed === null && !isDefaultLateness(latenessOf(limits)))
+  const hasResults = (run.failed ?? run.disruption_s ?? run.healthy_before) !== null;
+  if (!hasResults && !isDefaultLateness(latenessOf(limits)))
     return yield cannotTell(
       `its requests are not stored, and its results only show which took over ${LATE_AFTER_S} s`,
     );
