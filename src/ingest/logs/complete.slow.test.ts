@@ -134,7 +134,7 @@ test('a log that ends with a long wait is asked for its duration', async (contex
     const log = `sent_s,latency_ms,outcome\n0,5,ok\n30,5,ok\n60,${lastLatencyMs},ok\n`;
     return (await readLog(context, log, options)).notes;
   };
-  assert.match(await notesOf(4800), /sent nothing in its last 4\.8 s.*--duration/);
+  assert.match(await notesOf(1200), /sent nothing in its last 1\.2 s.*--duration/);
   assert.doesNotMatch(await notesOf(900), /sent nothing/);
   assert.doesNotMatch(await notesOf(4800, { duration: 61 }), /sent nothing/);
 });

@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import { BACK_FOR_S } from '../../vocabulary/recovery.js';
 import { NumberedRows, spanOf } from '../core/digest.js';
-import { isInTime, type Load, type Wait } from './load.js';
+import { isInTime, type Load, slowResponseS, type Wait } from './load.js';
 import { HEALTHY, MAX_LATE_SHARE, normalPauseS, type Pause, pausesBetween } from './rules.js';
 
 interface Worker {
@@ -9,6 +9,8 @@ interface Worker {
   /** The seconds in which one of its requests was due that was in time, and those in which one was late. */
   readonly served: Set<number>;
   readonly late: Set<number>;
+  /** The seconds through which it waited for a slow response that was still in time. */
+  readonly awaiting: Set<number>;
 }
 
 /**
@@ -24,8 +26,10 @@ export function idleWorkers(load: Load): Wait[] {
     load.faultS,
   );
   const endSecond = Math.floor(load.durationS);
-  const longPausesOf = ({ served }: Worker) =>
-    pausesBetween([-Infinity, ...served, endSecond]).filter(({ fromS, toS }) => toS - fromS > normalS);
+  const longPausesOf = (worker: Worker) =>
+    pausesBetween([-Infinity, ...worker.served, endSecond]).filter(
+      (pause) => idleLengthS(worker, pause) > normalS,
+    );
   const isRecent = ({ fromS, toS }: Pause) =>
     fromS + normalS < faultSecond - 1 && toS > faultSecond - 1 - HEALTHY.seconds;
   const steady = workers.filter((worker) => !longPausesOf(worker).some(isRecent));
@@ -43,16 +47,31 @@ export function idleWorkers(load: Load): Wait[] {
 }
 
 function workersOf({ requests, lateAfterS }: Load): Worker[] {
-  const workers = new NumberedRows((): Worker => ({ kinds: new Set(), served: new Set(), late: new Set() }));
+  const workers = new NumberedRows(
+    (): Worker => ({ kinds: new Set(), served: new Set(), late: new Set(), awaiting: new Set() }),
+  );
   for (const arrays of requests)
     for (let i = 0; i < arrays.length; i++) {
       const client = arrays.client[i]!;
       if (client < 0) continue;
-      const { kinds, served, late } = workers.get(client);
+      const { kinds, served, late, awaiting } = workers.get(client);
       kinds.add(arrays.kind);
-      (isInTime(arrays, i, lateAfterS) ? served : late).add(spanOf(arrays.due[i]!, 1e9));
+      const dueSecond = spanOf(arrays.due[i]!, 1e9);
+      if (!isInTime(arrays, i, lateAfterS)) {
+        late.add(dueSecond);
+        continue;
+      }
+      served.add(dueSecond);
+      const awaitedS = slowResponseS(arrays, i) ?? -Infinity;
+      for (let second = dueSecond + 1; second <= awaitedS; second++) awaiting.add(second);
     }
   return workers.all();
+}
+
+function idleLengthS({ awaiting }: Worker, { fromS, toS }: Pause): number {
+  let firstIdle = fromS;
+  while (awaiting.has(firstIdle)) firstIdle++;
+  return toS - firstIdle;
 }
 
 /** A worker that stops long after the fault, and without a late request, has only finished. */

@@ -1,4 +1,5 @@
 import { OK, REQUEST_OUTCOMES, type RequestArrays } from '../../dataset/request-arrays.js';
+import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { NumberedRows, type RunRequests, spanOf } from '../core/digest.js';
 import { gapsOf } from '../core/gaps.js';
@@ -15,6 +16,8 @@ export interface Cell {
   slow: number;
   /** The sum of the latencies of the requests in time. Missing if the requests are not stored. */
   waitNs?: number;
+  /** When the last response came that was slow, and only in time because the threshold was raised. */
+  awaitedS?: number;
   /** When the last of the late requests ended. */
   endedS?: number;
   /** When the first and the last late request were due. Missing if the requests are not stored. */
@@ -102,6 +105,12 @@ export function isInTime({ outcome, due, done }: RequestArrays, i: number, lateA
   return outcome[i] === OK && !(done[i]! - due[i]! > lateAfterS * 1e9);
 }
 
+/** Returns when a request ended, if it took longer than the default threshold. */
+export function slowResponseS({ due, done }: RequestArrays, i: number): number | undefined {
+  const doneNs = done[i] ?? Number.NaN;
+  return doneNs - (due[i] ?? 0) > LATE_AFTER_S * 1e9 ? doneNs / 1e9 : undefined;
+}
+
 /** A tool that cancels its last requests records them as errors, which end with the load. */
 const CANCELLED_WITHIN_S = 0.01;
 
@@ -116,6 +125,8 @@ function cellsOf({ kinds, workload }: RunRequests, durationS: number, lateAfterS
       if (isInTime(arrays, i, lateAfterS)) {
         cell.offered++;
         cell.waitNs = (cell.waitNs ?? 0) + (done[i]! - due[i]!);
+        const awaitedS = slowResponseS(arrays, i);
+        if (awaitedS !== undefined) cell.awaitedS = Math.max(cell.awaitedS ?? 0, awaitedS);
         continue;
       }
       const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];

@@ -82,15 +82,21 @@ function stalledKinds({ durationS }: Load, since: readonly Cell[], normalS: numb
 }
 
 /** No request was due for so long that the load must have stopped, as pgbench does when it loses its connection. */
-function silences({ cells, durationS, faultS }: Load, fromSecond: number): Wait[] {
+function silences({ cells, durationS, faultS, isOpen }: Load, fromSecond: number): Wait[] {
   const busy = [...new Set(cells.filter(({ offered }) => offered > 0).map(({ second }) => second))];
   const perS = tallyOf(cells).offered / ((busy.at(-1) ?? 0) + 1);
   // a load that is still connecting when the fault comes has no row before its silence
   const marks = faultS === null ? busy : [-1, ...busy];
   const normalS = normalPauseS(pausesBetween(busy), faultS);
+  const bySecond = groupBy(cells, ({ second }) => second);
+  let awaitedS = -Infinity;
   return marks.flatMap((second, i) => {
     const next = marks[i + 1] ?? Math.floor(durationS);
-    if (next - second - 1 < Math.max(normalS + 1, MIN_MISSING / perS)) return [];
+    for (const cell of bySecond.get(second) ?? []) awaitedS = Math.max(awaitedS, cell.awaitedS ?? -Infinity);
+    // a load that waits for a response in time has not stopped. An open loop waits only at its end
+    const canWait = !isOpen || i === marks.length - 1;
+    const lastActive = canWait ? Math.max(second, Math.floor(awaitedS)) : second;
+    if (next - lastActive - 1 < Math.max(normalS + 1, MIN_MISSING / perS)) return [];
     return secondsIn(Math.max(second + 1, fromSecond), next).map((one) => ({
       second: one,
       kind: undefined,

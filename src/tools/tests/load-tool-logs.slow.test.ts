@@ -142,26 +142,44 @@ test('a log that becomes slow after a healthy period has not recovered', async (
   assert.equal((await impacts(data))[0]?.runs[0]?.recovered, false);
 });
 
-/** 20 workers, each of which sends its next request when the last is answered. */
-function closedLoopLog(latencyMsAt: (ms: number) => number): string {
+/** 100 workers, each of which sends its next request `thinkMs` after the last is answered. */
+function closedLoopLog(latencyMsAt: (ms: number) => number, thinkMs = 0, untilMs = 60_000): string {
   let text = 'sent_s,latency_ms,outcome,worker\n';
-  for (let ms = 0; ms < 60_000; ms += latencyMsAt(ms))
-    text += lines(1, 20, (worker) => `${ms / 1000},${latencyMsAt(ms)},ok,${worker}`);
+  for (let ms = 0; ms < untilMs; ms += latencyMsAt(ms) + thinkMs)
+    text += lines(1, 100, (worker) => `${ms / 1000},${latencyMsAt(ms)},ok,${worker}`);
   return text;
 }
 
-const SLOW_LOG = requestLog(() => 2500);
+const slowedByFault = (ms: number) => (ms >= 10_000 && ms < 25_000 ? 2700 : 100);
+/** No request is sent from 20 to 30 s. The last one before that is slow, but in time. */
+const pausedLog = (column: string) =>
+  requestLog((second) => (second === 19.95 ? 2900 : 5))
+    .replace(/^2\d[.,].*\n/gm, '')
+    .replace('sent_s', column);
 
 test.for([
-  ['the last responses of a steady load', SLOW_LOG, {}, 0],
+  ['the last responses of a steady load', requestLog(() => 2500), {}, 0],
   ['workers that wait together', closedLoopLog(() => 2800), {}, 0],
-  ['workers that a fault slows', closedLoopLog((ms) => (ms >= 10_000 && ms < 20_000 ? 2800 : 100)), CRASH, 0],
-  // the control: no response comes from 22.45 to 32.5 s
-  ['a load that sends nothing from 20 to 30 s', SLOW_LOG.replace(/^2\d[.,].*\n/gm, ''), {}, 10.05],
-] as const)('under a threshold of 3 s, waiting for less is no outage: %s', async (row, context) => {
+  ['workers that think between requests', closedLoopLog(() => 2000, 300), {}, 0],
+  ['workers that a fault slows', closedLoopLog(slowedByFault, 200), CRASH, 0],
+  ['a closed loop that pauses beyond its last response', pausedLog('sent_s'), {}, 10],
+  ['an open loop that pauses', pausedLog('due_s'), {}, 10],
+] as const)('under a threshold of 3 s, the outage of %s', async (row, context) => {
   const [, log, options, outageS] = row;
   const data = await importLog(context, log, options, { afterS: 3 });
   assert.deepEqual(await data.query('SELECT disruption_s, recovered FROM impact'), [
     { disruption_s: outageS, recovered: true },
   ]);
+});
+
+test('an open loop does not wait for a response, however high the threshold', async (context) => {
+  const data = await importLog(context, pausedLog('due_s').replace(',2900,', ',12000,'), {}, { afterS: 15 });
+  assert.deepEqual(await data.query('SELECT disruption_s FROM impact'), [{ disruption_s: 10 }]);
+});
+
+test('a load that dies at the fault fails a limit, whatever the threshold', async (context) => {
+  const log = closedLoopLog(() => 100, 0, 10_000);
+  const data = await importLog(context, log, { ...CRASH, duration: 60 }, { afterS: 3 });
+  const { problems } = await judgeLimits(data, { maxDisruptionS: 5, lateAfterS: 3 });
+  assert.match(problems.join(), /not recovered: down for ≥ 50 s, expected at most 5 s/);
 });
