@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// data/OPERATORS.md says that a deadline bounds every operation except a COMMIT by database/sql. The same holds for our client.
+// data/OPERATORS.md says that a deadline does not bound a COMMIT by database/sql. The same holds for our client.
 func TestADeadlineDoesNotEndACommit(t *testing.T) {
 	if dir := os.Getenv(childDir); dir != "" {
 		address := startNode(t)

@@ -7,6 +7,7 @@ import (
 	sqldriver "database/sql/driver"
 	"io"
 	"strconv"
+	"time"
 
 	"github.com/canonical/go-dqlite/driver"
 )
@@ -109,6 +110,12 @@ func (l *dqliteLink) query(ctx context.Context, statement string, arguments ...i
 	rows, err := l.Conn.QueryContext(ctx, statement, namedValues(arguments))
 	if err != nil {
 		return nil, l.wire.replyForError(err)
+	}
+	// go-dqlite applies the deadline only to the first part of a large result. The next part may never come, even on a
+	// sound connection: dqlite 1.18.0 drops the query without an answer if it stops being the leader between two parts
+	if deadline, ok := ctx.Deadline(); ok {
+		l.wire.SetReadDeadline(deadline)
+		defer l.wire.SetReadDeadline(time.Time{})
 	}
 	var first []*int64
 	columns := make([]sqldriver.Value, len(rows.Columns()))

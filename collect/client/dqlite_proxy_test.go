@@ -14,9 +14,10 @@ type proxy struct {
 	listener net.Listener
 	node     string
 
-	mu    sync.Mutex
-	armed bool
-	left  int // if armed, the number of bytes before the cut
+	mu     sync.Mutex
+	armed  bool
+	left   int // if armed, the number of bytes before the cut
+	silent bool
 }
 
 func startProxy(t *testing.T, node string) *proxy {
@@ -46,6 +47,13 @@ func (p *proxy) cutAfter(bytes int) {
 	p.mu.Unlock()
 }
 
+// cutSilently keeps cut connections open, so that the client waits for the rest of its answer.
+func (p *proxy) cutSilently() {
+	p.mu.Lock()
+	p.silent = true
+	p.mu.Unlock()
+}
+
 // dial connects to the node through the proxy. It ignores the address.
 func (p *proxy) dial(ctx context.Context, _ string) (net.Conn, error) {
 	return (&net.Dialer{}).DialContext(ctx, "tcp", p.listener.Addr().String())
@@ -58,11 +66,19 @@ func (p *proxy) serve(client net.Conn) {
 		return
 	}
 	defer node.Close()
+	closedByClient := make(chan struct{})
 	go func() {
 		copyBytes(node, client, func(n int) int { return n })
 		node.Close()
+		close(closedByClient)
 	}()
 	copyBytes(client, node, p.passes)
+	p.mu.Lock()
+	silent := p.silent
+	p.mu.Unlock()
+	if silent {
+		<-closedByClient
+	}
 }
 
 // passes returns how many of the next n bytes the proxy forwards.
