@@ -89,8 +89,9 @@ export async function watchedCluster(release = 'trixie') {
       level: number | 'memory in use' = 0,
       role: 'follower' | 'newcomer' = 'follower',
     ) {
-      await until('the cluster is whole', isWhole);
-      const leader = await leaderOf(voters);
+      // with short time-outs, a whole cluster can be in an election again before it is asked for its leader
+      const leader = await pollUntil(async () => (await isWhole()) && leaderOf(voters), PATIENCE);
+      assert.ok(leader, 'waited in vain until the cluster is whole');
       const [follower, other] = voters.filter((node) => node !== leader);
       assert.ok(follower && other);
       const roles = role === 'follower' ? { target: follower, leader, other } : { leader, follower, other };
@@ -129,7 +130,7 @@ export async function watchedCluster(release = 'trixie') {
 
 /**
  * A throttled disk is compared with what the node wrote since the workload's start, so wait until that rate is well above the limit. A
- * cluster may be whole and yet write nothing: after a network fault, TCP can wait for many seconds before it sends again.
+ * cluster may be whole and yet write nothing: after a network fault, the client's connections can wait until their requests' deadline.
  */
 async function untilWriting(cluster: Cluster, node: Node, minBytesPerS: number): Promise<void> {
   const first = await usageOf(cluster, node);
@@ -144,13 +145,11 @@ async function untilWriting(cluster: Cluster, node: Node, minBytesPerS: number):
   await measureUntil(`${node.name} writes ${minBytesPerS} bytes/s`, measure, isWriting);
 }
 
-async function leaderOf(nodes: readonly Node[]): Promise<Node> {
+async function leaderOf(nodes: readonly Node[]): Promise<Node | undefined> {
   const addresses = await Promise.all(
     nodes.map((node) => tryRequest(leaderClientOf(node, 2000), (one) => one.leader())),
   );
-  const leader = nodes.find((node) => addresses.includes(addressOf(node)));
-  assert.ok(leader);
-  return leader;
+  return nodes.find((node) => addresses.includes(addressOf(node)));
 }
 
 /** What cannot be seen of a node that has ended, such as its limits, does not count as changed. */
