@@ -92,6 +92,9 @@ type TimeoutsConfig struct {
 	ProbeMs     int64 `json:"probe_ms"`
 	AttemptMs   int64 `json:"attempt_ms"`
 	OperationMs int64 `json:"operation_ms"`
+	// partMs limits each later part of a large result from dqlite, in place of the attempt's deadline. Only final reads
+	// set it, because they must succeed even if the whole result takes long.
+	partMs int64
 }
 
 func defaultConfig() Config {

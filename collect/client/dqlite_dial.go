@@ -87,7 +87,7 @@ func (c *Cluster) Connect(ctx context.Context) (sqldriver.Conn, error) {
 			c.mu.Lock()
 			c.leader = w.address
 			c.mu.Unlock()
-			return &dqliteLink{conn.(*driver.Conn), w, c.config.UseReturning}, nil
+			return &dqliteLink{conn.(*driver.Conn), w, c.config.UseReturning, c.config.Timeouts.partMs}, nil
 		}
 	}
 	conn.Close()

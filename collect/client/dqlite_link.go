@@ -18,6 +18,7 @@ type dqliteLink struct {
 	wire *wire
 	// returning adds RETURNING to each Write, which is then sent as a query.
 	returning bool
+	partMs    int64 // see TimeoutsConfig
 }
 
 // Do sends the statements of one or several operations, without any retry.
@@ -111,15 +112,11 @@ func (l *dqliteLink) query(ctx context.Context, statement string, arguments ...i
 	if err != nil {
 		return nil, l.wire.replyForError(err)
 	}
-	// go-dqlite applies the deadline only to the first part of a large result. The next part may never come, even on a
-	// sound connection: dqlite 1.18.0 drops the query without an answer if it stops being the leader between two parts
-	if deadline, ok := ctx.Deadline(); ok {
-		l.wire.SetReadDeadline(deadline)
-		defer l.wire.SetReadDeadline(time.Time{})
-	}
+	defer l.wire.SetReadDeadline(time.Time{})
 	var first []*int64
 	columns := make([]sqldriver.Value, len(rows.Columns()))
 	for {
+		l.wire.SetReadDeadline(l.deadlineOfNextPart(ctx))
 		if err = rows.Next(columns); err != nil {
 			break
 		}
@@ -137,6 +134,17 @@ func (l *dqliteLink) query(ctx context.Context, statement string, arguments ...i
 	}
 	rows.Close()
 	return first, Reply{}
+}
+
+// deadlineOfNextPart returns the zero time if there is no deadline. go-dqlite applies the deadline of ctx only to the
+// first part of a large result. The next part may never come, even on a sound connection: dqlite 1.18.0 drops the query
+// without an answer if it stops being the leader between two parts.
+func (l *dqliteLink) deadlineOfNextPart(ctx context.Context) time.Time {
+	if l.partMs > 0 {
+		return time.Now().Add(time.Duration(l.partMs) * time.Millisecond)
+	}
+	deadline, _ := ctx.Deadline()
+	return deadline
 }
 
 func namedValues(arguments []interface{}) []sqldriver.NamedValue {

@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"net"
 	"testing"
 	"time"
 )
@@ -17,7 +18,7 @@ const (
 )
 
 func TestADeadlineEndsAReadWhoseResultStopsBetweenTwoParts(t *testing.T) {
-	node := startNodeWithLargeValues(t)
+	node := startNodeWithLargeValues(t, 2)
 	for _, c := range []struct {
 		op       Operation
 		received int
@@ -30,21 +31,7 @@ func TestADeadlineEndsAReadWhoseResultStopsBetweenTwoParts(t *testing.T) {
 		{Operation{Kind: Txn, Begin: "BEGIN", Steps: []Step{{Key: 0}}}, answerBytes + partBytes, Fail},
 	} {
 		t.Run(fmt.Sprintf("%s after %d bytes", c.op.Kind, c.received), func(t *testing.T) {
-			proxy := startProxy(t, node)
-			proxy.cutSilently()
-			cluster := clusterOf(node)
-			cluster.dial = proxy.dial
-			link := connect(t, cluster)
-			proxy.cutAfter(c.received)
-
-			ctx, cancel := context.WithTimeout(context.Background(), 300*time.Millisecond)
-			defer cancel()
-			rescue := time.AfterFunc(10*time.Second, cluster.Cut)
-			reply := link.Do(ctx, &c.op)[0]
-
-			if !rescue.Stop() {
-				t.Fatal("the deadline did not end the read")
-			}
+			reply := readUntilSilence(t, configOf(node), &c.op, c.received, 300*time.Millisecond)
 			if reply.outcome() != c.outcome || reply.TimedOut != (c.outcome == Unknown) || !reply.Broken || reply.Result != "" {
 				t.Errorf("expected the outcome %s on a broken link, received %+v", c.outcome, reply)
 			}
@@ -52,8 +39,39 @@ func TestADeadlineEndsAReadWhoseResultStopsBetweenTwoParts(t *testing.T) {
 	}
 }
 
+func TestAFinalReadWhoseResultStopsEndsAfterOneStep(t *testing.T) {
+	config := finalConfig(configOf(startNodeWithLargeValues(t, 2)))
+	reply := readUntilSilence(t, config, &Operation{Kind: ReadList}, partBytes, finalStepMs*time.Millisecond)
+	if !reply.TimedOut {
+		t.Errorf("expected a time-out, received %+v", reply)
+	}
+}
+
+func TestAFinalReadGoesOnWhileItsPartsArrive(t *testing.T) {
+	cluster := NewCluster(finalConfig(configOf(startNodeWithLargeValues(t, 8))), StartClock())
+	dial := cluster.dial
+	cluster.dial = func(ctx context.Context, address string) (net.Conn, error) {
+		conn, err := dial(ctx, address)
+		return slowConn{conn}, err
+	}
+	link := connect(t, cluster)
+	ctx, cancel := context.WithTimeout(context.Background(), finalStepMs*time.Millisecond)
+	defer cancel()
+	if reply := link.Do(ctx, &Operation{Kind: ReadList})[0]; reply.Result != "[1,2,3,4,5,6,7,8]" || ctx.Err() == nil {
+		t.Errorf("expected the whole list after more than one step, received %+v", reply)
+	}
+}
+
+// slowConn takes half a second for a part.
+type slowConn struct{ net.Conn }
+
+func (c slowConn) Read(bytes []byte) (int, error) {
+	time.Sleep(500 * time.Millisecond * time.Duration(len(bytes)) / partBytes)
+	return c.Conn.Read(bytes)
+}
+
 func TestTheDeadlineOfAReadDoesNotOutlastIt(t *testing.T) {
-	link := connect(t, clusterOf(startNodeWithLargeValues(t)))
+	link := connect(t, NewCluster(configOf(startNodeWithLargeValues(t, 2)), StartClock()))
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
 	if reply := link.Do(ctx, &Operation{Kind: ReadList})[0]; reply.Result != "[1,2]" {
@@ -65,26 +83,53 @@ func TestTheDeadlineOfAReadDoesNotOutlastIt(t *testing.T) {
 	}
 }
 
-// startNodeWithLargeValues starts a node whose register 0 has one large value, and whose list 0 has two.
-func startNodeWithLargeValues(t *testing.T) string {
+// readUntilSilence lets only some bytes of the answer through, and checks that the read ends at its time-out.
+func readUntilSilence(t *testing.T, config Config, op *Operation, received int, timeout time.Duration) Reply {
+	t.Helper()
+	proxy := startProxy(t, config.Addresses[0])
+	proxy.cutSilently()
+	cluster := NewCluster(config, StartClock())
+	cluster.dial = proxy.dial
+	link := connect(t, cluster)
+	proxy.cutAfter(received)
+
+	deadline := time.Now().Add(timeout)
+	ctx, cancel := context.WithDeadline(context.Background(), deadline)
+	defer cancel()
+	rescue := time.AfterFunc(timeout+4*time.Second, cluster.Cut)
+	reply := link.Do(ctx, op)[0]
+	if !rescue.Stop() {
+		t.Fatal("the deadline did not end the read")
+	}
+	if time.Now().Before(deadline) {
+		t.Fatalf("the read ended before its deadline: %+v", reply)
+	}
+	return reply
+}
+
+// startNodeWithLargeValues starts a node with large values: one in register 0, and `elements` in list 0.
+func startNodeWithLargeValues(t *testing.T, elements int64) string {
 	t.Helper()
 	node := startNode(t)
-	cluster := clusterOf(node)
+	cluster := NewCluster(configOf(node), StartClock())
 	if err := cluster.Setup(context.Background(), cluster.config); err != nil {
 		t.Fatal(err)
 	}
 	link := connect(t, cluster)
-	for _, op := range []Operation{{Kind: Write, Value: 1}, {Kind: Append, Value: 1}, {Kind: Append, Value: 2}} {
-		op.Padding = largeValueBytes
-		if reply := link.Do(context.Background(), &op)[0]; reply.Reason != "" {
+	store := func(kind Kind, value int64) {
+		if reply := link.Do(context.Background(), &Operation{Kind: kind, Value: value, Padding: largeValueBytes})[0]; reply.Reason != "" {
 			t.Fatal(reply.Error)
 		}
+	}
+	store(Write, 1)
+	for value := int64(1); value <= elements; value++ {
+		store(Append, value)
 	}
 	return node
 }
 
-func clusterOf(node string) *Cluster {
-	return NewCluster(stubConfig(func(c *Config) { c.Addresses = []string{node} }), StartClock())
+func configOf(node string) Config {
+	return stubConfig(func(c *Config) { c.Addresses = []string{node} })
 }
 
 func connect(t *testing.T, cluster *Cluster) Link {

@@ -23,7 +23,7 @@ func awaitSettled(config Config, signals Signals) {
 func finalConfig(config Config) Config {
 	config.Policy = policies["retry"]
 	config.Policy.Attempts = math.MaxInt32
-	config.Timeouts = TimeoutsConfig{DialMs: finalStepMs, ProbeMs: finalStepMs, AttemptMs: finalStepMs}
+	config.Timeouts = TimeoutsConfig{DialMs: finalStepMs, ProbeMs: finalStepMs, AttemptMs: finalStepMs, partMs: finalStepMs}
 	if config.FinalTimeoutMs == 0 {
 		config.FinalTimeoutMs = config.DrainMs
 	}
