@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { MECHANICS } from '../../../collect/faults/index.js';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
 import { setUp } from '../../setup/setup.js';
@@ -11,12 +10,6 @@ import { confirmsFault, type EvidenceMetric } from '../../vocabulary/evidence.js
 import type { FaultKind } from '../../vocabulary/faults.js';
 import type { Target } from '../../vocabulary/targets.js';
 import { type RecordedRun, runScenarios } from './run-scenarios.js';
-
-/** Runs are retried because, on a busy machine, a fault may have no effect, or a node may not recover before the workload ends. */
-const MAX_TRIES = 3;
-
-/** The wait before a retry if the clock was stepped. A virtual machine that was suspended corrects its clock several times in a row. */
-const CLOCK_SETTLE_MS = 20_000;
 
 type Fault = readonly [
   kind: FaultKind,
@@ -35,29 +28,6 @@ export async function runFault(where: Placement, ...fault: Fault): Promise<Recor
   return run;
 }
 
-/** Makes a run for each fault. The runs belong to one campaign and share clusters. */
-export async function runFaults<const Faults extends readonly Fault[]>(
-  where: Placement,
-  faults: Faults,
-  load: object = FULL_LOAD,
-): Promise<{ -readonly [I in keyof Faults]: RecordedRun }> {
-  const runs = await runEachOnce(where, faults, load);
-  for (let attempt = 2; attempt <= MAX_TRIES; attempt++) {
-    const retries = [...faults.keys()].filter((i) => mayHaveFailedByChance(runs[i]!));
-    if (retries.length === 0) break;
-    if (retries.some((i) => runs[i]!.run.failure === 'clock_stepped')) await sleep(CLOCK_SETTLE_MS);
-    const faultsToRetry = retries.map((i) => faults[i]!);
-    for (const [n, one] of (await runEachOnce(where, faultsToRetry, load)).entries()) runs[retries[n]!] = one;
-  }
-  return runs as { [I in keyof Faults]: RecordedRun };
-}
-
-/** Whether a run may have failed by chance: the clock was stepped, its fault was not confirmed, or its node did not recover. */
-function mayHaveFailedByChance({ run, events }: RecordedRun): boolean {
-  if (run.status !== 'complete') return run.failure === 'clock_stepped';
-  return !run.fault_confirmed || !events.some(({ event }) => FINAL_EVENTS.includes(event));
-}
-
 const CLIENT_LOAD = { workload: 'registers', client: { rate: 60 } };
 const BENCHMARK_LOAD = { workload: 'kvreadwrite', driver: 'follower' };
 /** Workers send requests without a pause (a closed loop), so that nodes are busy enough to hit a fault's limit, such as one on CPU. */
@@ -66,7 +36,12 @@ const FULL_LOAD = { workload: 'registers', workers: 16, client: { arrivals: 'clo
 /** How long the workload continues after the fault is lifted. A restart, as after a crash, needs more time on a busy machine. */
 const AFTER_LIFT_S = { withoutRestart: 3, withRestart: 9 };
 
-async function runEachOnce(where: Placement, faults: readonly Fault[], load: object): Promise<RecordedRun[]> {
+/** Makes a run for each fault. The runs belong to one campaign and share clusters. */
+export async function runFaults<const Faults extends readonly Fault[]>(
+  where: Placement,
+  faults: Faults,
+  load: object = FULL_LOAD,
+): Promise<{ -readonly [I in keyof Faults]: RecordedRun }> {
   const [runtime, hosts] = typeof where === 'string' ? [where] : (['hosts', where.hosts] as const);
   const scenarios = faults.map(([kind, target, severity, liftAtS = 5, injectAtS = 2]) => ({
     scenario: {
@@ -84,7 +59,8 @@ async function runEachOnce(where: Placement, faults: readonly Fault[], load: obj
   if (runtime === 'compose' && faults.some(([kind]) => kind === 'upgrade')) await setUp('collect', ['sid']);
   const opened = RUNTIME_KINDS[runtime].open(TEST_CAMPAIGN, () => {}, { hosts });
   const folder = await mkdtemp(join(tmpdir(), 'trial-'));
-  return runScenarios(folder, opened, scenarios).finally(() => rm(folder, { recursive: true }));
+  const runs = await runScenarios(folder, opened, scenarios).finally(() => rm(folder, { recursive: true }));
+  return runs as { [I in keyof Faults]: RecordedRun };
 }
 
 export const TEST_CAMPAIGN = `test-faults-${process.pid}`;
@@ -98,7 +74,6 @@ export function timeOf({ events }: RecordedRun, event: EventName): bigint {
 /** The expected events of a run, in order: `LIFT_EVENTS` if the fault is lifted, `KILL_EVENTS` if a memory limit kills the node. */
 const LIFT_EVENTS = ['fault_injected', 'fault_confirmed', 'fault_lifted', 'recovered'] as const;
 const KILL_EVENTS = ['fault_injected', 'fault_confirmed', 'node_started'] as const;
-const FINAL_EVENTS: readonly EventName[] = [LIFT_EVENTS, KILL_EVENTS].map((list) => list.at(-1)!);
 
 export function assertConfirmedAndEnded(result: RecordedRun, ...metrics: readonly EvidenceMetric[]): void {
   assert.equal(result.run.status, 'complete', result.run.status_reason ?? '');

@@ -1,7 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { campaignPaths } from '../../../collect/campaign/campaign.js';
-import { runCampaign } from '../../../collect/campaign/run-campaign.js';
 import type { Runtime } from '../../../collect/model/runtime.js';
 import { localResources } from '../../../collect/observe/resources.js';
 import { planCampaign } from '../../../collect/planning/plan.js';
@@ -10,17 +9,7 @@ import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
 import type { Row } from '../../dataset/schema.js';
 import { ingest } from '../../ingest/ingest.js';
 import { withDataset } from '../../open/dataset.js';
-
-const progress = {
-  begin() {},
-  start() {},
-  stage() {},
-  done() {},
-  skip() {},
-  status() {},
-  note() {},
-  end() {},
-};
+import { runStrictCampaign } from './strict-campaign.js';
 
 export interface RecordedRun {
   data: string;
@@ -48,14 +37,9 @@ export async function runScenarios(
     );
   });
   const campaign = { name: 'once', seed: 1, created_at: '', runtime: runtime.name, runs: plans.flat() };
-  const { signal } = new AbortController();
-  await runCampaign(campaign, out, {
-    runtime,
-    machine: localResources,
-    retries: 2,
-    progress,
-    signal,
-  }).finally(() => runtime.close?.());
+  await runStrictCampaign(campaign, out, { runtime, machine: localResources }).finally(() =>
+    runtime.close?.(),
+  );
   await ingest({ paths: [captures], out: data, partial: true });
   await rm(captures, { recursive: true });
   return withDataset(data, (dataset) =>
