@@ -11,10 +11,10 @@ import { vegaLite } from './vega-lite.js';
 let shown: MimeBundle[];
 beforeEach(() => {
   shown = [];
-  tslabJupyter.lastWriteDisplayData = ({ data }) => shown.push(data);
+  tslabJupyter().lastWriteDisplayData = ({ data }) => shown.push(data);
 });
 afterEach(() => {
-  tslabJupyter.lastWriteDisplayData = null;
+  tslabJupyter().lastWriteDisplayData = null;
 });
 
 const rows = [
@@ -43,7 +43,7 @@ test('shows a plot so large that its letters match the text of Jupyter, which ha
   const drawn = await plot(rows, { mark: 'bar', x: 'latency_ms', y: 'node' });
   assert.ok('svg' in drawn);
   let shownWidth = 0;
-  tslabJupyter.lastWriteDisplayData = ({ data, metadata }) => {
+  tslabJupyter().lastWriteDisplayData = ({ data, metadata }) => {
     shown.push(data);
     shownWidth = Object(metadata)['image/png'].width;
   };
@@ -79,7 +79,7 @@ test('a figure without data says what is missing', async () => {
 });
 
 test('show fails outside of a notebook', async () => {
-  tslabJupyter.lastWriteDisplayData = null;
+  tslabJupyter().lastWriteDisplayData = null;
   await assert.rejects(show(rows), /npm run jupyter/);
 });
 

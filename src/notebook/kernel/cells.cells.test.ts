@@ -25,13 +25,13 @@ let told: string[];
 let printed: unknown[];
 beforeEach(() => {
   [shown, told, printed] = [[], [], []];
-  tslabJupyter.lastWriteDisplayData = ({ data }) => shown.push(data);
+  tslabJupyter().lastWriteDisplayData = ({ data }) => shown.push(data);
   console.error = (text: string) => told.push(text);
   console.log = (value: unknown) => printed.push(value);
 });
 afterAll(() => {
   node.close();
-  tslabJupyter.lastWriteDisplayData = null;
+  tslabJupyter().lastWriteDisplayData = null;
   Object.assign(console, { error, log });
 });
 

@@ -28,7 +28,7 @@ async function execute(sources: readonly string[]): Promise<ExecutionResult> {
       return true;
     };
   failCellsOnUncaughtErrors();
-  tslabJupyter.lastWriteDisplayData = ({ data, metadata }) =>
+  tslabJupyter().lastWriteDisplayData = ({ data, metadata }) =>
     record({ output_type: 'display_data', data, metadata });
 
   for (const [cell, source] of sources.entries()) {

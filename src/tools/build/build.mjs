@@ -42,6 +42,8 @@ export async function buildForDrawing() {
   // Otherwise a later full build would mistake the output of this build for its own.
   removeFiles([FULL_STAMP, 'dist/.tsbuildinfo']);
   await stripTypes();
+  // Without danfojs in it, this file cannot be loaded. If it is missing, the library names the command that builds it.
+  removeFiles(['dist/src/frames/danfojs/bundle.js']);
   await bundlePackages([]);
   registerAddedFigures([], []);
   writeFileSync(join(root, DRAWING_STAMP), stamp);

@@ -15,7 +15,17 @@ const SOURCES = [
   'tsconfig.build.json',
 ];
 
-test('a new clone draws without the development tools, and draws again when its code changes', async (context) => {
+const SCRIPT = `
+import { openDataset, plot, show } from 'dqlite-reliability';
+const data = await openDataset('data/shipped/study');
+const rows = await data.sql("from performance where setting = 'No fault, 1 worker' and kind = 'read'");
+const { svg } = await plot(rows, { mark: 'point', x: 'trial', y: 'throughput_per_s' });
+console.log(rows.length + ' trials, ' + (svg.startsWith('<svg') && 'drawn'));
+await data.frame('from runs').catch((error) => console.log(String(error)));
+await show(rows).catch((error) => console.log(String(error)));
+data.close();`;
+
+test('a new clone draws and runs a script without the development tools, and draws again when its code changes', async (context) => {
   const cwd = temporaryFolder(context);
   for (const name of SOURCES) cpSync(packagePath(name), join(cwd, name), { recursive: true });
   symlinkSync(packagePath('data'), join(cwd, 'data'));
@@ -37,6 +47,12 @@ test('a new clone draws without the development tools, and draws again when its 
   const isInstalled = (name: string) => existsSync(join(cwd, 'node_modules', name));
   assert.deepEqual(['vega', 'vitest', 'tslab', 'typescript'].filter(isInstalled), ['vega']);
   assert.match((await draw()).stderr, /^up to date.* 1 figure$/);
+
+  writeFileSync(join(cwd, 'script.mjs'), SCRIPT);
+  const { stdout } = await execa(process.execPath, ['script.mjs'], { cwd, lines: true });
+  assert.equal(stdout[0], '20 trials, drawn');
+  assert.match(stdout[1] ?? '', /^UserError: data frames .* npm run build/);
+  assert.match(stdout[2] ?? '', /^UserError: .*npm run jupyter/);
 
   const source = 'src/figures/baseline.ts';
   writeFileSync(join(cwd, source), read(source).replace("title: '", "title: 'Edited: "));
