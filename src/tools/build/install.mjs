@@ -12,6 +12,9 @@ const DRAWING_STAMP = `${FULL_STAMP}-for-drawing`;
 /** Drawing needs these too. They are development dependencies because the build bundles them. */
 const BUNDLED_PACKAGES = ['fonteditor-core', 'zod'];
 
+/** The kernel, and the types that cells need. */
+const NOTEBOOK_PACKAGES = ['tslab', '@types/node'];
+
 /** Installs all packages, unless they are up to date. */
 export function installPackages() {
   if (isInstalled()) return;
@@ -27,7 +30,7 @@ export function installPackages() {
 export function installForDrawing() {
   if (isInstalledForDrawing()) return;
   const { dependencies, devDependencies } = readManifest();
-  delete dependencies.tslab; // the notebook kernel
+  for (const name of NOTEBOOK_PACKAGES) delete dependencies[name];
   for (const name of BUNDLED_PACKAGES) dependencies[name] = devDependencies[name];
   const stamp = { path: DRAWING_STAMP, text: lockFileHash() };
   replacePackages({ dependencies }, stamp, ['--ignore-scripts']);

@@ -108,3 +108,12 @@ export async function assertCompiles({ folder }: Installation): Promise<void> {
   const { stdout } = await execa(process.execPath, ['program.mjs'], inTerminal(folder));
   assert.equal(stdout, 'true true true function');
 }
+
+/** Checks that the package has left the command `tsc` to the project's own TypeScript. */
+export async function assertKeepsCompiler({ folder }: Installation): Promise<void> {
+  const { version } = JSON.parse(
+    await readFile(join(folder, 'node_modules/typescript/package.json'), 'utf8'),
+  );
+  const { stdout } = await execa('npx', ['--no-install', 'tsc', '-v'], inTerminal(folder));
+  assert.equal(stdout, `Version ${version}`);
+}

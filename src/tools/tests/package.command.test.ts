@@ -26,12 +26,15 @@ beforeAll(async () => {
   await mkdir(own, { recursive: true });
   const args = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
   const [packed] = JSON.parse((await execa('npm', args, { cwd: packagePath() })).stdout);
-  files = packed.files.map(({ path }: { path: string }) => path);
+  files = packed.files
+    .map(({ path }: { path: string }) => path)
+    .filter((path: string) => !path.startsWith('node_modules/'));
   await execa('tar', ['-xf', join(folder, packed.filename), '-C', own, '--strip-components=1']);
 
   const { packages } = JSON.parse(await readFile(packagePath('package-lock.json'), 'utf8'));
-  for (const [path, { dev }] of Object.entries<{ dev?: boolean }>(packages)) {
-    if (dev || !/^node_modules\/(@[^/]+\/)?[^/]+$/.test(path)) continue;
+  for (const [path, { dev, inBundle }] of Object.entries<{ dev?: boolean; inBundle?: boolean }>(packages)) {
+    const isOnlyInBundle = inBundle && !/^node_modules\/(@types\/node|undici-types)$/.test(path);
+    if (dev || isOnlyInBundle || !/^node_modules\/(@[^/]+\/)?[^/]+$/.test(path)) continue;
     await mkdir(dirname(join(folder, path)), { recursive: true });
     await symlink(packagePath(path), join(folder, path));
   }
@@ -70,6 +73,14 @@ test('the package has what it runs with, and nothing that is there to make it', 
     ),
     [['canvas', 'npm:@napi-rs/canvas@1.0.11']],
   );
+});
+
+test('no package that npm installs beside it has a command that could replace the project’s compiler', async () => {
+  const { packages } = JSON.parse(await readFile(packagePath('package-lock.json'), 'utf8'));
+  const compilers = Object.keys(packages).filter((path) => !packages[path].dev && packages[path].bin?.tsc);
+  assert.deepEqual(compilers, ['node_modules/@tslab/typescript-for-tslab']);
+  for (const path of compilers)
+    assert.ok(existsSync(join(installed.folder, 'node_modules/dqlite-reliability', path)), path);
 });
 
 test('all links of its pages resolve', () => {

@@ -8,6 +8,7 @@ import { packagePath } from '../../common/paths.js';
 import {
   assertCompiles,
   assertExplores,
+  assertKeepsCompiler,
   assertShowsExample,
   type Installation,
   runInstalled,
@@ -77,7 +78,8 @@ async function assertDrawsAndQueries(installed: Installation): Promise<void> {
 test('a project installs the tarball of a new clone', async () => {
   const installed = await project('tarball', tarball);
   await assertWorks(installed, NPX);
-  await execa('npm', ['install', '@types/node@20'], { cwd: installed.folder });
+  await execa('npm', ['install', '@types/node@24', 'typescript'], { cwd: installed.folder });
+  await assertKeepsCompiler(installed);
   await assertCompiles(installed);
 });
 
