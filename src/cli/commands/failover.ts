@@ -65,6 +65,7 @@ export const failover: DefineCommand = (program) => {
     .option(...LATE_AFTER)
     .optionsGroup('More options:')
     .option('--dry-run', 'print the planned runs and how long they take, without starting them')
+    .option('--no-report', 'end after the table, without drawing the figures and the report')
     .option(
       '--name <name>',
       'name of the campaign. Campaigns that run on the same machine at the same time need different names',
@@ -97,7 +98,8 @@ usable run.`,
       const options = { ...given, limits: limitsOf(given) };
       if (given.dryRun) return print(await planFailover(systems, options));
       const { answer, paths, figures, isReportWhole } = await failover(systems, options, printAnswer);
-      say(`\nReport:  ${paths.report}\nFigures: ${paths.figures}\nDataset: ${paths.dataset}`);
+      const drawn = given.report ? `\nReport:  ${paths.report}\nFigures: ${paths.figures}` : '';
+      say(`${drawn}\nDataset: ${paths.dataset}`);
       reportBroken(figures);
       if (!answer.passed || !isReportWhole) throw new Exit(1);
     });

@@ -12,7 +12,7 @@ import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
-const OPTIONS = '--faults crash --rate 20 --max-disruption 5s --max-lost 0'.split(' ');
+const OPTIONS = '--faults crash --rate 20 --max-disruption 5s --max-lost 0 --no-report'.split(' ');
 /** At this rate, a second can pass between two writes. */
 const MAX_ERROR_S = 1.5;
 /** The scenario's load goes on for so long after the fault. */

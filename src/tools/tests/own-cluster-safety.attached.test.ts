@@ -7,7 +7,7 @@ import { withDataset } from '../../open/dataset.js';
 import { assertTells } from '../testing/facts.js';
 import { ownCluster, until } from '../testing/own-cluster.js';
 
-const ONCE = 'failover db.ts --hit staging --trials 1 --rate 20';
+const ONCE = 'failover db.ts --hit staging --trials 1 --rate 20 --no-report';
 const STOPPED = `removeKeys, faults: { stopped: { inject: async () => stop(), lift: async () => start(), confirm: async () => isDown() } }`;
 
 describe.concurrent('a cluster that its owner runs', () => {
@@ -18,7 +18,7 @@ describe.concurrent('a cluster that its owner runs', () => {
       t,
       `readyWithinS: 15, faults: { broken: { inject: ${inject}, confirm: async () => isDown() } }`,
     );
-    const { all, stdout, exitCode } = await run('failover db.ts --hit staging --rate 20');
+    const { all, stdout, exitCode } = await run('failover db.ts --hit staging --rate 20 --no-report');
     assert.match(stdout, /^broken +not recovered/m, all);
     assertTells(stdout, 'port-forward', 'Stopped at', 'not ready');
     assert.deepEqual([exitCode, calls()], [1, ['inject']]);
@@ -62,7 +62,9 @@ describe.concurrent('a cluster that its owner runs', () => {
     const cluster = ownCluster(t, `faults: { forgets: { inject: ${inject}, confirm: async () => true } }`);
     for (const key of ['k0', 'trial1a']) writeFileSync(join(cluster.folder, 'keys', key), 'mine');
     writeFileSync(join(cluster.folder, 'old'), ''); // the prefix of the owner's key
-    const { all, exitCode } = await cluster.run('failover db.ts --hit staging --trials 2 --rate 20');
+    const { all, exitCode } = await cluster.run(
+      'failover db.ts --hit staging --trials 2 --rate 20 --no-report',
+    );
     const rows = await withDataset(join(cluster.folder, 'failover/db/dataset'), (data) =>
       data.query<{ lost: number }>('SELECT lost_writes::INTEGER AS lost FROM impact ORDER BY run_id'),
     );
@@ -138,7 +140,7 @@ describe.concurrent('a cluster that its owner runs', () => {
       `version: async () => '1.0 ' + process.env.DB_LOGIN, faults: { typo: { inject: ${inject} } }`,
     );
     env['DB_LOGIN'] = 'correct-horse-7';
-    const { all, exitCode } = await run('failover db.ts --hit staging --rate 20');
+    const { all, exitCode } = await run('failover db.ts --hit staging --rate 20 --no-report');
     assertTells(all, 'inject(', 'Command failed: echo [redacted]');
     assert.deepEqual([exitCode, calls()], [1, ['inject']]);
     rmSync(join(folder, 'keys'), { recursive: true });

@@ -1,6 +1,6 @@
 // These tests mostly wait, each for a cluster of its own, so they run side by side.
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
 import { test } from 'vitest';
@@ -79,8 +79,17 @@ test.concurrent('a fault counts from its call, and the load outlasts an inject t
     t,
     `removeKeys, ${primary}, faults: { rolled: { inject: ${inject} } }`,
   );
-  const { all, exitCode } = await run('failover db.ts --hit staging --trials 1 --max-disruption 5s');
+  const { all, exitCode } = await run(
+    'failover db.ts --hit staging --trials 1 --max-disruption 5s --no-report',
+  );
   assert.deepEqual([exitCode, keys()], [0, []], all);
+  assert.deepEqual(readdirSync(join(folder, 'failover/db')).sort(), [
+    'campaign',
+    'dataset',
+    'failover.json',
+    'table.txt',
+  ]);
+  assert.doesNotMatch(all, /report\.html|figures/);
   const [times] = await withDataset(join(folder, 'failover/db/dataset'), (data) =>
     data.query<Record<'down' | 'call' | 'load', number>>(
       `SELECT downtime_s AS down, duration_s AS load,
@@ -100,7 +109,7 @@ test.concurrent('a queue is only written to: its outage is whole, and its lost m
     t,
     `connect: async () => ({ write }), ${survivors}, faults: { drops: { inject: ${inject}, confirm: async () => isDown() } }`,
   );
-  const { stdout, all, exitCode } = await run('failover db.ts --hit staging --trials 1');
+  const { stdout, all, exitCode } = await run('failover db.ts --hit staging --trials 1 --no-report');
   assert.match(stdout, /^drops +down for .* 10 of \d+/m, all);
   assert.equal(exitCode, 1);
   const [impact] = await withDataset(join(folder, 'failover/db/dataset'), (data) =>
@@ -115,7 +124,7 @@ test.concurrent('a write without await gets one warning, and is still measured',
     t,
     `connect: ${connect}, faults: { down: { inject: async () => stop(), lift: async () => start() } }`,
   );
-  const { all } = await run('failover db.ts --hit staging --trials 1');
+  const { all } = await run('failover db.ts --hit staging --trials 1 --no-report');
   assert.equal(all.match(/^warning: .*db\.ts: .*`await`/gm)?.length, 1, all);
   assert.equal(calls()[0], 'inject', all);
 });

@@ -20,7 +20,7 @@ async function failover(t: TestContext, defect: string, ...options: string[]) {
   const installation = { folder, command, env: { DEFECT: defect, GITHUB_STEP_SUMMARY: '' } };
   const stack = packagePath('src/tools/tests/known-defects/on-disks.ts');
   const common = ['--rate', '20', '--max-lost', '0', '--name', `${defect}-${process.pid}`, '--out', 'out'];
-  const result = await runInstalled(installation, 'failover', stack, ...common, ...options);
+  const result = await runInstalled(installation, 'failover', stack, '--no-report', ...common, ...options);
   return { ...result, out: join(folder, 'out') };
 }
 

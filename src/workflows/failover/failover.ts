@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { CampaignStopped, campaignPaths } from '../../../collect/campaign/campaign.js';
 import type { ClientSettings } from '../../../collect/model/client-settings.js';
 import { requireConsent } from '../../../collect/stacks/attached/consent.js';
@@ -36,6 +37,8 @@ export interface FailoverOptions {
   name: string;
   network?: string;
   limits: Limits;
+  /** Whether to draw the figures and the report. Default: true. */
+  report?: boolean;
 }
 
 export interface FailoverResult {
@@ -79,6 +82,13 @@ export async function failover(
   await writeFileWhole(paths.table, answer.text);
   await onAnswer(answer);
   try {
+    if (options.report === false) {
+      if (existsSync(paths.report))
+        say(
+          `note: ${paths.report} and ${paths.figures} are from the stopped command, and lack the later runs`,
+        );
+      return { answer, paths, figures: [], isReportWhole: true };
+    }
     say('\ndrawing the figures and the report');
     const figures = await drawDataset(paths.dataset, paths.figures, 'true of their picture');
     const { isWhole } = await writeReport(paths.dataset, paths.report);
