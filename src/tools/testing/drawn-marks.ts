@@ -2,7 +2,8 @@
 
 import { LINE_PX } from '../../figures/parts/layout/layout.js';
 
-interface Datum extends Record<'value' | 'low' | 'high' | 'row' | 'dy' | 'to' | 'x' | 'y' | 'load', number> {
+interface Datum
+  extends Record<'value' | 'low' | 'high' | 'row' | 'dy' | 'from' | 'to' | 'x' | 'y' | 'load', number> {
   label?: string;
   text: string;
 }
