@@ -25,6 +25,9 @@ const CASES = [
   { name: 'PostgreSQL', database: 'postgres-sync', timeouts: 'short', durationS: 45 },
 ] as const;
 
+/** Go's cache is kept in a volume, because compiling the libraries takes a minute for each database. */
+const GO_CACHE = ['-v', 'dqlite-reliability-go-cache:/cache', '-e', 'GOCACHE=/cache'];
+
 const BUILD_TIMEOUT_MS = 30 * 60_000;
 
 /** Returns the id of the stage in which the database's client was built. It has Go and the packages. */
@@ -43,6 +46,7 @@ describe('Go', () => {
       // the image has no test files, so the folder is mounted
       const options = [
         '--rm',
+        ...GO_CACHE,
         '-v',
         `${CLIENT_FOLDER}:/client:ro`,
         '-e',

@@ -14,7 +14,9 @@ import { gunzipSync } from 'node:zlib';
 import { parse } from 'csv-parse/sync';
 import { withFault, withoutFault } from '../../../collect/study/configurations.js';
 import { plot } from '../../notebook/plot/plot.js';
+import { packedPage } from '../../pages/readme/packed-page.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
+import { pack } from '../../sharing/pack.js';
 import { afterFile } from '../testing/after-file.js';
 import { writeCapture } from '../testing/made-up-runs.js';
 
@@ -216,7 +218,7 @@ describe.for([
   });
 
   test('pack, then unpack', async () => {
-    await run(`dataset pack ${form} ${form}.tar`);
+    await pack(join(cwd, form), join(cwd, `${form}.tar`), packedPage); // the test above has its page
     await run(`dataset unpack ${form}.tar --out ${form}-sent`);
     const rows = readCsv(`${form}-sent/performance_summary.csv`).filter(
       ({ kind, metric }) => kind === 'write' && metric === 'throughput_per_s',

@@ -7,6 +7,7 @@ import { packagePath } from '../../common/paths.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { openDataset, sql } from '../../index.js';
 import { writeFiles } from '../testing/logs.js';
+import { runCli } from '../testing/run-cli.js';
 
 const GUIDE = readFileSync(packagePath('docs/measurements.md'), 'utf8');
 const [FILTER, CLIENTS, JSON_ARRAY, FILE_NAMES] = [...GUIDE.matchAll(/```sql\n(.*?)```/gs)].map(
@@ -28,7 +29,7 @@ const FILES = {
 
 function folderWith(context: TestContext, more: Record<string, string> = {}) {
   const cwd = writeFiles(context, { ...FILES, ...more });
-  const run = (...args: string[]) => execa('node', [MAIN, ...args], { cwd, all: true, reject: false });
+  const run = (...args: string[]) => runCli(args, { cwd });
   return { cwd, run };
 }
 
@@ -92,10 +93,13 @@ test('a dataset keeps its query through a subset, and opens without the files', 
 });
 
 test('a repeated command notices that a file of its query has changed', async (context) => {
-  const { cwd, run } = folderWith(context);
-  await run('figures', '--query', CLIENTS ?? '', '--only', 'timeline');
+  const { cwd } = folderWith(context);
+  // only the real program remembers its last command
+  const draw = () =>
+    execa('node', [MAIN, 'figures', '--query', CLIENTS ?? '', '--only', 'timeline'], { cwd, all: true });
+  await draw();
   writeFileSync(join(cwd, 'clients/b.csv'), seconds([70, 70, 70, 0, 0, 30]));
-  assert.match((await run('figures', '--query', CLIENTS ?? '', '--only', 'timeline')).all, /170\/s before/);
+  assert.match((await draw()).all, /170\/s before/);
 });
 
 test('compare reads both files with one query, and check takes a query', async (context) => {
