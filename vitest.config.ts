@@ -1,13 +1,28 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { SHORT_PROCESS_V8_FLAGS } from './src/common/v8-flags.js';
-import { describeKind, hasContainers, KINDS, type Kind, UNIT_KINDS } from './src/tools/testing/kinds.js';
+import {
+  describeKind,
+  hasContainers,
+  KINDS,
+  type Kind,
+  runsOneAtATime,
+  UNIT_KINDS,
+} from './src/tools/testing/kinds.js';
+import { SIZE_ENV } from './src/tools/testing/scaled.js';
 
 const MINUTE_MS = 60_000;
 const SET_UP = 'src/tools/testing/set-up.ts';
 /** With more room for new objects, a worker collects garbage less often. */
 const YOUNG_HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
-const YOUNG_HEAP_KINDS: readonly Kind[] = [...UNIT_KINDS, 'slow'];
+const SLOW_UNIT_KINDS: readonly Kind[] = ['slow', 'timers'];
+const YOUNG_HEAP_KINDS: readonly Kind[] = [
+  ...UNIT_KINDS,
+  ...SLOW_UNIT_KINDS,
+  'command',
+  'committed',
+  'shipped',
+];
 const FRAME_FOLDERS = 'src/{frames,notebook}/**';
 /** The collector does not run on Windows. */
 const UNIT_FOLDERS = process.platform === 'win32' ? 'src' : '{src,collect}';
@@ -17,7 +32,8 @@ function filesOf(kind: Kind) {
   const withKind = `**/*.{${KINDS}}.test.ts`;
   if (kind === 'unit')
     return { include: [`${UNIT_FOLDERS}/**/*.test.ts`], exclude: [withKind, FRAME_FOLDERS] };
-  const named = `${kind === 'slow' ? UNIT_FOLDERS : '{src,collect}'}/**/*.${kind}.test.ts`;
+  const named = `${SLOW_UNIT_KINDS.includes(kind) ? UNIT_FOLDERS : '{src,collect}'}/**/*.${kind}.test.ts`;
+  if (kind === 'long') return { include: [named, 'src/**/*.scaled.test.ts'] };
   if (kind !== 'frames') return { include: [named] };
   const otherKinds = `**/*.{${KINDS.filter((other) => other !== kind)}}.test.ts`;
   return { include: [named, `${FRAME_FOLDERS}/*.test.ts`], exclude: [otherKinds] };
@@ -25,13 +41,14 @@ function filesOf(kind: Kind) {
 
 function timeoutMs(kind: Kind): number {
   if (UNIT_KINDS.includes(kind)) return MINUTE_MS / 2;
-  return (kind === 'long' ? 180 : 10) * MINUTE_MS;
+  if (kind === 'long') return 180 * MINUTE_MS;
+  return (describeKind(kind).runs === 'when idle' ? 30 : 10) * MINUTE_MS;
 }
 
 export default defineConfig({
   test: {
     globalSetup: SET_UP,
-    reporters: ['./src/tools/testing/quiet-reporter.ts'],
+    reporters: ['./src/tools/testing/quiet-reporter.ts', './src/tools/testing/slowest-reporter.ts'],
     // otherwise each kind, and each run, would compile the sources again
     experimental: { fsModuleCache: true },
     coverage: {
@@ -46,9 +63,9 @@ export default defineConfig({
         setupFiles: 'src/tools/testing/each-file.ts',
         // loading the modules anew for each file would take a third of the time
         isolate: false,
-        // by default, vitest leaves one core idle. Kinds that run alone come after the others, one after another
-        maxWorkers: describeKind(name).alone ? 1 : availableParallelism(),
-        sequence: { groupOrder: describeKind(name).alone ? 1 + KINDS.indexOf(name) : 0 },
+        // by default, vitest leaves one core idle. Kinds that run one file at a time come after the others, one after another
+        maxWorkers: runsOneAtATime(name) ? 1 : availableParallelism(),
+        sequence: { groupOrder: runsOneAtATime(name) ? 1 + KINDS.indexOf(name) : 0 },
         testTimeout: timeoutMs(name),
         hookTimeout: timeoutMs(name),
         restoreMocks: true,
@@ -57,6 +74,7 @@ export default defineConfig({
         execArgv: [...SHORT_PROCESS_V8_FLAGS, ...(YOUNG_HEAP_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [])],
         env: {
           TZ: 'Asia/Kathmandu', // an unusual time zone exposes code that depends on the time zone
+          [SIZE_ENV]: name === 'long' ? 'full' : 'small',
           DQLITE_RELIABILITY_TESTS_REACH: hasContainers(name) ? 'own-bridges' : '', // see network-guard.cjs
         },
       },

@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm run lint
   every-node:
@@ -29,8 +29,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, slow, smoke, cells, kernel]
-        node: [20, 22, 24, 26]
+        kind: [unit, frames, slow, timers, smoke, cells, kernel]
+        node: ['20.19', '22', '24', '26']
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -39,18 +39,18 @@ jobs:
           cache: npm
       - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
-  oldest-node:
+  default-node:
     runs-on: ubuntu-latest
     timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
-        kind: [frames, linux, command, committed, browser, pandas, latex, attached, process, shipped]
+        kind: [linux, command, committed, browser, pandas, latex, attached, process, shipped, scaled]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
@@ -62,12 +62,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [cluster, database]
+        kind: [cluster, timed, database]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm test -- --kind ${{ matrix.kind }}
   # simulated hosts need root
@@ -79,7 +79,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind machines
@@ -96,11 +96,12 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm run figures
       - run: npm test
       - run: npm test -- --kind slow
+      - run: npm test -- --kind timers
       - run: npm test -- --kind cells
   # a cluster that its owner runs needs no Docker, no root and no /proc
   macos:
@@ -111,9 +112,38 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm test -- --kind attached
+  long-files:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    outputs:
+      files: ${{ steps.list.outputs.files }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        run: echo "files=$(git ls-files '*.long.test.ts' '*.scaled.test.ts' | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+  # each file has a machine to itself
+  long:
+    needs: long-files
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        file: ${{ fromJSON(needs.long-files.outputs.files) }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm run build # installs as the user who has the cache
+      - run: sudo --preserve-env=PATH npm test -- --kind long "$FILE"
+        env:
+          FILE: ${{ matrix.file }}
   reproduce:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
@@ -122,7 +152,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
           cache: npm
       - run: npm run reproduce
       - run: node .ci/reproduced.mjs

@@ -1,40 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { checkHistory } from './check.js';
-import { MUTANTS } from './fixtures/mutants.js';
-import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/random-checks.js';
 import { simulate } from './fixtures/simulate.js';
 import type { MicroOp, Operation } from './history.js';
 import type { Anomaly } from './verdict.js';
-
-/** How many of each are tried. The long test tries more. */
-const MUTATIONS = 4;
-
-for (const mutant of MUTANTS) {
-  test(`of ${mutant.objects}: ${mutant.name} is found and named`, () => {
-    assert.deepEqual(wrongVerdictsOn(mutant, MUTATIONS), []);
-  });
-}
-
-test('valid histories raise no alarm', () => {
-  const { alarms, undecidedCount } = falseAlarms(60);
-  assert.deepEqual(alarms, []);
-  assert.ok(undecidedCount <= 6, `${undecidedCount} of 60 were given up`);
-});
-
-for (const [objects, count] of [
-  ['registers', 1000],
-  ['lists', 80],
-] as const) {
-  test(`verdicts on ${objects} agree with a checker that tries all orders`, () => {
-    const { wrongVerdicts, invalidCount, missedCount } = compareWithBruteForce(count, objects);
-    assert.deepEqual([wrongVerdicts, missedCount], [[], 0]);
-    assert.ok(
-      invalidCount > count / 10 && invalidCount < count / 2,
-      `${invalidCount} of ${count} are invalid`,
-    );
-  });
-}
 
 test('a confirmed write is lost if a later read finds nothing', () => {
   const verdict = checkHistory([

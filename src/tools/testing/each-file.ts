@@ -2,7 +2,14 @@
 import 'esbuild'; // it starts its service in the folder in which it was loaded, which must not be a test's temporary one
 import { afterAll, afterEach, vi } from 'vitest';
 import { cleanUpAfterFile } from './after-file.js';
+import { startMeasuring } from './file-cost.js';
 import { assertStayedOffline } from './offline.js';
+
+const costSoFar = startMeasuring();
+// biome-ignore lint/correctness/noEmptyPattern: vitest requires a pattern for the fixtures
+afterAll(({}, file) => {
+  file.meta.cost = costSoFar();
+});
 
 afterEach(assertStayedOffline);
 // hooks run in reverse order, so this also covers the clean-up

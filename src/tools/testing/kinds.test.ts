@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { chooseKinds, describeKind, KINDS, notRunText } from './kinds.js';
+import { scheduleOf } from './schedule.js';
 
 test('npm test installs nothing', () => {
   assert.deepEqual(
@@ -12,6 +13,14 @@ test('npm test installs nothing', () => {
 test('npm test and the rest run each kind of test:all once, which is all but long', () => {
   assert.deepEqual([...chooseKinds({}), ...chooseKinds({ rest: true })], chooseKinds({ all: true }));
   assert.deepEqual([...chooseKinds({ all: true }), 'long'], KINDS);
+});
+
+test('the schedule has each kind once, and only starts those early that need no programs', () => {
+  const kinds = chooseKinds({ rest: true });
+  const schedule = scheduleOf(kinds);
+  assert.deepEqual(Object.values(schedule).flat().sort(), kinds.toSorted());
+  assert.deepEqual(schedule.computing, ['slow', 'command', 'committed', 'shipped']);
+  assert.deepEqual(schedule.quiet, ['timed']);
 });
 
 test('a path also finds tests that need a cluster', () => {

@@ -2,8 +2,13 @@ interface TestKind {
   readonly about: string;
   /** The purposes of `setUp` that install what the tests need. */
   readonly needs?: readonly string[];
-  /** Whether its files run one at a time. A machine is too slow for two clusters at once, and long tests measure times. */
-  readonly alone?: true;
+  /**
+   * How its files share the machine (see schedule.ts). By default, they run in parallel, at normal priority.
+   * - `when idle`: they may get no CPU for a minute, so they must use no real timer.
+   * - `one at a time`: a machine is too slow for two clusters at once.
+   * - `alone`: also one at a time, and with nothing beside them, because they assert rates.
+   */
+  readonly runs?: 'when idle' | 'one at a time' | 'alone';
   /** Whether `npm test -- PATH` leaves it out. */
   readonly extra?: true;
 }
@@ -13,27 +18,35 @@ export const TEST_KINDS = {
   unit: { about: 'unit tests' },
   frames: { about: 'unit tests that load danfojs' },
   smoke: { about: 'from a capture to figures, a notebook and a package' },
-  slow: { about: 'unit tests whose file takes more than 2 s' },
+  slow: { about: 'unit tests whose file takes more than 2 s', runs: 'when idle' },
+  timers: { about: 'slow unit tests that depend on real timers' },
   cells: { about: 'notebook cells, on the built library' },
-  linux: { about: 'code that calls Linux, its shell and its programs' },
-  command: { about: 'whole commands' },
-  committed: { about: 'committed pages and notebooks' },
+  linux: { about: 'code that calls Linux, its shell and its programs, or sends signals' },
+  command: { about: 'whole commands', runs: 'when idle' },
+  committed: { about: 'committed pages and notebooks', runs: 'when idle' },
   browser: { about: 'pages in Chromium', needs: ['chromium'] },
   kernel: { about: 'the kernel in Jupyter', needs: ['jupyter', 'lab', 'chromium', 'pandas'] },
-  pandas: { about: 'the same numbers as pandas', needs: ['pandas'] },
-  latex: { about: 'papers in pdflatex', needs: ['latex'] },
-  attached: { about: 'failover on made-up clusters', alone: true },
-  process: { about: 'dqlite as processes, built with Go', needs: ['process'], alone: true },
-  cluster: { about: 'dqlite in Docker', needs: ['collect'], alone: true },
-  shipped: { about: 'the datasets in data/, and their figures', extra: true },
-  database: { about: 'other databases in Docker', needs: ['collect'], alone: true, extra: true },
+  pandas: { about: 'the same numbers as pandas', needs: ['pandas'], runs: 'when idle' },
+  latex: { about: 'papers in pdflatex', needs: ['latex'], runs: 'when idle' },
+  scaled: { about: 'the long tests without a cluster, at a small size', needs: ['latex'], runs: 'when idle' },
+  attached: { about: 'failover on made-up clusters', runs: 'one at a time' },
+  process: { about: 'dqlite as processes, built with Go', needs: ['process'], runs: 'one at a time' },
+  cluster: { about: 'dqlite in Docker', needs: ['collect'], runs: 'one at a time' },
+  timed: { about: 'rates and CPU use of dqlite in Docker', needs: ['collect'], runs: 'alone' },
+  shipped: { about: 'the datasets in data/, and their figures', runs: 'when idle', extra: true },
+  database: { about: 'other databases in Docker', needs: ['collect'], runs: 'one at a time', extra: true },
   machines: {
     about: 'studies on simulated hosts and a simulated Mac, as root',
     needs: ['machines'],
-    alone: true,
+    runs: 'one at a time',
     extra: true,
   },
-  long: { about: 'tests that take hours', needs: ['long'], alone: true, extra: true },
+  long: {
+    about: 'tests that take hours, and the scaled tests at full size',
+    needs: ['long'],
+    runs: 'alone',
+    extra: true,
+  },
 } as const satisfies Record<string, TestKind>;
 
 export type Kind = keyof typeof TEST_KINDS;
@@ -43,7 +56,7 @@ export const KINDS = Object.keys(TEST_KINDS) as Kind[];
 export const UNIT_KINDS: readonly Kind[] = ['unit', 'frames'];
 
 /** What `npm test` runs. These need only Node. */
-const DEFAULT_KINDS: readonly Kind[] = [...UNIT_KINDS, 'smoke'];
+export const DEFAULT_KINDS: readonly Kind[] = [...UNIT_KINDS, 'smoke'];
 
 export interface TestOptions {
   readonly unit?: boolean;
@@ -55,6 +68,16 @@ export interface TestOptions {
 
 export function describeKind(kind: Kind): TestKind {
   return TEST_KINDS[kind];
+}
+
+export function runsOneAtATime(kind: Kind): boolean {
+  const { runs } = describeKind(kind);
+  return runs === 'one at a time' || runs === 'alone';
+}
+
+/** The tests of Compose clusters never run as root. */
+export function runsAsDockerUser(kind: Kind): boolean {
+  return describeKind(kind).needs?.includes('collect') ?? false;
 }
 
 /** Whether its tests start containers or network namespaces. */

@@ -51,9 +51,6 @@ test('each npm script that a workflow runs exists', () => {
   );
 });
 
-test('each kind of test but the long ones has a job', () => {
-  assert.deepEqual(
-    [...new Set(namedInCommands(/\bnpm test -- --kind (\S+)/g))].sort(),
-    KINDS.filter((kind) => kind !== 'long').sort(),
-  );
+test('each kind of test has a job', () => {
+  assert.deepEqual([...new Set(namedInCommands(/\bnpm test -- --kind (\S+)/g))].sort(), KINDS.toSorted());
 });

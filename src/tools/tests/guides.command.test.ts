@@ -70,7 +70,7 @@ test('the guide to figures', async (context) => {
     'paper.yml': paper,
     'reads-by-fault.ts': own.replace('./parts/figure.js', 'dqlite-reliability'),
   });
-  // five-plots.shipped.test.ts has the bare command, and watch.command.test.ts one that never ends
+  // five-plots.shipped.test.ts has the bare command, and watch.linux.test.ts one that never ends
   const commands = [...commandsOf('figures'), ...commandsOf('reference/figures')].filter(
     (command) => !/^figures$|--watch|--spec/.test(command),
   );

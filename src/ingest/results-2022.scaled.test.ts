@@ -1,20 +1,28 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../open/dataset.js';
+import { filesBelow } from '../tools/testing/files-below.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { scaled } from '../tools/testing/scaled.js';
 import { ingest } from './ingest.js';
 import { restoreBenchmarkFiles } from './restore.js';
 
 const SEED = packagePath('..', 'shared', 'seed-results');
 const seed = { skip: !existsSync(SEED) };
+const FOLDERS = scaled({
+  small: ['baseline/1_thread', 'baseline/9_thread', 'memory-level'],
+  full: ['baseline', 'memory-level', 'crash-follower-raft2', 'slow-cpu-follower', 'slow-cpu-leader'],
+});
 
 test('the results of 2022: their counts, their mapping, and every byte again', seed, async (context) => {
   const folder = temporaryFolder(context);
-  const report = await ingest({ paths: [SEED], out: join(folder, 'data'), partial: true });
+  const input = join(folder, 'results');
+  for (const name of FOLDERS) cpSync(join(SEED, name), join(input, name), { recursive: true });
+  const report = await ingest({ paths: [input], out: join(folder, 'data'), partial: true });
   const dataset = await openDataset(join(folder, 'data'));
   const counts = await dataset.query(
     `select op, outcome, error_class, count(*) as n from operations where run_id = 'baseline/9_thread' group by all order by all`,
@@ -46,5 +54,6 @@ test('the results of 2022: their counts, their mapping, and every byte again', s
   );
   const { written, skipped } = await restoreBenchmarkFiles(dataset, join(folder, 'again'));
   dataset.close();
-  assert.deepEqual([written, skipped], [127, []]);
+  const files = filesBelow(input).filter((path) => /-(exec|query)-\d+$/.test(path));
+  assert.deepEqual([written, skipped], [files.length, []]);
 });

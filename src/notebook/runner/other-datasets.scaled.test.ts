@@ -4,21 +4,30 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
+import { scaled } from '../../tools/testing/scaled.js';
 import { type SyntheticOptions, writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
 import type { Notebook } from './ipynb.js';
 import { chooseNotebooks, runNotebook, usesDefaultDataset } from './run.js';
 
-test('the notebooks for any data run on a dataset with several trials of each configuration', async (context) => {
-  await runAll(context, { operations: 20_000 });
-});
+const SEVERAL_TRIALS = {
+  name: 'a dataset with several trials of each configuration',
+  make: (context: TestContext) => madeUp(context, { operations: 20_000 }),
+};
+const SINGLE_TRIALS = {
+  name: 'single trials, which have no intervals',
+  make: (context: TestContext) => madeUp(context, { operations: 5_000, keep: (plan) => plan.trial === 1 }),
+};
+const WITH_CLIENT = {
+  name: 'a campaign with the client',
+  make: async (context: TestContext) => (await openClientDataset(context)).folder,
+};
 
-test('the notebooks for any data run on single trials, which have no intervals', async (context) => {
-  await runAll(context, { operations: 5_000, keep: (plan) => plan.trial === 1 });
-});
-
-test('the notebooks for any data run on a campaign with the client', async (context) => {
-  await runOn((await openClientDataset(context)).folder);
-});
+test.for(scaled({ small: [WITH_CLIENT], full: [SEVERAL_TRIALS, SINGLE_TRIALS, WITH_CLIENT] }))(
+  'the notebooks for any data run on $name',
+  async ({ make }, context) => {
+    await runOn(await make(context));
+  },
+);
 
 test('a table of totals is drawn by the starting notebook', async (context) => {
   const path = join(temporaryFolder(context), 'results.csv');
@@ -40,26 +49,19 @@ test('a table of totals is drawn by the starting notebook', async (context) => {
 test('a section without data says so', async (context) => {
   const keep = (plan: { scenario: string; trial: number }) =>
     plan.scenario === 'baseline' && plan.trial === 1;
-  const notebooks = await runAll(context, { operations: 5_000, keep });
+  const notebooks = await runOn(await madeUp(context, { operations: 5_000, keep }));
   assert.match(notebooks.find(({ name }) => name.startsWith('08'))!.text, /left out, since this dataset has/);
 });
 
 test('two runs have the same outputs', async (context) => {
-  const dataset = await madeUp(context, { operations: 20_000 });
+  const dataset = await scaled({ small: WITH_CLIENT, full: SEVERAL_TRIALS }).make(context);
   const [path] = chooseNotebooks(['08']);
   const [first, second] = [await runNotebook(path!, { dataset }), await runNotebook(path!, { dataset })];
   assert.deepEqual(first.notebook, second.notebook);
   assert.ok(JSON.stringify(first.notebook).includes('image/png'));
 });
 
-/** Runs the notebooks for any data on a made-up dataset, and returns them with their outputs. */
-async function runAll(
-  context: TestContext,
-  options: SyntheticOptions,
-): Promise<{ name: string; text: string }[]> {
-  return runOn(await madeUp(context, options));
-}
-
+/** Runs the notebooks for any data, and returns them with their outputs. */
 async function runOn(dataset: string): Promise<{ name: string; text: string }[]> {
   const done: { name: string; text: string }[] = [];
   for (const path of chooseNotebooks([]).filter(usesDefaultDataset)) {

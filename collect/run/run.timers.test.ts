@@ -17,7 +17,7 @@ import { makeRun } from './run.js';
 
 /**
  * What only nodes that answer over a connection can show: that a run asks them what it should, and can be
- * ended while it waits for them. All the turns that a run can take are in turns.slow.test.ts, on a clock of its
+ * ended while it waits for them. All the turns that a run can take are in turns.timers.test.ts, on a clock of its
  * own.
  */
 const planned: PlannedRun = {

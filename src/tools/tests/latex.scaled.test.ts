@@ -11,14 +11,26 @@ import type { Entry } from '../../figures/output/pages.js';
 import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
 import { afterFile } from '../testing/after-file.js';
 import { openClientDataset } from '../testing/open-client.js';
+import { scaled } from '../testing/scaled.js';
 
 /** The usual columns with the least height: articles in two columns, on US letter and on A4. */
 const PAPERS = ['letterpaper', 'a4paper'];
 
+/** The options of `figures` for each dataset. The tallest shipped figure is `leader-throughput` of `faults`. */
+const DATASETS = scaled<Record<string, string[]>>({
+  small: {
+    reference: ['--only', 'overview,baseline,published'],
+    faults: ['--only', 'leader-throughput,every-request'],
+    'leader-lost': ['--only', 'every-request'],
+  },
+  full: Object.fromEntries(DATASETS_WITH_FIGURES.map((name) => [name, []])),
+});
+const CLIENT_FIGURES = scaled({ small: figures.filter(({ name }) => name === 'timeline'), full: figures });
+
 let temporary: string;
 let reference: string;
 let client: string;
-/** The folders with the figures of all shipped datasets, and of a made-up one of the client. */
+/** The folders with the figures of the shipped datasets, and of a made-up one of the client. */
 let folders: string[];
 beforeAll(async () => {
   temporary = await mkdtemp(join(tmpdir(), 'latex-'));
@@ -26,14 +38,14 @@ beforeAll(async () => {
   client = join(temporary, 'client');
   folders = [client];
   // only specs are committed, so the pictures and captions have to be drawn
-  for (const name of DATASETS_WITH_FIGURES) {
+  for (const [name, selection] of Object.entries(DATASETS)) {
     const out = name === 'reference' ? reference : join(reference, name);
-    const options = ['--data', packagePath('data', name), '--out', out];
+    const options = ['--data', packagePath('data', name), '--out', out, ...selection];
     await execa(process.execPath, [packagePath('dist/src/cli/main.js'), 'figures', ...options]);
     folders.push(out);
   }
   const data = await openClientDataset(afterFile);
-  const job = { chosen: figures, hasAllFigures: true, out: client, dataset: 'client' };
+  const job = { chosen: CLIENT_FIGURES, hasAllFigures: true, out: client, dataset: 'client' };
   await renderFigures({ ...job, open: async () => data });
 });
 afterAll(() => rm(temporary, { recursive: true, force: true }));
