@@ -33,7 +33,7 @@ function filesOf(kind: Kind) {
   if (kind === 'unit')
     return { include: [`${UNIT_FOLDERS}/**/*.test.ts`], exclude: [withKind, FRAME_FOLDERS] };
   const named = `${SLOW_UNIT_KINDS.includes(kind) ? UNIT_FOLDERS : '{src,collect}'}/**/*.${kind}.test.ts`;
-  if (kind === 'long') return { include: [named, 'src/**/*.scaled.test.ts'] };
+  if (kind === 'long') return { include: [named, 'src/**/*.scaled.*test.ts'] };
   if (kind !== 'frames') return { include: [named] };
   const otherKinds = `**/*.{${KINDS.filter((other) => other !== kind)}}.test.ts`;
   return { include: [named, `${FRAME_FOLDERS}/*.test.ts`], exclude: [otherKinds] };

@@ -29,7 +29,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, frames, slow, timers, smoke, cells, kernel]
+        kind: [unit, frames, slow, timers, scaled, smoke, cells, kernel]
         node: ['20.19', '22', '24', '26']
     steps:
       - uses: actions/checkout@v7
@@ -45,7 +45,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [linux, command, committed, browser, pandas, latex, attached, process, shipped, scaled]
+        kind: [linux, command, committed, browser, pandas, latex, attached, process, shipped]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -102,6 +102,7 @@ jobs:
       - run: npm test
       - run: npm test -- --kind slow
       - run: npm test -- --kind timers
+      - run: npm test -- --kind scaled
       - run: npm test -- --kind cells
   # a cluster that its owner runs needs no Docker, no root and no /proc
   macos:
@@ -124,7 +125,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - id: list
-        run: echo "files=$(git ls-files '*.long.test.ts' '*.scaled.test.ts' | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+        run: echo "files=$(git ls-files '*.long.test.ts' '*.scaled.*test.ts' | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
   # each file has a machine to itself
   long:
     needs: long-files

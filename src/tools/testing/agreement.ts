@@ -52,3 +52,11 @@ export async function assertKeysAgree(out: string, stored: ReadonlyMap<string, s
   assert.ok(total > 0);
   return total;
 }
+
+/** `failover` repeats a run whose injector threw, so a test of its results would pass with an injector that works only sometimes. */
+export async function assertNoInjectorFailed(out: string): Promise<void> {
+  const failed = await withDataset(join(out, 'dataset'), (data) =>
+    data.query("SELECT run_id, status_reason FROM runs WHERE failure = 'inject_failed'"),
+  );
+  assert.deepEqual(failed, []);
+}

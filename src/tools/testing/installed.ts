@@ -110,7 +110,7 @@ export async function assertCompiles({ folder }: Installation): Promise<void> {
 }
 
 /** Checks that the package has left the command `tsc` to the project's own TypeScript. */
-export async function assertKeepsCompiler({ folder }: Installation): Promise<void> {
+export async function assertKeepsCompiler(folder: string): Promise<void> {
   const { version } = JSON.parse(
     await readFile(join(folder, 'node_modules/typescript/package.json'), 'utf8'),
   );

@@ -19,7 +19,7 @@ test('the schedule has each kind once, and only starts those early that need no 
   const kinds = chooseKinds({ rest: true });
   const schedule = scheduleOf(kinds);
   assert.deepEqual(Object.values(schedule).flat().sort(), kinds.toSorted());
-  assert.deepEqual(schedule.computing, ['slow', 'command', 'committed', 'shipped']);
+  assert.deepEqual(schedule.computing, ['slow', 'command', 'committed', 'scaled', 'shipped']);
   assert.deepEqual(schedule.quiet, ['timed']);
 });
 

@@ -1,7 +1,8 @@
 // The order of the tests that `npm test` leaves out. Tests that compute use the CPU time that tests with clusters leave.
 
 import { print } from '../../cli/terminal.js';
-import { asDockerUser } from './docker-user.js';
+import { allOrFirstError } from '../../common/all-or-first-error.js';
+import { asDockerUser, type Runner } from './docker-user.js';
 import { installFor } from './install.js';
 import { describeKind, type Kind, runsAsDockerUser } from './kinds.js';
 import { vitest, vitestWhenIdle } from './programs.js';
@@ -33,26 +34,31 @@ export function scheduleOf(kinds: readonly Kind[]): Schedule {
 }
 
 export async function runScheduled(kinds: readonly Kind[]): Promise<Stage[]> {
-  const schedule = scheduleOf(kinds);
   // dry runs of commands read Compose files with Docker's Compose
   await installFor('cluster');
+  // the checkout is copied for that user before any test writes to it
+  return asDockerUser((dockerUser) => runStages(kinds, dockerUser));
+}
+
+async function runStages(kinds: readonly Kind[], dockerUser: Runner): Promise<Stage[]> {
+  const schedule = scheduleOf(kinds);
   const installing = stage('installation', () => allSucceed(kinds.map((kind) => () => installFor(kind))));
-  const [foreground, background] = await Promise.all([
-    runAtNormalPriority(schedule, installing),
+  const inParallel = await allOrFirstError([
+    runAtNormalPriority(schedule, installing, dockerUser),
     runWhenIdle(schedule, installing),
   ]);
   const installation = await installing;
-  if (installation.passed)
-    return [installation, ...foreground, ...background, ...(await runEach(schedule.quiet))];
-  print(
-    `Not run, for lack of programs: ${kinds.filter((kind) => !schedule.computing.includes(kind)).join(', ')}\n`,
-  );
-  return [installation, ...background];
+  const stages = [installation, ...inParallel.flat()];
+  if (installation.passed) return [...stages, ...(await runEach(schedule.quiet, dockerUser))];
+  const notRun = kinds.filter((kind) => !schedule.computing.includes(kind));
+  print(`Not run, for lack of programs: ${notRun.join(', ')}\n`);
+  return stages;
 }
 
 async function runAtNormalPriority(
   { withTimers, withClusters }: Schedule,
   installing: Promise<Stage>,
+  dockerUser: Runner,
 ): Promise<Stage[]> {
   if (!(await installing).passed) return [];
   const { buildDatabaseImages, buildImages, buildPrograms } = await import('./first-builds.js');
@@ -60,7 +66,7 @@ async function runAtNormalPriority(
     await stage('images and programs', () => allSucceed([buildImages, buildDatabaseImages, buildPrograms])),
     // no container may start meanwhile: each adds a network interface, and Chromium then aborts its requests, even to the loopback
     await stage(withTimers.join(', '), () => vitest(withTimers, [])),
-    ...(await runEach(withClusters)),
+    ...(await runEach(withClusters, dockerUser)),
   ];
 }
 
@@ -75,14 +81,11 @@ async function runWhenIdle(
   return stages;
 }
 
-async function runEach(kinds: readonly Kind[]): Promise<Stage[]> {
+async function runEach(kinds: readonly Kind[], dockerUser: Runner): Promise<Stage[]> {
   const stages: Stage[] = [];
-  // they share one copy of the checkout
-  await asDockerUser(async (runner) => {
-    for (const kind of kinds.filter(runsAsDockerUser))
-      stages.push(await stage(kind, () => vitest([kind], [], runner)));
-  });
-  for (const kind of kinds)
-    if (!runsAsDockerUser(kind)) stages.push(await stage(kind, () => vitest([kind], [])));
+  for (const kind of kinds) {
+    const runner = runsAsDockerUser(kind) ? dockerUser : undefined;
+    stages.push(await stage(kind, () => vitest([kind], [], runner)));
+  }
   return stages;
 }

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { cp, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { afterFile } from '../testing/after-file.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
 const SOURCES = [
@@ -17,30 +16,36 @@ const SOURCES = [
 ];
 const NOBODY = 2 ** 22 + 1;
 
-/** The project as a new clone has it, with its packages. The tests share it, because a first build takes longest. */
-const root = temporaryFolder(afterFile);
-for (const name of SOURCES) await cp(packagePath(name), join(root, name), { recursive: true });
-await symlink(packagePath('node_modules'), join(root, 'node_modules'));
+/** The project as a new clone has it, with its packages. */
+async function newClone(t: TestContext): Promise<string> {
+  const root = temporaryFolder(t);
+  for (const name of SOURCES) await cp(packagePath(name), join(root, name), { recursive: true });
+  await symlink(packagePath('node_modules'), join(root, 'node_modules'));
+  return root;
+}
 
-const list = () => execa(process.execPath, [join(root, 'src/bootstrap.mjs'), 'figures', '--list']);
+const list = (root: string) =>
+  execa(process.execPath, [join(root, 'src/bootstrap.mjs'), 'figures', '--list']);
 
-test('of two commands at once in a new clone one builds, and the other waits for it', async () => {
+test('of two commands at once in a new clone one builds, and the other waits for it', async (t) => {
+  const root = await newClone(t);
   await mkdir(join(root, 'dist'));
   await writeFile(join(root, 'dist/.lock'), String(NOBODY)); // left by one that was killed
-  const [one, other] = await Promise.all([list(), list()]);
+  const [one, other] = await Promise.all([list(root), list(root)]);
   assert.equal(one.stdout, other.stdout);
   const [builds, waits] = [one.stderr, other.stderr].sort();
   assert.match(builds!, /^building …$/);
   assert.match(waits!, /^waiting for another command/);
 });
 
-test('figures of one’s own that do not compile are left out with the reason, and stop nothing', async () => {
+test('figures of one’s own that do not compile are left out with the reason, and stop nothing', async (t) => {
+  const root = await newClone(t);
   const mine = (name: string, text: string) => writeFile(join(root, 'src/figures', name), text);
   await mine('mine.ts', `import { gone } from './parts/gone.js';\nexport default gone;\n`);
   await mine('forgotten.ts', 'export const mine = 1;\n');
-  const { stdout, stderr } = await list();
+  const { stdout, stderr } = await list(root);
   assert.match(stdout, /^baseline /m);
   assert.match(stderr, /^left out: src\/figures\/mine\.ts\(1,\d+\): .*parts\/gone/m);
   assert.match(stderr, /^left out: .*forgotten.* has no default export/m);
-  assert.equal((await list()).stderr, '', 'it is built once');
+  assert.equal((await list(root)).stderr, '', 'it is built once');
 });

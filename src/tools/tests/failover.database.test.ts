@@ -9,6 +9,7 @@ import { checkedWritesSql } from '../../dataset/checked-writes.js';
 import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { setupFingerprintOf } from '../../workflows/fingerprint.js';
+import { assertNoInjectorFailed } from '../testing/agreement.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
@@ -33,6 +34,7 @@ test('a copy of Valkey’s example loses writes, and Valkey itself has the other
   assert.match(stdout, new RegExp(`Not within the limits:\n.*: ${cells[0]} lost writes, expected at most 0`));
   assert.equal(exitCode, 1);
   const out = join(folder, 'failover/valkey');
+  await assertNoInjectorFailed(out);
   for (const file of ['report.html', 'figures/every-request.png'])
     assert.ok(existsSync(join(out, file)), file);
 

@@ -9,6 +9,7 @@ import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
+import { assertNoInjectorFailed } from '../testing/agreement.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
@@ -78,6 +79,7 @@ test.concurrent.for(ROWS.toReversed())(
       all,
       /starting\n.*ready.*\n.*fault injected\n(.*\n)*.*fault lifted.*\n(.*\n)*.*final reads\n/,
     );
+    await assertNoInjectorFailed(out);
     const impacts = await withDataset(join(out, 'dataset'), impactByRun);
     const impact = [...impacts.values()].find(({ run_id }) => !/-a\d$/.test(run_id))!;
     const facts = `${JSON.stringify(impact)}\n${all}`;

@@ -113,6 +113,8 @@ test('the result of a query is drawn with its means and their confidence interva
       [80.4, 119.6],
     ],
   );
+  const caps = rules.filter(({ from, to }) => from === to);
+  assert.deepEqual(rounded(...caps.map(({ to }) => to)), [360.7, 439.3, 80.4, 119.6]);
 
   const { points } = curvesIn(specOf('baseline'))[0]!;
   assert.deepEqual(

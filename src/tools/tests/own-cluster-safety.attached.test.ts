@@ -140,7 +140,7 @@ describe.concurrent('a cluster that its owner runs', () => {
       `version: async () => '1.0 ' + process.env.DB_LOGIN, faults: { typo: { inject: ${inject} } }`,
     );
     env['DB_LOGIN'] = 'correct-horse-7';
-    const { all, exitCode } = await run('failover db.ts --hit staging --rate 20 --no-report');
+    const { all, exitCode } = await run('failover db.ts --hit staging --rate 20');
     assertTells(all, 'inject(', 'Command failed: echo [redacted]');
     assert.deepEqual([exitCode, calls()], [1, ['inject']]);
     rmSync(join(folder, 'keys'), { recursive: true });

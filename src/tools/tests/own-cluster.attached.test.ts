@@ -1,6 +1,6 @@
 // These tests mostly wait, each for a cluster of its own, so they run side by side.
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
 import { test } from 'vitest';
@@ -89,6 +89,7 @@ test.concurrent('a fault counts from its call, and the load outlasts an inject t
     'failover.json',
     'table.txt',
   ]);
+  assert.equal(JSON.parse(readFileSync(join(folder, 'failover/db/failover.json'), 'utf8')).finished, true);
   assert.doesNotMatch(all, /report\.html|figures/);
   const [times] = await withDataset(join(folder, 'failover/db/dataset'), (data) =>
     data.query<Record<'down' | 'call' | 'load', number>>(

@@ -78,9 +78,15 @@ async function assertDrawsAndQueries(installed: Installation): Promise<void> {
 test('a project installs the tarball of a new clone', async () => {
   const installed = await project('tarball', tarball);
   await assertWorks(installed, NPX);
-  await execa('npm', ['install', '@types/node@24', 'typescript'], { cwd: installed.folder });
-  await assertKeepsCompiler(installed);
+  await execa('npm', ['install', '@types/node@20'], { cwd: installed.folder });
   await assertCompiles(installed);
+});
+
+test('a project that installs it together with TypeScript has its own tsc', async () => {
+  const folder = await mkdtemp(join(root, 'typescript-'));
+  await execa('npm', ['init', '-y'], { cwd: folder });
+  await execa('npm', ['install', tarball, 'typescript', '--no-audit', '--no-fund'], { cwd: folder });
+  await assertKeepsCompiler(folder);
 });
 
 test('a project installs the repository', async () => {
@@ -96,7 +102,7 @@ test('a user installs it for all folders', async () => {
   await assertWorks({ folder, command }, 'dqlite-reliability');
 });
 
-for (const version of ['22', '24']) {
+for (const version of ['20.19', '22', '24']) {
   test(`the same runs on Node ${version}`, async () => {
     const node = join(root, `node-${version}`);
     await execa('npm', ['install', '--prefix', node, `node@${version}`, '--no-audit', '--no-fund']);

@@ -8,6 +8,7 @@ import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
+import { assertNoInjectorFailed } from '../testing/agreement.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
@@ -27,6 +28,7 @@ async function failover(t: TestContext, defect: string, ...options: string[]) {
 test.concurrent('a power cut loses exactly the writes that were not synced, wherever they are', async (t) => {
   const { exitCode, all, out } = await failover(t, 'stops-syncing', '--faults', 'power-cut');
   assert.equal(exitCode, 1, all);
+  await assertNoInjectorFailed(out);
   const [impact] = (await withDataset(join(out, 'dataset'), impactByRun)).values();
   const logs = join(out, 'campaign/captures', impact!.run_id, 'logs');
   const log = readFileSync(join(logs, readdirSync(logs).find((name) => name.startsWith('store'))!), 'utf8');
@@ -41,6 +43,7 @@ test.concurrent('a store that syncs loses none, and comes back by itself from al
   const faults = 'power-cut,all-killed,rolling-restart';
   const { exitCode, all, out } = await failover(t, 'none', '--faults', faults, '--jobs', '3');
   assert.equal(exitCode, 0, all);
+  await assertNoInjectorFailed(out);
   assert.match(all, /^power cut +down for [\d.]+ s.* after [\d.]+ s +0 of \d+ /m);
   assert.match(all, /^all killed +down for [\d.]+ s.* after [\d.]+ s +0 of \d+ /m);
   assert.match(all, /^rolling restart .* 0 of \d+ /m);
