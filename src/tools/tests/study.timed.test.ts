@@ -92,7 +92,6 @@ test('a study file sets the nodes and the workload, and its baseline has the CPU
     cpus: 1,
     workers: 4,
     curve: [],
-    read_seconds: 8,
     client: { mix: 'mixed', keys: 100 },
     faults: ['cpu-contention:1'],
   };
