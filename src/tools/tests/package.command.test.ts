@@ -75,6 +75,15 @@ test('the package has what it runs with, and nothing that is there to make it', 
   );
 });
 
+test('it declares the optional packages of its bundle, because `npm ci` fails in a project whose lock file lacks them', async () => {
+  const { packages } = JSON.parse(await readFile(packagePath('package-lock.json'), 'utf8'));
+  const optional = Object.keys(packages).filter((path) => packages[path].inBundle && packages[path].optional);
+  assert.deepEqual(
+    optional.map((path) => path.replace('node_modules/', '')),
+    Object.keys(packages[''].optionalDependencies),
+  );
+});
+
 test('no package that npm installs beside it has a command that could replace the project’s compiler', async () => {
   const { packages } = JSON.parse(await readFile(packagePath('package-lock.json'), 'utf8'));
   const compilers = Object.keys(packages).filter((path) => !packages[path].dev && packages[path].bin?.tsc);

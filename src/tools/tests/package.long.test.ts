@@ -86,6 +86,7 @@ test('a project that installs it together with TypeScript has its own tsc', asyn
   const folder = await mkdtemp(join(root, 'typescript-'));
   await execa('npm', ['init', '-y'], { cwd: folder });
   await execa('npm', ['install', tarball, 'typescript', '--no-audit', '--no-fund'], { cwd: folder });
+  await execa('npm', ['ci', '--no-audit', '--no-fund'], { cwd: folder });
   await assertKeepsCompiler(folder);
 });
 
