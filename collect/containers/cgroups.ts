@@ -1,9 +1,9 @@
 import { dirname } from 'node:path';
+import { DEFAULT_CPU_PERIOD_MS } from '../../src/vocabulary/cpu-period.js';
 import { quoted } from '../docker/network-shell.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
 
-/** A CPU limit is a quota of CPU time per period. This period is the kernel's default. */
-const PERIOD_US = 100_000;
+const PERIOD_US = 1000 * DEFAULT_CPU_PERIOD_MS;
 /** Each try to lower a limit on memory makes the kernel free some more. */
 const TRIES = 10;
 const REFUSED = 'refused';
@@ -38,7 +38,11 @@ export class Cgroups {
     await this.limit(cpu !== null, [[`${group('cpuset')}/cpuset.cpus`, cpu ?? 0, `0-${cpuCount - 1}`]]);
   }
 
-  async limitCpu(group: CgroupFolders, cpus: number | null, periodMs = PERIOD_US / 1000): Promise<boolean> {
+  async limitCpu(
+    group: CgroupFolders,
+    cpus: number | null,
+    periodMs = DEFAULT_CPU_PERIOD_MS,
+  ): Promise<boolean> {
     const periodUs = 1000 * periodMs;
     const folder = group('cpu');
     const quota = Math.round((cpus ?? 0) * periodUs);

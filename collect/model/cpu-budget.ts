@@ -1,3 +1,4 @@
+import { shortPeriodMs } from '../../src/vocabulary/cpu-period.js';
 import type { NodeSettings } from './node-settings.js';
 
 /** The CPU time that a node may use in each period. */
@@ -5,9 +6,6 @@ export interface CpuQuota {
   readonly quotaUs: number;
   readonly periodUs: number;
 }
-
-/** A CPU limit's period is short, so that a slice has many. The kernel refuses a quota below 1 ms. */
-export const shortPeriodMs = (cpus: number): number => Math.max(10, Math.ceil(1 / cpus));
 
 /** Returns `nodes.cpus` in the kernel's terms. Undefined if the nodes have no budget. */
 export function cpuQuotaOf({ cpus }: NodeSettings = {}): CpuQuota | undefined {

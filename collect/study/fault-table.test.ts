@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { shortPeriodMs } from '../model/cpu-budget.js';
+import { shortPeriodMs } from '../../src/vocabulary/cpu-period.js';
 import { systemOf } from '../model/system.js';
 import { contendedCores } from './cpu-faults.js';
 import { onRoles, parseFaultLevel } from './fault-table.js';

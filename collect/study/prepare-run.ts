@@ -1,6 +1,6 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
+import { shortPeriodMs } from '../../src/vocabulary/cpu-period.js';
 import type { Cluster } from '../model/cluster.js';
-import { shortPeriodMs } from '../model/cpu-budget.js';
 import type { SliceOrder } from '../model/load.js';
 import type { Node } from '../model/node.js';
 import { type Study, type StudyConfiguration, severityOf } from './configurations.js';

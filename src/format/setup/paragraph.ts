@@ -5,10 +5,11 @@ import { allRuns } from '../../results/runs/run.js';
 import { describeMachines } from './machines.js';
 import { placesLegend } from './places.js';
 import { systemSentence } from './systems.js';
+import { cpuPeriodClause, durationSentence } from './times.js';
 import { listAll, NOT_RECORDED, type Run } from './values.js';
 import { workloadSentence } from './workloads.js';
 
-/** The setup of some runs, or else of the whole dataset, in three or four sentences. */
+/** The setup of some runs, or else of the whole dataset, in three to five sentences. */
 export async function setupParagraph(data: Queryable, runIds?: readonly string[]): Promise<string> {
   if (!runIds) return describeDataset(data);
   const wanted = new Set(runIds);
@@ -27,7 +28,8 @@ async function describeRuns(data: Queryable, runs: readonly Run[]): Promise<stri
     systemSentence(runs),
     machineSentence(machines),
     workloadSentence(runs),
-    detailSentence(machines, await placesLegend(data, runs)),
+    await durationSentence(data, runs),
+    detailSentence(machines, await cpuPeriodClause(data, runs), await placesLegend(data, runs)),
   ];
   return sentences.filter(Boolean).join(' ');
 }
@@ -54,8 +56,9 @@ function machineSentence(facts: Facts): string {
   return details.length > 0 ? `${subject}; ${listAll(details)}.` : `${subject}.`;
 }
 
-function detailSentence(facts: Facts, legend: string): string {
+function detailSentence(facts: Facts, cpuPeriod: string, legend: string): string {
   const clauses = [
+    ...(cpuPeriod ? [cpuPeriod] : []),
     ...phrase(facts['Delay injector'], (injector) => `network delays were injected with ${injector}`),
     ...phrase(facts['Swap device'], (device) => `the swap device under memory limits was ${device}`),
   ];

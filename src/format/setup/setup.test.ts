@@ -64,7 +64,27 @@ test('the setup of a figure is running text', async () => {
   );
   assert.match(machine ?? '', /^The experiments ran on a host with 2.CPUs, .*swap space was 1\.0 GiB\.$/);
   assert.match(workload ?? '', /^The workload was a closed loop with \d+ workers? \(.*10,000.keys/);
-  assert.deepEqual(others, []);
+  assert.deepEqual(others, [
+    'A trial measured 2 s of reads in interleaved slices of 96 ms.',
+    'CPU limits had a period of 10 ms.',
+  ]);
+});
+
+test('the setup has no slices for unbroken writes, and the default period for a scenario', async () => {
+  const setupOf = (folder: string, runId: string) =>
+    withDataset(packagePath(folder), (data) => setupParagraph(data, [runId]));
+  assert.match(
+    await setupOf('data/shipped/study', 'cpu-limit-leader-0.1-writes-w09-t1'),
+    /measured 14 s of writes\./,
+  );
+  assert.match(
+    await setupOf('data/reference', 'cpu-limit-follower-0.05cpus-w07-t1'),
+    /Each run lasted \d+ s\. CPU limits had a period of 100 ms/,
+  );
+});
+
+test('five nodes of dqlite have three voters, unless the run chose more', () => {
+  assert.match(systemSentence([runWith({ node_settings: '{"count":5}' })]), /5.nodes \(voters: 3\)/);
 });
 
 test('the sentences name settings of the nodes, and each workload', () => {

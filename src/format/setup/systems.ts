@@ -10,6 +10,7 @@ import { joinWithCommas } from '../phrases.js';
 import { distinct, listAll, listValues, NOT_RECORDED, type Run } from './values.js';
 
 const DEFAULT_NODE_COUNT = 3;
+const DEFAULT_VOTER_COUNT = 3;
 
 export function describeSystems(runs: readonly Run[]): Record<string, string> {
   const labelOf = distinctLabels(runs);
@@ -66,6 +67,12 @@ function systemOf(run: Run, label: string): string {
 function nodesOf(run: Run): string {
   const defaultCount = run.source === 'measured' && !isStack(run) ? DEFAULT_NODE_COUNT : NOT_RECORDED;
   const { count = defaultCount, ...settings } = JSON.parse(run.node_settings ?? '{}');
+  // the further nodes of dqlite are standbys, unless the run chose more voters
+  const hasStandbys =
+    run.source === 'measured' &&
+    ['dqlite', 'cowsql'].includes(run.database ?? 'dqlite') &&
+    count > DEFAULT_VOTER_COUNT;
+  if (hasStandbys) settings.voters ??= Math.min(DEFAULT_VOTER_COUNT, count - (settings.newcomers ?? 0));
   return joinWithCommas(count, ...Object.entries(settings).map(([name, value]) => `${name}: ${value}`));
 }
 

@@ -23,3 +23,21 @@ export const conditionsByRun = cached(async (data): Promise<ReadonlyMap<string, 
   );
   return new Map(rows.map((row) => [row.run_id, row]));
 });
+
+interface SlicedRun {
+  run_id: string;
+  kind: string;
+  slices: number;
+  seconds: number;
+  /** Whether other configurations ran between its slices. */
+  is_interleaved: boolean;
+}
+
+/** How long each operation type of a study's run was measured. */
+export const slicedRuns = cached((data) =>
+  data.query<SlicedRun>(
+    `SELECT run_id, kind, count(*)::DOUBLE AS slices, sum(seconds) AS seconds,
+       (max(start_ns) - min(start_ns)) / 1e9 > 2 * sum(seconds) AS is_interleaved
+     FROM slices WHERE seconds > 0 GROUP BY run_id, kind ORDER BY kind`,
+  ),
+);
