@@ -67,8 +67,8 @@ function printProgress(
 }
 
 /** Among all figures, the diagnostics share one line, except for those with a warning. */
-function hasOwnLine({ figure, note }: FigureOutcome, job: FigureJob): boolean {
-  return !job.hasAllFigures || Boolean(note) || !job.isDiagnostic?.(figure);
+function hasOwnLine({ figure, note, isDiagnostic }: FigureOutcome, job: FigureJob): boolean {
+  return !job.hasAllFigures || Boolean(note) || !(isDiagnostic || job.isDiagnostic?.(figure));
 }
 
 function printSummary(
@@ -91,7 +91,7 @@ function printSummary(
   }
   if (isQuickStart(plan, options)) {
     const overview = join(out, 'overview.pdf');
-    print(`The five plots, in one picture: ${overview}. All figures: ${join(out, 'index.html')}\n`);
+    print(`All faults, in one picture: ${overview}. All figures: ${join(out, 'index.html')}\n`);
   }
   if (resultsText !== undefined) print(`\n${resultsText}${describePictures(drawn, out)}`);
 }

@@ -56,7 +56,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     dataset: datasetName(data, database),
     parent: resultsFile ? undefined : parentName(data),
     otherDatasetOf: (figure) => datasetNameUnless(data, figure),
-    isDiagnostic: ({ name, drawnAs }) => !presented.includes(drawnAs ?? name),
+    isDiagnostic: ({ name, drawnAs, isMain }) => !isMain && !presented.includes(drawnAs ?? name),
     hasAllFigures: wantsAllFigures(files, options),
     includesAliases: files.length === 0 && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), resultsFile),

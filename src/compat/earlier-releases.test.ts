@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { VERSION } from '../common/version.js';
 import { ALL_TABLES, PACKED_TABLES } from '../open/tables.js';
 import { releasedColumns } from '../tools/testing/released-columns.js';
 import { EARLIER_RELEASES, isUpTo, unknownTo } from './earlier-releases.js';
@@ -33,7 +32,3 @@ test.for(EARLIER_RELEASES)(
     }
   },
 );
-
-test('the current version differs from every earlier release', () => {
-  assert.ok(EARLIER_RELEASES.every((release) => release !== VERSION));
-});

@@ -1,4 +1,5 @@
 import { published } from '../results/derived/published.js';
+import type { Origins } from '../results/performance/names.js';
 import { formatFaultVariant } from '../vocabulary/fault-labels.js';
 import { faultDescription, severityWords } from '../vocabulary/faults.js';
 
@@ -25,4 +26,9 @@ export const formerStudyLevels = (scenario: string, severity: number): readonly 
 /** Up to 0.6.0, the version of a system came after its settings, and a machine had its stored name. */
 export function formerSystemLabel(label: string, machine = ''): string {
   return label.replace(/ (\d\S*) \((.*)\)$/, ', $2 $1').replace(/machine [A-Z]\b/, () => machine);
+}
+
+/** Up to 0.7.0, a label named its campaign only if another campaign had the same configuration. */
+export function withoutCampaignNames<T extends Origins>(items: readonly T[]): T[] {
+  return items.map((item) => ({ ...item, origin: item.keyOrigin }));
 }

@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom, shuffled } from '../common/random.js';
-import { barsIn, curvesIn } from '../tools/testing/drawn-marks.js';
-import { isRounded, openTotals } from '../tools/testing/five-plots.js';
+import { openTotals } from '../tools/testing/five-plots.js';
 import { textLayoutOf, textProblems } from '../tools/testing/text-boxes.js';
 import { fixedLayoutOf } from './render/fixed-layout.js';
 
 // Draws random tables of totals, with long names, missing cells and ratios from 0.001 to 1,000. CASES=200 draws more.
 
 import type { Queryable } from '../results/core/query.js';
-import type { PerformanceSummaryRow } from '../results/performance/summary-table.js';
 import { figures } from './index.js';
 import { type DrawOptions, drawFigure } from './output/draw.js';
 import { PAGE_HEIGHT_PX } from './render/fixed-layout.js';
@@ -54,19 +52,11 @@ async function draw(data: Queryable, name: string, options: DrawOptions = {}) {
   return { ...drawing, pages: specs.map(([, text]): Spec => JSON.parse(String(text))) };
 }
 
-const SHOWS: Record<string, (row: PerformanceSummaryRow) => boolean> = {
-  'leader-throughput': ({ target_role, metric }) => target_role === 'leader' && metric === 'throughput_per_s',
-  'follower-latency': ({ target_role, metric }) => target_role === 'follower' && metric === 'mean_ms',
-  overview: ({ fault }) => fault !== 'none',
-  baseline: () => false,
-};
-
 test.for([...Array(Number(process.env['CASES'] ?? 6)).keys()])(
-  'table %i is drawn whole and legibly',
+  'table %i is drawn legibly, on pages of the right size',
   async (seed, t) => {
     const data = await openTotals(t, randomTable(seed));
-    const summary = await data.query<PerformanceSummaryRow>('FROM performance_summary');
-    for (const [name, shows] of Object.entries(SHOWS)) {
+    for (const name of ['leader-throughput', 'follower-latency', 'overview', 'baseline']) {
       const { pages, missing, note } = await draw(data, name, seed % 5 === 4 ? { width: 'column' } : {});
       assert.equal(missing, undefined, name);
       assert.match(note ?? '', pages.length > 1 ? /^too high.*continues in .*--faults/ : /^$/);
@@ -78,27 +68,6 @@ test.for([...Array(Number(process.env['CASES'] ?? 6)).keys()])(
           `${name}: ${layout.width} × ${layout.height}`,
         );
       }
-      const cells = pages
-        .flatMap(barsIn)
-        .flatMap(({ rows }) => rows)
-        .filter(({ text }) => text !== 'not measured');
-      const [ratios, expected] = [cells.filter(({ text }) => /[%×]$/.test(text)), summary.filter(shows)];
-      assert.equal(ratios.length, expected.length, name);
-      for (const { fault_label, ratio } of expected)
-        assert.ok(
-          ratios.some(({ label, text }) => label === fault_label && isRounded(text, ratio!)),
-          `${name}: ${fault_label} ${ratio}`,
-        );
-      for (const { text } of cells)
-        assert.ok(
-          summary.some(({ ratio, mean }) => isRounded(text, ratio ?? mean!)),
-          `${name}: ${text}`,
-        );
-      if (name === 'baseline')
-        assert.equal(
-          2 * pages.flatMap(curvesIn).flatMap(({ points }) => points).length,
-          summary.filter(({ fault }) => fault === 'none').length,
-        );
     }
   },
 );

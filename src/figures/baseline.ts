@@ -1,7 +1,7 @@
 // The figure `baseline`: throughput and latency without a fault.
 
 import { capitalize } from '../common/capitalize.js';
-import { formerLabels } from '../compat/figure-labels.js';
+import { formerLabels, withoutCampaignNames } from '../compat/figure-labels.js';
 import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
@@ -10,6 +10,7 @@ import { warningLines } from './parts/layout/warning-lines.js';
 import { levelGrid } from './parts/levels/grid.js';
 import { singleLoadBars } from './parts/load/bars.js';
 import { loadNumbers } from './parts/load/numbers.js';
+import { errorBarScope } from './parts/load/panels.js';
 import {
   type ParameterSweep,
   parameterRows,
@@ -31,7 +32,7 @@ import {
   statisticsOf,
 } from './parts/load/plot.js';
 import { axisNames, formatStatistic } from './parts/statistic.js';
-import { type CaptionParts, captionsFrom, type Method, methodSentences } from './parts/text/captions.js';
+import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
 import { NO_FAULT_STATED } from './parts/timeline/text.js';
@@ -131,19 +132,12 @@ function baselineCaption(plot: LoadPlot): CaptionParts {
     `${capitalize(formatSubject(plot))} without a ${plot.statesNoFault ? 'stated ' : ''}fault${scope}`;
   return {
     subject: `${subject}.`,
-    method: describeMethod(plot),
+    method: methodSentences(plot.curves.flat(), choices, errorBarScope(baselinePanels(plot))),
     findings: [plateauSentence(plot), ...quotedPoints(plot)],
     notes: loadNotes(plot),
     details: leftOut.length > 0 ? [`Not drawn: ${leftOut.join('; ')}.`] : [],
     choices,
   };
-}
-
-function describeMethod(plot: LoadPlot): Method {
-  const curves = baselinePanels(plot).flatMap((panel) => panel.curves);
-  const hidesSomeErrorBars = curves.some(({ points }) => points.some((point) => point.hidesErrorBars));
-  const scope = hidesSomeErrorBars ? ' at the labelled loads; small dots: other loads' : '';
-  return methodSentences(plot.curves.flat(), plot.choices, scope);
 }
 
 /** Lists the options that apply to this plot, and the texts that the option `labels` can replace. */
@@ -154,7 +148,8 @@ export function baselineOffer(plot: LoadPlot): Offer {
   );
   const seriesLabels = defaultSeriesLabels(plot).map((label): Names => [label]);
   // The empty first name keeps these out of error messages.
-  const unlistedLabels: Names = ['', ...formerLabels()];
+  const unnamed = withoutCampaignNames(summaries);
+  const unlistedLabels: Names = ['', ...formerLabels(), ...unnamed.flatMap(systemNames(unnamed))];
   return {
     options: CHOICE_NAMES.filter((name) => name !== 'faults' && name !== 'shares'),
     faults: [],

@@ -3,9 +3,9 @@
 
 import { groupBy } from '../common/group.js';
 import { meansCsv, type WithOpenLoops, withOpenLoops } from '../compat/estimates/figure-csv.js';
-import { capitalize, formatFault, labelOnRole, onRole } from '../format/phrases.js';
+import { capitalize, formatFault, labelOnRole, onRole, onTargets, targetOf } from '../format/phrases.js';
 import { bySystem } from '../results/derived/systems.js';
-import { ROLES, type Role } from '../results/performance/order.js';
+import { ROLES, type Role, roleOf } from '../results/performance/order.js';
 import { isMeasured } from '../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formatFormerFault, typedName } from '../vocabulary/fault-labels.js';
@@ -20,6 +20,7 @@ import { COLUMN_PX, type Figure, figure, type Queryable, type Spec } from './par
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { hasSeveralSeverityCurves, severityLevels } from './parts/severity/figure.js';
 import { type RolePlot, roleCurves, roleStrips } from './parts/severity/role-curves.js';
+import { withSeverityCurve } from './parts/severity/rows.js';
 import { type Quantity, THROUGHPUT } from './parts/statistic.js';
 import { captionsFrom } from './parts/text/captions.js';
 
@@ -100,7 +101,7 @@ function roleCsv({ means, outages, statistic, openLoops }: RolePlot & WithOpenLo
 }
 
 /** Defines a throughput figure and a latency figure, which both show all faults on the role. */
-function roleDefinitions(role: Role, orders: Record<Quantity, number>): Definition[] {
+function roleDefinitions(role: Role, orders: Record<Quantity, number>, target = onRole(role)): Definition[] {
   const questions = {
     throughput: 'How many requests are served',
     latency: 'How long do reads and writes take',
@@ -108,8 +109,8 @@ function roleDefinitions(role: Role, orders: Record<Quantity, number>): Definiti
   return QUANTITIES.map((quantity) => ({
     name: `${role}-${quantity}`,
     order: orders[quantity],
-    title: `${capitalize(quantity)} with a fault ${onRole(role)}`,
-    question: `${questions[quantity]} with a fault ${onRole(role)}?`,
+    title: `${capitalize(quantity)} with a fault ${target}`,
+    question: `${questions[quantity]} with a fault ${target}?`,
     role,
     quantities: [quantity],
   }));
@@ -121,7 +122,8 @@ function roleDefinitions(role: Role, orders: Record<Quantity, number>): Definiti
  */
 export async function datasetSpecificFigures(data: Queryable): Promise<Figure[]> {
   const faults = await faultsOf(data);
-  const definitions = roleDefinitions('node', { throughput: 6.1, latency: 6.2 });
+  const onOtherNodes = faults.means.filter((summary) => roleOf(summary) === 'node');
+  const definitions = roleDefinitions('node', { throughput: 6.1, latency: 6.2 }, onTargets(onOtherNodes));
   for (const [fault, slug] of uniqueSlugs(faults)) {
     for (const role of ROLES) definitions.push(levelsDefinition(faults, fault, slug, role));
   }
@@ -129,16 +131,34 @@ export async function datasetSpecificFigures(data: Queryable): Promise<Figure[]>
   return hasSeveralSeverityCurves(faults) ? [severityLevels, ...figures] : figures;
 }
 
+/** If only one fault was measured, and it has a severity curve, returns the name of the figure with that curve. */
+export async function sweepFigureName(data: Queryable): Promise<string | undefined> {
+  const faults = await faultsOf(data);
+  const injected = faults.means.filter((summary) => roleOf(summary) !== 'control');
+  const [first] = injected;
+  if (!first || injected.some(({ fault }) => fault !== first.fault)) return undefined;
+  const slug = uniqueSlugs(faults).get(first.fault) ?? '';
+  const definitions = ROLES.map((role) => levelsDefinition(faults, first.fault, slug, role));
+  const withCurve = definitions.find((definition) => {
+    const plot = plotOf(faults, definition);
+    return plot && withSeverityCurve(plot.means).length > 0;
+  });
+  return withCurve?.drawnAs ?? withCurve?.name;
+}
+
 /** The figure becomes an alias if `cpu-levels` or `memory-levels` already shows the same. */
 function levelsDefinition(faults: Faults, fault: string, slug: string, role: Role): Definition {
   const equivalent = LEVEL_FIGURES_2022.find(
     (definition) => definition.role === role && plotOf(faults, definition)?.levelsOf === fault,
   );
+  const levels = faults.means.filter((summary) => summary.fault === fault && roleOf(summary) === role);
+  const [target = role, otherTarget] = new Set(levels.map(targetOf));
+  const namedRole = otherTarget ? 'several' : target;
   return {
     name: `${slug}-${role}-levels`,
     order: 8.5,
-    title: `${labelOnRole(capitalize(formatFault(fault)), role)}, by level`,
-    question: `What does each level of this fault ${onRole(role)} cost?`,
+    title: `${labelOnRole(capitalize(formatFault(fault)), namedRole)}, by level`,
+    question: `What does each level of this fault ${onRole(namedRole)} cost?`,
     drawnAs: equivalent?.name,
     role,
     quantities: QUANTITIES,

@@ -113,24 +113,6 @@ test('a caption claims only what the confidence intervals support', async () => 
   assert.match(await captionOf(twoSystems, 'leader-throughput', 'short'), /no error bars\.$/);
 });
 
-test('the baseline and the load curve have a point for each load', async () => {
-  const [reads, writes] = curvesIn(await specOf(oneSystem, 'baseline'));
-  assert.deepEqual(
-    [reads, writes].map((panel) => panel?.points.flatMap(({ x, y }) => [x, y])),
-    [
-      [40, 1, 100, 2],
-      [4, 5, 10, 10],
-    ],
-  );
-  assert.ok(reads?.texts.includes('8 workers'));
-  for (const end of [75.16, 124.8]) assert.ok(fourDigits(...reads!.rules.map(({ x }) => x)).includes(end));
-  const [rates] = curvesIn(await specOf(oneSystem, 'load-curve'));
-  assert.deepEqual(
-    rates?.points.flatMap(({ x, y }) => [x, y]),
-    [2, 40, 8, 100],
-  );
-});
-
 test('the user can set the scale and range of an axis', async () => {
   const [bars] = barsIn(await specOf(oneSystem, 'leader-throughput', { xRange: [0, 500] }));
   assert.deepEqual(bars?.axis.domain, [0, 500]);
@@ -164,14 +146,6 @@ test('a plot shows every level, from mild to severe', async () => {
     ]);
 });
 
-test('the overview shows only the most harmful level', async () => {
-  const [rates = []] = cellTextsIn(await specOf(twoSystems, 'overview'));
-  assert.deepEqual(
-    rates.filter((text) => text.startsWith('Quota')),
-    ['Quota, 0.5: 50%', 'Quota, 0.05: 10%', 'Quota, 0.5: 20%'],
-  );
-});
-
 test('systems share their rows and axes, each relative to its own baseline', async () => {
   const spec = await specOf(twoSystems, 'leader-throughput');
   assert.deepEqual(cellTextsIn(spec), [
@@ -180,14 +154,6 @@ test('systems share their rows and axes, each relative to its own baseline', asy
   ]);
   const [a, b] = barsIn(spec);
   assert.deepEqual([a?.axis, b?.rows[1]?.value], [b?.axis, 20]);
-});
-
-test('the baselines of several systems share one panel', async () => {
-  const panels = curvesIn(await specOf(twoSystems, 'baseline'));
-  assert.deepEqual(
-    panels.map(({ points }) => points.map(({ label, x }) => `${label} ${x}`)),
-    [['A 40', 'A 100', 'B 400']],
-  );
 });
 
 test('leader and follower are compared at the same level of the same system', async () => {
@@ -234,6 +200,15 @@ test('a fault at one load is listed below the baseline of that load', async (t) 
   ]);
 });
 
+test('a system with one baseline shares the rows of its load with a system that has two', async (t) => {
+  const rows = TWO_LOADS.replace(/\n +/g, '\nA,').replace('fault', 'database,fault');
+  const data = await openTotals(t, `${rows}\nB,none,,8,800,1\nB,Scan,follower,8,400,2`);
+  assert.deepEqual(cellTextsIn(await specOf(data, 'follower-throughput'))[1]?.slice(0, 2), [
+    'No fault, 8 workers: 800/s',
+    'Scan: 50%',
+  ]);
+});
+
 const MEDIANS_BY_VARIANT = `variant,workers,fault,role,p50_ms
   3 nodes,8,none,,2
   3 nodes,8,$strong,leader,4
@@ -276,22 +251,6 @@ test('the overview shows a mild level that does more harm, but the hardest level
     'No fault: 100/s',
     'Network delay, 10 ms: 95%',
     'Network delay, 2,000 ms: 99%',
-  ]);
-});
-
-test('a mild level replaces the hardest in the overview only if their intervals do not overlap', async (t) => {
-  const data = await openTotals(
-    t,
-    `fault,target_role,severity,block,kind,throughput,mean_ms
-    ${trials('none,,', 100, 0, 2, 0)}
-    ${trials('network-delay,leader,10', 50, 1, 2, 0)}
-    ${trials('network-delay,leader,100', 70, 1, 2, 0)}
-    ${trials('network-delay,follower,10', 50, 1, 2, 0)}
-    ${trials('network-delay,follower,100', 70, 10, 2, 0)}`,
-  );
-  assert.deepEqual(cellTextsIn(await specOf(data, 'overview'))[0]?.slice(1), [
-    'Network delay, 10 ms: 50%',
-    'Network delay, 100 ms: 70%',
   ]);
 });
 

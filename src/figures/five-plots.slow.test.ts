@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../tools/testing/after-file.js';
 import { cellTextsIn, notesIn } from '../tools/testing/drawn-marks.js';
-import { areasIn, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { assertMarksAreMeans, captionOf, specOf, WHOLE_SET } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
@@ -16,8 +15,7 @@ const data = await openSynthetic(afterFile, { operations: 60_000 });
 const named = (name: string) => figures.find((one) => one.name === name)!;
 
 test('every bar and point is the mean of its runs', async () => {
-  // beside the dots of its few trials, the baseline has the means of 1, 2, 4, 8 and 16 workers
-  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 5 + 7 + 7 + 5 + 5 + 4 + 4);
+  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 7 + 7 + 5 + 5 + 4 + 4);
 });
 
 test('only the figure “published” has the values of 2022', async () => {
@@ -128,6 +126,8 @@ test('the caption has lost writes first', async () => {
   );
 });
 
-test('the overview shows no throughput during the outage', async () => {
-  assert.deepEqual(areasIn(await specOf(troubled, 'overview')).map(silenceIn), [[0, 4]]);
+test('in the overview, each system has a column, and the crash has a row', async () => {
+  const [dqlite, etcd] = cellTextsIn(await specOf(troubled, 'overview'));
+  assertTells(dqlite?.at(-1), 'Crash', '50 writes lost', 'down for 4.0 s');
+  assert.equal(etcd?.at(-1), 'Crash: not measured');
 });

@@ -10,7 +10,7 @@ import databases from './databases.js';
 import errors from './errors.js';
 import everyRequest from './every-request.js';
 import evidence from './evidence.js';
-import faults, { datasetSpecificFigures } from './faults.js';
+import faults, { datasetSpecificFigures, sweepFigureName } from './faults.js';
 import latencyDistribution from './latency-distribution.js';
 import leaderOrFollower from './leader-or-follower.js';
 import loadCurve from './load-curve.js';
@@ -53,7 +53,16 @@ export async function figuresOf(data: Queryable): Promise<Figure[]> {
   const candidates = await datasetSpecificFigures(data);
   if ((await statedOutageByRun(data)).size > 0) candidates.push(statedOutages);
   const additional = candidates.filter(({ name }) => !takenNames.has(name));
-  return [...figures, ...additional].sort((a, b) => aliasesLast(a, b) || byPageOrder(a, b));
+  const main = await sweepFigureName(data);
+  const all = [...figures, ...additional].map((figure) =>
+    figure.name === main ? { ...figure, isMain: true, order: overview.order - 0.5 } : figure,
+  );
+  return all.sort((a, b) => aliasesLast(a, b) || byPageOrder(a, b));
+}
+
+/** The figures that show all faults of a performance study, the preferred one first. */
+export async function openingFigures(data: Queryable): Promise<string[]> {
+  return [(await sweepFigureName(data)) ?? [], overview.name].flat();
 }
 
 function byPageOrder(a: Figure, b: Figure): number {

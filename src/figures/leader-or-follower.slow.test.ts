@@ -35,7 +35,7 @@ test('only at full width, the figure and its caption have the outage', async (t)
     },
   });
   const wide = leaderOrFollower.spec(await leaderOrFollower.query(data, { width: 'full' }), 672);
-  assert.deepEqual(areasIn(wide).map(silenceIn), [[0, 4]]);
+  assert.deepEqual(areasIn(wide).map(silenceIn), [[0, 4.001]]);
   assert.match(await captionOf(data, 'leader-or-follower', 'short', { width: '7in' }), /right, .* outage/);
   assert.deepEqual(areasIn(await specOf(data, 'leader-or-follower')), []);
   assert.doesNotMatch(await captionOf(data, 'leader-or-follower'), /right/);

@@ -48,7 +48,8 @@ export default figure<LoadPlot>({
 
 /** A column for each statistic, a row for each operation type, and one legend. */
 function gridOf(plot: LoadPlot, series: readonly LoadSeries[], width: number): Strip[] {
-  const columns = statisticsOf(plot).map((statistic) => loadPanels(series, 'load', statistic, {}));
+  const styleOf = seriesNumbers(seriesOf(plot));
+  const columns = statisticsOf(plot).map((statistic) => loadPanels(series, 'load', statistic, {}, styleOf));
   const panelPx = (width + GAP_PX) / columns.length - GAP_PX;
   const labels = [...new Set(series.map(({ label }) => label))];
   const sharesLegend = labels.length > 1 && labels.length === series.length;
@@ -61,8 +62,8 @@ function gridOf(plot: LoadPlot, series: readonly LoadSeries[], width: number): S
       );
     return beside(...strips);
   });
-  const entries = labels.map((label, i) => {
-    const { colour, shape } = seriesStyle(seriesNumbers(series)[i] ?? i);
+  const entries = labels.map((label) => {
+    const { colour, shape } = seriesStyle(styleOf(label));
     return { label, style: { color: colour, shape } };
   });
   return sharesLegend ? [...rows, legend(entries, width)] : rows;

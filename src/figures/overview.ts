@@ -1,11 +1,16 @@
 import { capitalize } from '../common/capitalize.js';
+import { counted } from '../common/counted.js';
+import { groupBy } from '../common/group.js';
+import { meansCsv } from '../compat/estimates/figure-csv.js';
 import { formatMeanTrials } from '../format/impact.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
+import { levelKey } from '../results/derived/configurations.js';
+import { systemKey } from '../results/derived/systems.js';
 import { loadCurves } from '../results/performance/load-curve.js';
 import { ROLES, roleOf } from '../results/performance/order.js';
 import { baselineOffer } from './baseline.js';
-import { CHOICE_NAMES, choicesIn, type Names, relabel } from './parts/choices.js';
-import { faultCaption } from './parts/faults/caption.js';
+import { CHOICE_NAMES, choicesIn, type Names, type Offer, relabel } from './parts/choices.js';
+import { faultCaption, ownLoadWords } from './parts/faults/caption.js';
 import {
   type ChosenFaults,
   chooseFaults,
@@ -14,33 +19,36 @@ import {
   requireFewRows,
 } from './parts/faults/choice.js';
 import { faultOffer } from './parts/faults/labels.js';
-import { mostHarmful } from './parts/faults/most-harmful.js';
+import { otherSetupsSentence } from './parts/faults/most-harmful.js';
 import { faultNumbers } from './parts/faults/numbers.js';
+import { hasSeveralSystems, type Selection, selectionThatFits } from './parts/faults/overview-selection.js';
 import { noBarError } from './parts/faults/query.js';
 import { roleTable } from './parts/faults/role-table.js';
 import { headingNames } from './parts/faults/role-text.js';
+import { systemTable } from './parts/faults/system-table.js';
 import { COLUMN_PX, type FigureOptions, figure } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout/layout.js';
-import { hasSeveralLoads, type LoadPlot, loadPlot } from './parts/load/plot.js';
-import { type Outage, overviewPanels, withOutageTexts, worstOutage } from './parts/overview-panels.js';
+import { contentWidth, paragraphs, stackSpec } from './parts/layout/layout.js';
+import { hasSeveralLoads, loadPlot } from './parts/load/plot.js';
+import { worstOutage } from './parts/outage-panel.js';
 import {
   type DrawnStatistic,
   formatMetric,
   formatStatistic,
   isUnbounded,
   requireMeasured,
+  THROUGHPUT,
 } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
-import { formatSharedSetup } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
 import { timelineTitles } from './parts/timeline/panels.js';
+import { pagesOfSpec } from './render/fixed-layout.js';
 import type { Spec } from './render/spec.js';
+import { widthInPx } from './render/width.js';
 
-interface Overview {
-  faults: ChosenFaults;
-  statistics: DrawnStatistic[];
-  load: LoadPlot | undefined;
-  outage: Outage | undefined;
+interface Overview extends Selection {
+  /** Also those that have no room. */
+  allStatistics: readonly DrawnStatistic[];
+  formerLabels: Names;
 }
 
 const HEADING = 'Performance with a fault, relative to no fault';
@@ -54,30 +62,12 @@ export default figure<Overview>({
   namesDatabase: true,
   isWide: () => true,
   spec,
-  offer: ({ faults, statistics, load, outage }) => {
-    // earlier releases drew the mean, so papers may have labels for it
-    const named: DrawnStatistic[] = [...statistics, 'mean_ms'];
-    const offer = faultOffer(chooseFaults(faults.available, faults.choices), named);
-    const headings = ROLES.flatMap((role) =>
-      named.flatMap((statistic) => headingNames({ statistic, choices: {} }, role)),
-    );
-    const titles = named.flatMap((statistic) =>
-      kindsIn(faults.means).map((kind): Names => [capitalize(formatMetric(statistic, kind))]),
-    );
-    return {
-      options: CHOICE_NAMES.filter((name) => name !== 'xRange' && name !== 'yRange'),
-      faults: offer.faults,
-      labels: [
-        ...offer.labels,
-        overviewHeading(faults),
-        ...titles,
-        ...(load ? baselineOffer(load).labels : []),
-        ...(outage ? timelineTitles(outage.timeline) : []),
-        ['', ...headings],
-      ],
-    };
+  offer,
+  numbers: ({ faults, allStatistics }) => faultNumbers(faults, allStatistics),
+  tables: ({ faults, statistics }) => {
+    const measures = statistics.map((statistic) => (statistic === THROUGHPUT ? 'answered' : statistic));
+    return meansCsv(faults.means, measures, faults.outages);
   },
-  numbers: ({ faults, statistics }) => faultNumbers(faults, statistics),
   ...captionsFrom(caption),
 });
 
@@ -99,13 +89,12 @@ async function query(data: Queryable, options: FigureOptions): Promise<Overview>
     (statistic) => statistic ?? [],
   );
   if (statistics.length === 0) throw noBarError(all, choices);
-  const faults = mostHarmful(chosen, statistics);
-  requireFewRows(faults);
+  if (choices.faults) requireFewRows(chosen);
+  const fitsPage = (candidate: Selection) => pagesOfSpec(spec(candidate, widthInPx('full'))).length === 1;
   return {
-    faults,
-    statistics,
-    load: hasCurve ? await loadPlot(data, choices) : undefined,
-    outage: await worstOutage(data, faults),
+    ...selectionThatFits(chosen, statistics, fitsPage),
+    allStatistics: statistics,
+    formerLabels: choices.labels ? await lowerRowLabels(data, chosen) : [''],
   };
 }
 
@@ -120,40 +109,74 @@ function latencyStatistic(faults: ChosenFaults): DrawnStatistic | undefined {
   return (hasP99 && p99) || usual;
 }
 
-function caption(overview: Overview): CaptionParts {
-  const { faults, statistics, load } = overview;
-  const timeline = overview.outage?.timeline;
-  const outage = faults.outages.length > 1 ? 'the worst outage' : 'the outage';
-  const below = [load && 'the baseline by load', timeline && `the median trial of ${outage}`]
-    .filter(Boolean)
-    .join(', and ');
-  const subject = `${capitalize(statistics.map(formatStatistic).join(' and '))} relative to no fault${below && `; below, ${below}`}.`;
-  const parts = faultCaption(faults, statistics, subject, '');
-  const isSelection = chooseFaults(faults.available, faults.choices).means.length > faults.means.length;
-  const selection = isSelection ? 'Each fault is at its most harmful level.' : '';
-  parts.details = [selection, ...(parts.details ?? []), outageLoad(overview)];
-  return overview.outage ? withOutageTexts(parts, overview.outage) : parts;
+/** Up to 0.7.0, the figure had a load curve and a timeline below its bars. The option `labels` still accepts their texts. */
+async function lowerRowLabels(data: Queryable, faults: ChosenFaults): Promise<Names> {
+  const hasCurve = hasSeveralLoads({ curves: await loadCurves(data) });
+  const ofCurve = hasCurve ? baselineOffer(await loadPlot(data, {})).labels : [];
+  const outage = await worstOutage(data, faults);
+  return ['', ...ofCurve.flat(), ...(outage ? timelineTitles(outage.timeline).flat() : [])];
 }
 
-function outageLoad({ faults, outage }: Overview): string {
-  const drawn = outage?.timeline.rows.map(({ configuration }) => configuration);
-  const load = drawn && formatSharedSetup(drawn, faults.choices).load;
-  return load ? `Load in the outage: ${load}.` : '';
-}
-
-function spec(overview: Overview, widthPx = COLUMN_PX): Spec {
-  const { faults, statistics, load, outage } = overview;
-  const width = contentWidth(widthPx);
-  // a single outage is named above its timeline, and needs no row
-  const rows = outage && faults.outages.length === 1 ? [] : faults.outages;
-  const inTable = {
-    ...faults,
-    outages: rows.map((row) => ({ ...row, text: row.text + formatMeanTrials([row]) })),
-  };
-  return stackSpec(
-    [...roleTable(inTable, statistics, width), ...overviewPanels(load, outage, faults.choices, width)],
-    relabel(faults.choices, ...overviewHeading(faults)),
-    caption(overview),
-    widthPx,
+function offer({ faults, allStatistics, formerLabels }: Overview): Offer {
+  const chosen = chooseFaults(faults.available, faults.choices);
+  // earlier releases drew the mean, so papers may have labels for it
+  const named: DrawnStatistic[] = [...allStatistics, 'mean_ms'];
+  const ofFaults = faultOffer(chosen, named);
+  const headings = ROLES.flatMap((role) =>
+    named.flatMap((statistic) => headingNames({ statistic, choices: {} }, role)),
   );
+  const titles = named.flatMap((statistic) =>
+    kindsIn(chosen.means).map((kind): Names => [capitalize(formatMetric(statistic, kind))]),
+  );
+  return {
+    options: CHOICE_NAMES.filter((name) => name !== 'xRange' && name !== 'yRange'),
+    faults: ofFaults.faults,
+    labels: [...ofFaults.labels, overviewHeading(faults), ...titles, formerLabels, ['', ...headings]],
+  };
+}
+
+function caption(selection: Selection): CaptionParts {
+  const { faults, statistics, omittedParts, omittedFaults } = selection;
+  const chosen = chooseFaults(faults.available, faults.choices);
+  const byFault = groupBy(chosen.means, (summary) =>
+    [systemKey(summary), roleOf(summary), summary.fault].join(),
+  );
+  const omitsLevels = [...byFault.values()].some(
+    (summaries) =>
+      new Set(summaries.map(levelKey)).size > 1 &&
+      summaries.some((summary) => !faults.means.includes(summary)),
+  );
+  const quantities = capitalize(statistics.map(formatStatistic).join(' and ')).replace('P99', 'p99');
+  const reference = faults.means.some(({ baseline }) => baseline) ? 'relative to no fault' : 'with a fault';
+  const subject = `${quantities} ${reference}${omitsLevels ? ', at each fault’s most harmful level' : ''}.`;
+  const parts = faultCaption(faults, statistics, subject, '');
+  const omitted = [...omittedParts, ...omittedFaults];
+  const details = [
+    omitted.length > 0 ? `Not drawn, for lack of room: ${omitted.join('; ')}.` : '',
+    otherSetupsSentence(faults.means, chosen.means),
+  ];
+  return { ...parts, details: [...(parts.details ?? []), ...details] };
+}
+
+function spec(selection: Selection, widthPx = COLUMN_PX): Spec {
+  const { faults, statistics, omittedParts, omittedFaults } = selection;
+  const width = contentWidth(widthPx);
+  const outages = faults.outages.map((row) => ({
+    ...row,
+    text: row.text + formatMeanTrials([row]) + ownLoadWords([row], faults.means),
+  }));
+  const table = hasSeveralSystems(faults)
+    ? systemTable(faults, statistics, width)
+    : roleTable({ ...faults, outages }, statistics, width);
+  const chosen = chooseFaults(faults.available, faults.choices);
+  const drawnStatistics = statistics.map(formatStatistic).join(' and ');
+  const omitted = [
+    ...omittedParts,
+    omittedFaults.length > 0 &&
+      `${counted(omittedFaults.length, 'fault')} with less effect on ${drawnStatistics}`,
+    otherSetupsSentence(faults.means, chosen.means) && 'these faults at other loads or settings',
+  ].filter(Boolean);
+  const note = paragraphs(omitted.length > 0 ? [`Not drawn: ${omitted.join('; ')}.`] : [], width);
+  const heading = relabel(faults.choices, ...overviewHeading(faults));
+  return stackSpec([...table, ...note], heading, caption(selection), widthPx);
 }

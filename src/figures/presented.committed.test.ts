@@ -77,7 +77,6 @@ test('a system has the same colour and marker in every figure', () =>
   withDataset(packagePath('data/shipped/three-systems'), async (data) => {
     const specs = [
       await specOf(data, 'baseline'),
-      await specOf(data, 'overview'),
       await specOf(data, 'load-curve'),
       await specOf(data, 'baseline', { kind: 'write' }),
     ];
@@ -149,3 +148,25 @@ test('published says so if the workload is not that of 2022', () =>
     assert.match(JSON.stringify(await specOf(data, 'published')), /another workload.*limit not reached/);
     assert.match(await captionOf(data, 'published'), /another workload/);
   }));
+
+test.for([
+  ['2022', undefined],
+  ['three-systems', true],
+] as const)('published names both core counts, and in %s is a diagnostic: %s', ([name, isDiagnostic]) =>
+  withDataset(packagePath('data/shipped', name), async (data) => {
+    const drawing = await drawFigure(published, published.query(data, {}), { skipPictures: true });
+    assert.match(String(drawing.files['published.vl.json']), /2022 \(4 cores\).*Here \(2 cores\)/s);
+    assert.equal(drawing.isDiagnostic, isDiagnostic);
+  }),
+);
+
+test('short captions say where reads never reach a follower, and that a token delay measures its injector', async () => {
+  const captionIn = (name: string, figure: string, options = {}) =>
+    withDataset(packagePath('data/shipped', name), (data) => captionOf(data, figure, 'short', options));
+  assert.match(await captionIn('study', 'follower-latency'), /\. Reads never reach a follower\./);
+  assert.doesNotMatch(await captionIn('study', 'follower-latency', { kind: 'write' }), /never reach/);
+  assert.match(
+    await captionIn('three-systems', 'follower-throughput'),
+    /With dqlite \S+ and PostgreSQL .*, reads never reach a follower\. .*0\.001 ms measures the injector/,
+  );
+});

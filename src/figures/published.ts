@@ -8,6 +8,7 @@ import { matchesPublished, published } from '../results/derived/published.js';
 import { systemKey } from '../results/derived/systems.js';
 import { type Comparison, comparePublished, repetitionOf2022 } from '../results/performance/beside-2022.js';
 import type { ConfigurationSummary } from '../results/performance/summaries.js';
+import { allRuns } from '../results/runs/run.js';
 import { faultDescription, NO_FAULT, severityRank } from '../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { type Choices, choicesIn, type Names, relabel } from './parts/choices.js';
@@ -26,10 +27,12 @@ import { dots, marks, panel, pixelAxis } from './parts/layout/panel.js';
 import { drawnEstimate, exactly, scaleEstimate } from './parts/layout/scale-estimate.js';
 import { clamp, type Interval, scaleFor } from './parts/layout/ticks.js';
 import { textPx } from './parts/layout/wrap.js';
+import { runIdsOf } from './parts/numbers/mean-table.js';
 import { publishedRows, publishedTex } from './parts/numbers/published-tables.js';
 import { THROUGHPUT } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom, caveats, methodSentences } from './parts/text/captions.js';
 import { faultNames, formatSharedSetup, setupSentence } from './parts/text/names.js';
+import { describeRange } from './parts/text/range.js';
 import { relabeller } from './parts/text/remaining-labels.js';
 import { TooNarrow } from './render/render.js';
 
@@ -37,6 +40,8 @@ interface Beside2022 {
   comparisons: Comparison[];
   /** One configuration for each level of a fault. */
   faults: ConfigurationSummary[];
+  /** Such as `2 cores`. Empty if that was not recorded. */
+  cores: string;
   choices: Choices;
 }
 
@@ -51,6 +56,7 @@ interface Row {
 const PUBLISHED = { shape: 'diamond', color: '$published', filled: false, strokeWidth: 1.2, size: 40 };
 const OURS = { shape: 'circle', color: '$ink', size: 28 };
 const SOURCE_2022 = 'https://github.com/kevin85421/dqlite-reliability-evaluation';
+const CORES_2022 = '4 cores';
 const MIN_PLOT_PX = 40;
 const ROW_PX = LINE_PX + 2;
 const AXIS_TITLE = 'Relative read throughput';
@@ -63,6 +69,7 @@ export default figure<Beside2022>({
   namesDatabase: true,
   query,
   spec,
+  isDiagnostic: (answer) => !rowsOf(answer).some(({ in2022, now }) => in2022 && now),
   offer: (answer) => ({
     options: ['labels'],
     faults: [],
@@ -89,25 +96,39 @@ async function query(data: Queryable, options: FigureOptions): Promise<Beside202
   if (levels.size === 0)
     throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
   const faults = [...levels.values()].flatMap((same) => same.slice(0, 1));
-  return { comparisons: await comparePublished(data), faults, choices: choicesIn(options) };
+  const cores = await formatCores(data, faults);
+  return { comparisons: await comparePublished(data), faults, cores, choices: choicesIn(options) };
+}
+
+async function formatCores(data: Queryable, faults: readonly ConfigurationSummary[]): Promise<string> {
+  const runIds = new Set(runIdsOf(faults));
+  const runs = (await allRuns(data)).filter(({ run_id }) => runIds.has(run_id));
+  const counts = runs.flatMap((run) => (run.source === 'measured' && run.host_cpus) || []);
+  if (counts.length === 0) return '';
+  return `${describeRange(counts)} ${Math.max(...counts) > 1 ? 'cores' : 'core'}`;
 }
 
 function hasSameWorkload(faults: readonly ConfigurationSummary[]): boolean {
   return faults.every(({ workload }) => workload === FILLING_WORKLOAD);
 }
 
-function caption({ faults, choices }: Beside2022): CaptionParts {
+function caption({ faults, cores, choices }: Beside2022): CaptionParts {
   const isImported = faults.some(({ source }) => source === 'imported');
   const workload = hasSameWorkload(faults) ? 'that year’s workload (fill, then read)' : 'another workload';
-  const here = isImported ? 'in the imported runs' : `here with ${workload}`;
+  const here = isImported ? 'in the imported runs' : `here${cores && ` (${cores})`} with ${workload}`;
   const method = methodSentences(faults, choices);
   const notes = caveats(faults, faultOnRole, true, [THROUGHPUT]);
   const ours = formatSharedSetup(faults, choices).systems;
   const brief = `Here: ${joinWithCommas(ours, method.shorter?.at(-1))}`;
   return {
-    subject: `Read throughput relative to no fault: published in 2022 (one trial${isImported ? '' : ', another machine'}), and ${here}.`,
+    subject: `Read throughput relative to no fault: published in 2022 (one trial, ${CORES_2022}), and ${here}.`,
     method: { ...method, full: method.trials ?? '', brief },
-    details: [setupSentence(faults, choices)],
+    details: [
+      setupSentence(faults, choices),
+      cores && cores !== CORES_2022
+        ? 'The effect of CPU hogs depends on the number of cores, so compare only its order.'
+        : '',
+    ],
     findings: [`The values of 2022 are from ${SOURCE_2022}.`],
     definitions: notes.filter((note) => note.includes('nothing to replicate')),
     notes,
@@ -152,7 +173,7 @@ function rowsOf({ faults, choices }: Beside2022): Row[] {
 }
 
 function spec(answer: Beside2022, widthPx = COLUMN_PX): Spec {
-  const { faults, choices } = answer;
+  const { faults, cores, choices } = answer;
   const width = contentWidth(widthPx);
   const rows = rowsOf(answer).map((row, index) => ({ ...row, y: (index + 0.5) * ROW_PX }));
   const height = rows.length * ROW_PX;
@@ -200,8 +221,11 @@ function spec(answer: Beside2022, widthPx = COLUMN_PX): Spec {
     panel({ x, y: pixelAxis(height, 0), width: plotPx, height, layers, texts }),
   );
   const entries = [
-    { label: 'Published in 2022', style: PUBLISHED },
-    { label: hasSameWorkload(faults) ? 'Here' : 'Here, with another workload', style: OURS },
+    { label: `Published in 2022 (${CORES_2022})`, style: PUBLISHED },
+    {
+      label: `Here${cores && ` (${cores})`}${hasSameWorkload(faults) ? '' : ', with another workload'}`,
+      style: OURS,
+    },
   ];
   return stackSpec([legend(entries, width), table], '', caption(answer), widthPx);
 }

@@ -122,7 +122,7 @@ test('a data rate has its unit on the axis, in the caption, in the CSV file and 
     ...CRASH,
     columns: 'time=time_s,throughput=sent_MBps',
   });
-  assertTells(JSON.stringify(spec), 'Throughput (MB/s)', '5,000 MB/s');
+  assertTells(JSON.stringify(spec), 'Throughput (MB/s)', 'peak cut off');
   assertTells(caption, '1,000 MB/s before, 950 MB/s during');
   assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s\n$/);
   assertTells(await formatRunResults(data), '1,000 MB/s before the fault');

@@ -82,24 +82,28 @@ test('a run without stored requests is drawn from its time series', () =>
     assert.equal(Math.round(areaOf(steps)), stored.ok);
   }));
 
+test('without stored requests, “no response” covers only empty bins', () =>
+  withDataset(packagePath('data/shipped/2022'), async (data) => {
+    const spec = await specOf(data, 'timeline', { run: 'crash-leader-w09-t1' });
+    assertTells(textOf(spec), 'no response 11 s');
+    const [fromS = 0, toS = 0] = bracketsIn(spec)[0] ?? [];
+    const below = areasIn(spec)[0]?.filter((step) => step.toS > fromS + 0.06 && step.fromS < toS - 0.06);
+    assert.deepEqual([toS - fromS > 9, areaOf(below)], [true, 0]);
+  }));
+
 test('systems share the time axis, and each shows its median trial', async () => {
   const drawn = await timelineOf(systems);
   assert.deepEqual(drawn.range, [-5, 25]);
   assert.deepEqual(areasIn(timeline.spec(drawn)).map(silenceIn), [
-    [0, 4],
-    [0, 2],
+    [0, 4.001],
+    [0, 2.001],
   ]);
-  assertTells(await captionOf(systems, 'timeline', 'long'), 'down for 5.0 s (mean of 3 trials)');
+  assertTells(await captionOf(systems, 'timeline', 'long'), 'outage of 5.0 s (mean of 3 trials)');
 });
 
 test('the heading and the brackets are those of the drawn trial, and the other trials are listed', async () => {
   const spec = timeline.spec(await timelineOf(systems), 672);
-  assertTells(
-    textOf(spec),
-    'no response 4.0 s',
-    'outage 4.0 s',
-    'outage of 4.0 s (other trials: 3.0, 8.0 s)',
-  );
+  assertTells(textOf(spec), 'no response 4.0 s', '"outage"', 'outage of 4.0 s (other trials: 3.0, 8.0 s)');
   assert.doesNotMatch(textOf(spec), /5\.0 s/);
   assert.deepEqual(bracketsIn(spec), [
     [0, 4],
@@ -114,6 +118,17 @@ test('requests that waited for over a second stand where they were due', async (
   // 100 requests/s are answered at 4 s, so those of the first three seconds are late
   assert.equal(late[0]?.fromS, 0);
   assert.ok(Math.abs(areaOf(late) - 300) <= 5, String(areaOf(late)));
+});
+
+test('the bracket of an outage that begins before the stated fault has the length of the outage', async (t) => {
+  const lines = Array.from(
+    { length: 3000 },
+    (_, i) => `${i / 100},${i >= 920 && i < 1400 ? 14_005 - 10 * i : 5},ok`,
+  );
+  const data = await openLog(t, ['due_s,latency_ms,outcome', ...lines], { fault: 'crash', injectAt: 10 });
+  const spec = await specOf(data, 'timeline');
+  assertTells(textOf(spec), 'outage of 4.8 s');
+  assert.deepEqual(bracketsIn(spec).at(-1), [-0.8, 4]);
 });
 
 test('requests that time out after the recovery stand where they were sent', async (t) => {
@@ -138,10 +153,10 @@ test('a slow fault keeps its latency panel, which says that it counts successes'
   assert.deepEqual(outcomesIn(spec, 'ok'), []);
 });
 
-test('a peak that is cut off has a marker and its value', async () => {
-  // 400 queued requests and the 20 of the bin itself end within 0.2 s
+test('a peak that is cut off has a marker, and no value that would depend on the bins', async () => {
   const spec = textOf(await specOf(systems, 'timeline', { run: 'median' }));
-  assertTells(spec, 'triangle-up', 'peak 2,100/s');
+  assertTells(spec, 'triangle-up', 'backlog drains');
+  assert.doesNotMatch(spec, /peak \d/);
 });
 
 test('the shading lasts from the fault until its removal', async () => {
@@ -155,8 +170,8 @@ test('the shading lasts from the fault until its removal', async () => {
 test('each run that is named gets a row', async () => {
   const spec = await specOf(systems, 'timeline', { run: 'short,long' });
   assert.deepEqual(areasIn(spec).map(silenceIn), [
-    [0, 3],
-    [0, 8],
+    [0, 3.001],
+    [0, 8.001],
   ]);
   assertTells(JSON.stringify(spec), 'short: outage of 3.0 s', 'long: outage of 8.0 s');
 });
@@ -316,5 +331,5 @@ test.for([
 
 test('of two trials, the drawn one is called the worse', async (t) => {
   const data = await openDatasetOfLoads(t, { short: frozen('dqlite', 1, 2), long: frozen('dqlite', 2, 8) });
-  assertTells(textOf(await specOf(data, 'timeline')), 'The worse of 2 trials', 'outage 8.0 s');
+  assertTells(textOf(await specOf(data, 'timeline')), 'The worse of 2 trials', 'outage of 8.0 s');
 });

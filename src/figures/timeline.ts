@@ -233,6 +233,7 @@ function rowName(configuration: Impact, plot: TimelinePlot, withFault: boolean):
   const nameOf = (row: Impact) =>
     joinWithCommas(
       withFault && faultHeading(row, plot.choices),
+      drawn.some(({ campaign }) => campaign !== row.campaign) && row.campaign,
       hasSystems && systemLabel(row, drawn, plot.choices),
       imported.includes(row) && formatParameter(row, imported),
       !withFault && row.leaderless && 'no leader',

@@ -176,13 +176,16 @@ export function formatSystemAndLoad(
 
 /** Names the systems and the load of some runs: `dqlite 1.18.1` and `2022’s reads, 9 workers`. What is not known is empty. */
 export function systemAndLoadNames(
-  all: readonly Configuration[],
+  all: readonly (Configuration & Placed)[],
   ownLabelOf?: (one: Configuration) => string | undefined,
 ): Record<'systems' | 'load', string> {
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
   const systemOf = (one: Configuration) =>
     (ownLabelOf?.(one) || formatVersion(one)) ?? shortDatabaseLabels(all)(one);
-  const systems = new Intl.ListFormat('en-GB').format(new Set(named.map(systemOf)));
+  // several sources are named at their marks
+  const [origin, ...otherOrigins] = new Set(all.map(originLabel));
+  const names = new Intl.ListFormat('en-GB').format(new Set(named.map(systemOf)));
+  const systems = joinWithCommas(names, otherOrigins.length === 0 && origin);
   const [{ workload, arrivals }] = all as [Configuration];
   const rangeOf = (values: readonly (number | null)[], unit: string) => {
     const known = values.filter((value) => value !== null);
@@ -265,11 +268,11 @@ export const faultAndRoleLabel = (configuration: Configuration): string =>
   joinWithCommas(faultLabel(configuration), namedRole(configuration));
 
 /** The label of the fault, followed by all else that the column `setting` needs to tell the configuration from the others. */
-export function configurationLabel(configuration: Configuration & { setting: string }): string {
-  const label = configuration.setting.replace(faultName(configuration), () =>
-    faultAndRoleLabel(configuration),
-  );
-  return withPlaceNames(label, configuration);
+export function configurationLabel(configuration: Configuration & Placed & { setting: string }): string {
+  const { setting, origin, campaign } = configuration;
+  const label = setting.replace(faultName(configuration), () => faultAndRoleLabel(configuration));
+  const lacksCampaign = origin?.startsWith(campaign) && !setting.includes('campaign=');
+  return joinWithCommas(withPlaceNames(label, configuration), lacksCampaign && `campaign=${campaign}`);
 }
 
 /** Returns a function that labels a configuration with its fault, its severity, and the settings in which it differs from the others. */

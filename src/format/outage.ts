@@ -111,17 +111,26 @@ export function formatDepth(runs: readonly RunValues[]): string {
   return `${of === 'requests' ? '' : `${of} `}${isSlow ? 'slow' : DOWN}`;
 }
 
+/** Joins the depth of an outage with its length. */
+type Wording = (depth: string, length: string) => string;
+
+const byDepth: Wording = (depth, length) => `${depth} for ${length}`;
+
+/** For a text beside a curve. If that shows responses before the outage ends, “down” would look like a contradiction. */
+export const asOutage: Wording = (depth, length) =>
+  joinWithCommas(`outage of ${length}`, depth !== DOWN && depth.replace(/^slow$/, 'requests slow'));
+
 /**
  * The first answer for one run: `down for 5.3 s`, `a third of the requests were late or failed for 40 s` or `not recovered: writes down for ≥ 30 s`.
  * Undefined if it is not measured.
  * @param limit a length above it gets the decimals that show that
  */
-export function formatOutageOfRun(run: RunValues, limit?: number): string | undefined {
+export function formatOutageOfRun(run: RunValues, limit?: number, wording = byDepth): string | undefined {
   const length = runReading(run, 'disruption_s');
   if (wasAlwaysSlow(run)) return alwaysSlowWords(run);
   if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
   if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : noOutageWords([run]);
-  const told = `${formatDepth([run])} for ${valueText(length, limit)}`;
+  const told = wording(formatDepth([run]), valueText(length, limit));
   if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_RECOVERED}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
 }
@@ -164,10 +173,11 @@ function unfinishedWords(runs: readonly RunValues[], isShort: boolean): string {
 }
 
 /** Like `formatOutageOfRun`, but a run of the oldest datasets gets its longest gap: `no answer for 5.5 s`. */
-export function formatOutageOrGap(run: RunValues): string | undefined {
+export function formatOutageOrGap(run: RunValues, wording = byDepth): string | undefined {
   const gap = runReading(run, 'longest_gap_s');
   return (
-    formatOutageOfRun(run) ?? (gap && `${isUnrecovered(run) ? `${NOT_RECOVERED}: ` : ''}${phraseOf(gap)}`)
+    formatOutageOfRun(run, undefined, wording) ??
+    (gap && `${isUnrecovered(run) ? `${NOT_RECOVERED}: ` : ''}${phraseOf(gap)}`)
   );
 }
 
@@ -177,10 +187,10 @@ export function formatOutageOrGap(run: RunValues): string | undefined {
  */
 export function formatMeanOutage(
   one: Impact,
-  { withRange = false, isShort = false } = {},
+  { withRange = false, isShort = false, wording = byDepth } = {},
 ): string | undefined {
   const [first, second] = one.runs;
-  if (!second) return first && formatOutageOrGap(first);
+  if (!second) return first && formatOutageOrGap(first, wording);
   const mean = meanOutage(one);
   const unfinished = unfinishedWords(one.runs, isShort);
   if (!mean) {
@@ -191,7 +201,7 @@ export function formatMeanOutage(
     withRange ? meanAndRangeText(mean, textOf) : textOf(mean);
   const length =
     outageMeasureOf(one.runs) === 'disruption_s'
-      ? depthAndLengthWords(one.runs, lengthWords(valueText))
+      ? depthAndLengthWords(one.runs, lengthWords(valueText), wording)
       : lengthWords(phraseOf);
   if (isShort && !length.startsWith(NO_OUTAGE))
     return joinWithCommas(length, endsWithLift(one) && 'until lifted', unfinished);
@@ -199,9 +209,9 @@ export function formatMeanOutage(
   return unfinished ? `${unfinished}, otherwise ${told}` : told;
 }
 
-function depthAndLengthWords(runs: readonly RunValues[], length: string): string {
+function depthAndLengthWords(runs: readonly RunValues[], length: string, wording: Wording): string {
   const disrupted = runsWithOutage(runs);
-  return disrupted.length === 0 ? noOutageWords(runs) : `${formatDepth(disrupted)} for ${length}`;
+  return disrupted.length === 0 ? noOutageWords(runs) : wording(formatDepth(disrupted), length);
 }
 
 /** A shorter time without a response also occurs in healthy runs. */

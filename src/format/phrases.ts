@@ -29,7 +29,7 @@ type FaultOnRole = FaultVariant &
 
 /** Like `severityWords`, but also tells a level to which its user gave no unit. */
 export function formatLevel(one: FaultSeverity): string {
-  const isBareNumber = one.severity != null && one.severity_unit === null && !faultDescription(one.fault);
+  const isBareNumber = one.severity != null && one.severity_unit === null;
   return isBareNumber ? String(one.severity) : severityWords(one);
 }
 
@@ -67,13 +67,33 @@ export function onRole(role: string): string {
     newcomer: 'on a new node',
     several: 'on several nodes',
   };
-  return phrases[role] ?? 'on a node';
+  return phrases[role] ?? (/^\d+ followers$/.test(role) ? `on ${role}` : 'on a node');
+}
+
+type Targeted = Pick<Configuration, 'target_role' | 'faults'>;
+
+/** The role for `onRole`. Where `target_role` only says `several`, it may be more exact, such as `2 followers`. */
+export function targetOf({ target_role: role, faults }: Targeted): string {
+  if (role !== 'several' || !faults) return role;
+  const targets: string[] = JSON.parse(faults).map(({ target }: { target: string }) => target);
+  const [first, ...others] = targets.filter((target) => target !== 'same');
+  const areFollowers = first?.endsWith('follower') && others.every((target) => target === 'another-follower');
+  return areFollowers && others.length > 0 ? `${others.length + 1} followers` : role;
+}
+
+/** Returns `on 2 followers`, or `on 2 followers or a new node`. */
+export function onTargets(all: readonly Targeted[]): string {
+  const targets = new Set(all.map((item) => onRole(targetOf(item)).replace('on ', '')));
+  return `on ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(targets)}`;
 }
 
 /** Returns `Packet loss on a follower` or `3 CPU hogs on the leader’s host`. */
 export function labelOnRole(label: string, role: string): string {
   if (!label.includes(ON_ITS_HOST)) return `${label} ${onRole(role)}`;
-  return label.replace(ON_ITS_HOST, role === 'several' ? 'on several hosts' : `${onRole(role)}’s host`);
+  return label.replace(
+    ON_ITS_HOST,
+    /^several|followers$/.test(role) ? 'on several hosts' : `${onRole(role)}’s host`,
+  );
 }
 
 /** Returns a fault with its severity and role: `Freeze of the leader` or `Memory limit, 24 MB, on a follower`. */

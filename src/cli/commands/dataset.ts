@@ -70,8 +70,7 @@ export const dataset: DefineCommand = (program) => {
     .option(...LICENSE_OPTION)
     .addOption(
       choice('--for <release>', 'make a package that this release can unpack', [
-        VERSION,
-        ...EARLIER_RELEASES,
+        ...new Set([VERSION, ...EARLIER_RELEASES]),
       ]),
     )
     .action(async (dir: string, file: string | undefined, options: PackOptions) => {

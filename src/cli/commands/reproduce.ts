@@ -95,7 +95,8 @@ If you stop the command, type it again to continue. With a larger --trials, it a
       print(summary);
       const isDrawn = (name: string) =>
         figures.some((one) => one.figure.name === name && one.missing === undefined);
-      const first = ['overview', 'baseline', 'timeline'].find(isDrawn);
+      const ofSweep = figures.flatMap(({ figure }) => (figure.isMain ? figure.name : []));
+      const first = [...ofSweep, 'overview', 'baseline', 'timeline'].find(isDrawn);
       say(`All numbers: npm run summary -- --data ${datasetFolder}`);
       print(
         `figures are in ${figuresFolder}\n${first ? `Main figure: ${figuresFolder}/${first}.png\n` : ''}`,

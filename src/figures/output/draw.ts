@@ -35,6 +35,8 @@ export interface FigureNotes {
   threw?: true;
   /** A warning about a figure that was drawn. */
   note?: string;
+  /** Set if the figure says too little about this dataset to be presented. */
+  isDiagnostic?: true;
   /** Set if its files were up to date, so that it was not drawn again. */
   isUnchanged?: true;
 }
@@ -142,6 +144,7 @@ export async function drawFigure(
       note: formatWarnings(figure, parts, fileStem(figure, options), width),
       captions: captionsOf(figure, result),
       paperTexts: await paperTextsOf(figure, result, relabellerOf(result, options), data),
+      ...(figure.isDiagnostic?.(result) && { isDiagnostic: true as const }),
       files,
     };
   } catch (error) {

@@ -77,7 +77,7 @@ export function pagesOf(
 }
 
 export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Entry[] {
-  return outcomes.map(({ figure, files, captions, paperTexts, missing, lacksData }): Entry => {
+  return outcomes.map(({ figure, files, captions, paperTexts, missing, lacksData, isDiagnostic }): Entry => {
     const { order, title, question } = figure;
     const name = fileStem(figure, job);
     return {
@@ -92,7 +92,7 @@ export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): En
       lacksData,
       source: job.sourceOf?.(figure),
       dataset: job.otherDatasetOf?.(figure),
-      isDiagnostic: job.isDiagnostic?.(figure),
+      isDiagnostic: isDiagnostic ?? job.isDiagnostic?.(figure),
     };
   });
 }

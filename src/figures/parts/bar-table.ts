@@ -36,6 +36,10 @@ export function labelWidth(rows: readonly BarRow[], width: number): number {
   return Math.ceil(Math.max(MIN_LABEL_PX, ...lineWidths));
 }
 
+export function columnsThatFit(tablePx: number, labelPx: number): number {
+  return Math.floor((tablePx - labelPx) / (MIN_COLUMN_PX + GAP_PX));
+}
+
 /** Divides the columns into groups that fit side by side. All columns get the same width. */
 function wrapColumns(columns: readonly BarColumn[], tablePx: number, labelPx: number): ColumnLayout[] {
   const availablePx = tablePx - labelPx;
@@ -43,7 +47,7 @@ function wrapColumns(columns: readonly BarColumn[], tablePx: number, labelPx: nu
     throw new TooNarrow('it needs more width: give a larger width, or a smaller font size');
 
   const numbered = columns.map((column, cellIndex) => ({ ...column, cellIndex }));
-  const groups = chunks(numbered, availablePx / (MIN_COLUMN_PX + GAP_PX));
+  const groups = chunks(numbered, columnsThatFit(tablePx, labelPx));
   const columnsPerGroup = groups[0]?.length ?? 1;
   const columnPx = Math.floor(availablePx / columnsPerGroup) - GAP_PX;
   return groups.map((group) => ({ columns: group, tablePx, labelPx, columnPx }));

@@ -122,14 +122,15 @@ export function curvePanel(given: CurvePanel, fullWidth: number): Strip {
   );
 
   const xTitle = linesOf(x.title ?? '', width);
-  // a line through all points would zigzag with their noise
-  const joined = points.filter(({ size }) => size > MINOR_SIZE);
   const layers = [
     marks('circle', trialDots, { size: 7, opacity: 0.4 }),
     marks('rule', errorBars, { strokeWidth: 0.6, opacity: 0.5 }),
-    marks('line', joined, { strokeWidth: 1.3, order: false }),
+    {
+      ...marks('line', points, { strokeWidth: 1.3, order: false }),
+      encoding: { detail: { field: 'label' } },
+    },
     dots([...points, ...keys], fromData('shape', 'size')),
-  ].map((layer) => ({ ...layer, encoding: { color: OWN_COLOUR } }));
+  ].map((layer) => ({ ...layer, encoding: { ...layer.encoding, color: OWN_COLOUR } }));
   const axes = {
     x: { ...x, style: { title: xTitle } },
     y: { ...y, ticks: yTicks, style: { title: null, description: y.title } },
@@ -177,12 +178,7 @@ function labelsBeside(
   const at = (x: number, y: number) =>
     [width * placeOn(frame.x, x), height * (1 - placeOn(frame.y, y))] as const;
   const anchors = curves.flatMap((curve) =>
-    curve.points.map(({ x, y, text = '', hidesErrorBars }) => ({
-      curve,
-      text,
-      hidesErrorBars,
-      position: at(x.value, y.value),
-    })),
+    curve.points.map(({ x, y, text = '' }) => ({ curve, text, position: at(x.value, y.value) })),
   );
   const ends = named.flatMap((curve) => anchors.findLast((anchor) => anchor.curve === curve) ?? []);
   const isCrowded = ({ curve, position: [x, y] }: (typeof ends)[number]) =>
@@ -193,10 +189,9 @@ function labelsBeside(
         Math.abs(position[1] - y) < 20,
     );
   if (ends.length < named.length || ends.some(isCrowded)) return undefined;
-  const joined = anchors.filter(({ hidesErrorBars }) => !hidesErrorBars);
   const lines = [
-    ...joined.flatMap(({ curve, position }, i) => {
-      const next = joined[i + 1];
+    ...anchors.flatMap(({ curve, position }, i) => {
+      const next = anchors[i + 1];
       return next?.curve === curve ? { from: position, to: next.position, cost: 300 } : [];
     }),
     ...errorBars.map((line) => ({ from: at(line.x, line.y), to: at(line.x2, line.y2), cost: 200 })),

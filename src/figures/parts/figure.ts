@@ -60,6 +60,8 @@ export interface Figure<Result = unknown> {
   ofRun?: boolean;
   /** Whether its picture names the database. If not, a note below it does. Default: false. */
   namesDatabase?: boolean;
+  /** Whether it is the figure to look at first, in place of `overview`. @internal */
+  isMain?: boolean;
   /** Whether its captions already name the database. @internal */
   hasFinalCaptions?: boolean;
   /**
@@ -71,6 +73,8 @@ export interface Figure<Result = unknown> {
   offer?(result: Result): Offer;
   /** Whether it gets the width of a page instead of a column, if no width is chosen. Default: false. */
   isWide?(result: Result): boolean;
+  /** Whether this result says too little for a main figure. @internal */
+  isDiagnostic?(result: Result): boolean;
   /**
    * Builds the Vega-Lite spec. It must depend on nothing but its arguments.
    * @param widthPx the width of the picture. Default: `COLUMN_PX`

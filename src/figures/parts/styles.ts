@@ -12,20 +12,22 @@ export const ROLE_STYLES: Record<string, CurveStyle> = {
   follower: { colour: '$strong', shape: 'square' },
 };
 
+/** After the last colour, the colours repeat with other markers. */
 export function seriesStyle(index: number): CurveStyle {
+  const round = Math.floor(index / MAX_CURVES);
   return {
     colour: SERIES_COLOURS[index % MAX_CURVES] ?? '$strong',
-    shape: SHAPES[index % MAX_CURVES] ?? 'circle',
+    shape: SHAPES[(index + round) % MAX_CURVES] ?? 'circle',
   };
 }
 
 /** Returns a number for `seriesStyle` for each curve. The first curve of a system gets the system's number. */
 export function styleNumbers(systemNumbers: readonly number[]): number[] {
   const firsts = systemNumbers.map((system, curve) =>
-    systemNumbers.findIndex((other) => other % MAX_CURVES === system % MAX_CURVES) === curve
-      ? system % MAX_CURVES
-      : undefined,
+    systemNumbers.indexOf(system) === curve ? system : undefined,
   );
+  // in several panels, it matters more that neighbours differ in colour
+  if (firsts.length > MAX_CURVES && firsts.includes(undefined)) return [...firsts.keys()];
   const free = [...SHAPES.keys()].filter((number) => !firsts.includes(number));
   return firsts.map((number) => number ?? free.shift() ?? 0);
 }
@@ -41,6 +43,14 @@ const FAULT_DASHES = [
   [6, 2, 1.5, 2],
   [5, 1.5, 1.5, 1.5, 1.5, 1.5],
 ];
+
+/** The first line is solid. Dashes tell the others apart without colour. */
+export function distributionStyle(index: number): { color: string; strokeDash: number[] } {
+  return {
+    color: seriesStyle(index).colour,
+    strokeDash: [[], ...FAULT_DASHES][index % (FAULT_DASHES.length + 1)] ?? [],
+  };
+}
 
 export function faultLineStyle(index: number): { color: string; strokeDash: number[] } {
   return {

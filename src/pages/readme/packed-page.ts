@@ -5,7 +5,7 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
-import { FIVE_PLOTS } from '../../figures/index.js';
+import { FIVE_PLOTS, openingFigures } from '../../figures/index.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -73,7 +73,8 @@ async function withPictures(page: string, data: Dataset, attachments?: Attachmen
     return sections.filter(Boolean).join('\n\n');
   };
   const drawSubject = async () => {
-    if (await isAboutSpeed(data)) return (await draw('overview')) || draw(...FIVE_PLOTS);
+    const opening = (await openingFigures(data)).slice(0, 1);
+    if (await isAboutSpeed(data)) return (await draw(...opening)) || draw(...FIVE_PLOTS);
     return (await draw('databases')) || draw('every-request');
   };
   return fillMarkers(marked, async (name) => {

@@ -3,7 +3,7 @@ import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { say } from '../../common/say.js';
 import type { Dataset } from '../../dataset/open.js';
-import { FIVE_PLOTS, figuresOf } from '../../figures/index.js';
+import { FIVE_PLOTS, figuresOf, openingFigures } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import { unreadableText } from '../../format/impact.js';
 import {
@@ -85,7 +85,8 @@ async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFi
       return [];
     });
   const isRepetition = (await measuredSummaries(data)).some(repeats2022);
-  const skipped = isRepetition ? ['overview'] : ['overview', 'published'];
+  const [opening] = await openingFigures(data);
+  const skipped = isRepetition ? [opening] : [opening, 'published'];
   const prepared: PageFigure[] = [];
   for (const figure of await figuresOf(data))
     if (!figure.drawnAs && !skipped.includes(figure.name))

@@ -1,5 +1,6 @@
 import { type Html, html } from '../../common/html.js';
 import type { Dataset } from '../../dataset/open.js';
+import { openingFigures } from '../../figures/index.js';
 import { answerOf } from './answer.js';
 import { mainTableId, tableSection } from './content.js';
 import { staticFigure } from './static-figure.js';
@@ -25,7 +26,7 @@ const INSTEAD_OF_OVERVIEW = [
 /** The top of a performance study's page: its answer, overview, main table and five plots. Without an overview, the plots come first. */
 export async function studyOpening(data: Dataset, summary: Html, options: OpeningOptions): Promise<Html> {
   const answer = html`<p id="main-result">${await answerOf(data)}</p>`;
-  const overview = await staticFigure(data, ['overview'], options.onBroken);
+  const overview = await staticFigure(data, await openingFigures(data), options.onBroken);
   const table = staticTable(await tableSection(data, await mainTableId(data)));
   const plots = html`<section id="figures"></section>`;
   if (overview) return html`<div id="opening">${answer}${overview}${summary}${table}${plots}</div>`;

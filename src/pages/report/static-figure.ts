@@ -1,6 +1,6 @@
 import { type Html, html } from '../../common/html.js';
 import { say } from '../../common/say.js';
-import { figures } from '../../figures/index.js';
+import { figuresOf } from '../../figures/index.js';
 import { captionsOf, type Figure, MissingData, type Queryable } from '../../figures/parts/figure.js';
 import { withTextOptions } from '../../figures/parts/text/text-options.js';
 import { renderAtWidth, TooNarrow } from '../../figures/render/render.js';
@@ -16,6 +16,7 @@ export async function staticFigure(
   names: readonly string[],
   onBroken?: () => void,
 ): Promise<Html | undefined> {
+  const figures = await figuresOf(data);
   for (const figure of names.flatMap((name) => figures.filter((candidate) => candidate.name === name))) {
     try {
       return await figureHtml(data, withTextOptions(figure, OPTIONS));

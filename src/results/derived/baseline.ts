@@ -38,6 +38,13 @@ export function isZeroLevel({ fault, severity }: Pick<Configuration, 'fault' | '
   return severity !== null && severity === faultDescription(fault)?.zeroLevelSeverity;
 }
 
+const MAX_TOKEN_DELAY_MS = 0.001;
+
+/** Whether the toolkit injected a network delay that is far below the injector's own. */
+export function isTokenDelay({ fault, severity, source }: Configuration): boolean {
+  return fault === 'network-delay' && source === 'measured' && (severity ?? 1) <= MAX_TOKEN_DELAY_MS;
+}
+
 /** Returns the client's settings as a key, without the time-outs, and without `final_reads`, which only come after the workload. */
 function keyOfClientLoad({ client_settings }: Configuration): string {
   const settings = Object.entries(JSON.parse(client_settings ?? '{}'));

@@ -8,14 +8,13 @@ import type { Trial } from '../derived/trials.js';
 import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import { machineByRun } from './machines.js';
-import { configurationNames, type PlaceNames, placeNames, sourceNames } from './names.js';
+import { configurationNames, type Origins, type PlaceNames, placeNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
 
 export interface NamedConfiguration
   extends MeasuredConfiguration,
+    Origins,
     Pick<PerformanceRow, 'setting' | 'rate' | 'variant'> {
-  /** The campaign or machine. Null unless the dataset has the same configuration from several of them. */
-  origin: string | null;
   places?: PlaceNames;
   rows: PerformanceRow[];
   excluded: ExcludedRun[];
@@ -57,7 +56,7 @@ export async function namedConfigurations(data: Queryable): Promise<NamedConfigu
       rate,
       variant,
       places,
-      origin: originOf(configuration),
+      ...originOf(configuration),
       rows,
       excluded,
     };

@@ -97,7 +97,12 @@ export function testPart(measured: MeasuredPart<ConfigurationSummary> | undefine
   const isWorseThanBound = ours.value < bound === (measure === 'reads_per_s');
   const isBiased = substitutes.includes(isWorseThanBound ? last : first);
   const p = pValue(ratio, bound ** steps);
-  return { ours, pValue: p !== null && isBiased ? 1 : p, substitutes, origin: originLabel(last) };
+  return {
+    ours,
+    pValue: p !== null && isBiased ? 1 : p,
+    substitutes,
+    origin: originLabel({ ...last, origin: last.keyOrigin }),
+  };
 }
 
 /** Judges the claims of 2022 by the means and ratios of `performance_summary`. */

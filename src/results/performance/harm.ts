@@ -1,7 +1,7 @@
 // Compares the effects of faults with each other, and with that of the control.
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
-import type { ConfigurationSummary } from './summaries.js';
+import { type ConfigurationSummary, countUnbounded } from './summaries.js';
 import type { Metric } from './table.js';
 
 /** The reads and the writes under one level of a fault. */
@@ -9,45 +9,40 @@ type Level = readonly ConfigurationSummary[];
 
 /** Slowdowns within this factor of each other are a tie. */
 const TIE_FACTOR = 1.1;
-/** A larger difference counts even if the confidence intervals overlap, as they do when only some trials suffer. */
-const MAX_NOISE_FACTOR = 3;
+/** Latency is noisy, so it takes this factor to make a second level worth showing. */
+const CLEAR_FACTOR = 2;
 
-/** Half the throughput, or twice the latency, is a slowdown of 2. */
-type Slowdown = Record<'value' | 'low' | 'high', number>;
-
-/** Returns the level with the largest slowdown in any of the metrics. Without a clear difference, the earlier one wins. */
-export function mostHarmfulLevel(levels: readonly Level[], metrics: readonly Metric[]): Level {
-  let worst = levels[0] ?? [];
-  for (const level of levels.slice(1)) if (isClearlyWorse(level, worst, metrics)) worst = level;
-  return worst;
+/**
+ * Returns the level with the largest mean slowdown in the first metric. The next metric breaks a tie, and then the
+ * order of the levels. A second level follows if it is far worse in another metric.
+ */
+export function mostHarmfulLevels(levels: readonly Level[], metrics: readonly Metric[]): Level[] {
+  let tied = levels;
+  for (const metric of metrics) tied = tiedForWorst(tied, metric, TIE_FACTOR);
+  const [worst] = tied;
+  if (!worst) return [];
+  const others = metrics
+    .filter((metric) => !tiedForWorst(levels, metric, CLEAR_FACTOR).includes(worst))
+    .flatMap((metric) => tiedForWorst(levels, metric, TIE_FACTOR).slice(0, 1));
+  return [...new Set([worst, ...others])];
 }
 
-/** Only compares what both have: a level must not seem harmless because its p99 falls on failed requests. */
-function isClearlyWorse(level: Level, rival: Level, metrics: readonly Metric[]): boolean {
-  const pairs = level.flatMap((mean) => {
-    const counterpart = rival.find(({ kind }) => kind === mean.kind);
-    return metrics.flatMap((metric) => {
-      const own = slowdownOf(mean, metric);
-      const other = counterpart && slowdownOf(counterpart, metric);
-      return own && other ? { own, other } : [];
-    });
-  });
-  const worstOfRival = Math.max(1, ...pairs.map(({ other }) => other.value));
-  return pairs.some(({ own, other }) => {
-    const isSignificant = own.low > Math.max(1, other.high);
-    return own.value > (isSignificant ? TIE_FACTOR : MAX_NOISE_FACTOR) * worstOfRival;
-  });
+function tiedForWorst(levels: readonly Level[], metric: Metric, factor: number): Level[] {
+  const isRelative = levels.flat().some(({ ratios }) => ratios[metric]);
+  const slowdowns = levels.map((level) => slowdownOf(level, metric, isRelative));
+  const largest = Math.max(...slowdowns);
+  return levels.filter((_, i) => factor * (slowdowns[i] ?? 0) >= largest);
 }
 
-function slowdownOf({ ratios }: ConfigurationSummary, metric: Metric): Slowdown | undefined {
-  const ratio = ratios[metric];
-  if (!ratio) return undefined;
-  const { value } = ratio;
-  const low = ratio.low ?? value;
-  const high = ratio.high ?? value;
-  return metric === 'throughput_per_s'
-    ? { value: 1 / value, low: 1 / high, high: 1 / low }
-    : { value, low, high };
+/** The largest slowdown among the summaries: 2 for half the throughput, or twice the latency. 0 if none has the metric. */
+export function slowdownOf(summaries: Level, metric: Metric, isRelative = true): number {
+  const slowdowns = summaries.flatMap((summary) => {
+    if (countUnbounded(summary, metric) > 0) return Infinity;
+    const estimate = (isRelative ? summary.ratios : summary.means)[metric];
+    if (!estimate) return [];
+    return metric === 'throughput_per_s' ? 1 / estimate.value : estimate.value;
+  });
+  return Math.max(0, ...slowdowns);
 }
 
 /** Whether the whole confidence interval of a ratio is further from 1 than the ratio of its control among `all`, in either direction. */

@@ -135,16 +135,27 @@ function valueText(value: unknown): string {
   return typeof value === 'object' ? JSON.stringify(value).replaceAll('"', '') : String(value);
 }
 
-/** Returns a function that names where a setting was measured. It gives null unless some configuration was measured in several places. */
+export interface Origins {
+  /** The campaign if the dataset has several, and the machine if a configuration was measured on several. */
+  origin: string | null;
+  /** The part of `origin` without which two configurations would be the same. Keys, and `compare`, match by it. */
+  keyOrigin: string | null;
+}
+
+/** Returns a function that names where a setting was measured. */
 export function sourceNames(
   all: readonly MeasuredConfiguration[],
-): (setting: MeasuredConfiguration) => string | null {
+): (setting: MeasuredConfiguration) => Origins {
   const repeats = [...groupBy(all, (setting) => configurationKey({ ...setting, campaign: '' })).values()];
   const differIn = (field: 'campaign' | 'machine', settings: readonly MeasuredConfiguration[]) =>
     new Set(settings.map((setting) => setting[field])).size > 1;
   const needsCampaign = repeats.some((same) => differIn('campaign', same));
   const needsMachine = [...groupBy(all, configurationKey).values()].some((same) => differIn('machine', same));
-  return ({ campaign, machine }) => join(needsCampaign && campaign, needsMachine && machine) || null;
+  const hasCampaigns = differIn('campaign', all);
+  return ({ campaign, machine }) => ({
+    origin: join(hasCampaigns && campaign, needsMachine && machine) || null,
+    keyOrigin: join(needsCampaign && campaign, needsMachine && machine) || null,
+  });
 }
 
 /** What a reader sees in place of parts of `setting`, as in `{ 'seed=2026': 'session 1', 'machine=vm': 'machine A' }`. */
@@ -187,7 +198,7 @@ export interface Placed {
   places?: PlaceNames;
 }
 
-/** Returns `origin` as a reader sees it. The keys of `\figvalue` use `origin` itself. */
+/** Returns `origin` as a reader sees it. */
 export function originLabel({ origin = null, machine, places }: Placed): string | null {
   const name = places?.[`machine=${machine}`];
   if (!origin || !name) return origin;

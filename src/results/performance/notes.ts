@@ -48,6 +48,10 @@ export function trendNote(share: number): string {
 }
 
 /** The leader of dqlite and cowsql answers reads alone. In other systems, followers may confirm or serve them. */
-export function noteAppliesTo({ database }: Trial, note: string): boolean {
-  return note !== NOTES.idle || ['dqlite', 'cowsql'].includes(database ?? 'dqlite');
+export function readsOnlyFromLeader({ database }: Pick<Trial, 'database'>): boolean {
+  return ['dqlite', 'cowsql'].includes(database ?? 'dqlite');
+}
+
+export function noteAppliesTo(run: Trial, note: string): boolean {
+  return note !== NOTES.idle || readsOnlyFromLeader(run);
 }

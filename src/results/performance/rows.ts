@@ -57,7 +57,7 @@ export async function makePerformance(data: Queryable): Promise<ConfigurationRow
     withRows.set(configuration, {
       ...configuration,
       setting,
-      origin: originOf(configuration),
+      origin: originOf(configuration).keyOrigin,
       places: placesOf(configuration),
       baseline: null,
       rows,
@@ -104,6 +104,7 @@ function configurationRows(configuration: MeasuredConfiguration, inputs: TableIn
         ...run,
         ...measurement,
         ...names,
+        source: run.campaign,
         baseline: baselineName,
         block_id: inputs.blockIds.get(run.in_block) ?? null,
         note: joinNotes(run, ownNotes.concat(sharedNotes)),

@@ -15,7 +15,7 @@ export const PERFORMANCE_SUMMARY = {
   columns: [
     NAME_COLUMNS.setting,
     NAME_COLUMNS.baseline,
-    varchar('source', 'The campaign of the runs. “dataset merge --names” chooses it for each merged dataset'),
+    NAME_COLUMNS.source,
     varchar(
       'machine?',
       'The host of the runs, with its CPU if the name is ambiguous; null if it was not recorded',
@@ -77,7 +77,6 @@ function summaryRow(summary: ConfigurationSummary, metric: Metric): PerformanceS
   return {
     // The columns that name the configuration are the same in every trial.
     ...firstTrial,
-    source: summary.campaign,
     machine: summary.machine || null,
     severity: summary.severity,
     severity_share: summary.severity_share ?? null,

@@ -53,6 +53,10 @@ export const NAME_COLUMNS = {
     'severity_unit?',
     'The unit of severity, such as cpus, MB, ms, percent, or burners for a number of CPU hogs',
   ),
+  source: varchar(
+    'source',
+    'The campaign of the runs. “dataset merge --names” chooses it for each merged dataset',
+  ),
   label: varchar(
     'label',
     'The name of the row in the figures, such as “Memory limit, 1/2 (40 MB)”. Unlike setting, it is not unique: roles, systems, loads and variants share it',
@@ -95,6 +99,7 @@ export const PERFORMANCE = {
       'Equal for the runs of one block, by which ratios are paired. Unlike block, it differs between sessions and machines',
     ),
     NAME_COLUMNS.label,
+    NAME_COLUMNS.source,
   ],
 } as const satisfies TableDef;
 

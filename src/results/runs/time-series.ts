@@ -16,7 +16,12 @@ export interface AlignedRun {
   zeroS: number;
 }
 
-interface Binning extends AlignedRun {
+export interface RunToBin extends AlignedRun {
+  /** A time without a success. No bin reaches across its ends. */
+  silence?: TimeRange;
+}
+
+interface Binning extends RunToBin {
   /** The part of the range in which the workload ran. */
   range: TimeRange;
   stepS: number;
@@ -44,7 +49,7 @@ const EMPTY_BIN: Bin = { fromS: 0, toS: 0, ok: 0, failed: 0, maxMs: null };
  */
 export async function timeSeries(
   data: Queryable,
-  runs: readonly AlignedRun[],
+  runs: readonly RunToBin[],
   range: TimeRange,
   spanS = range[1] - range[0],
 ): Promise<Map<string, Bin[]>> {
@@ -54,15 +59,19 @@ export async function timeSeries(
     const { run_id } = aligned.run;
     return binningOf(aligned, range, spanS, stored.get(run_id), impacts.get(run_id)?.longest_gap_s ?? 0);
   });
-  const counted = await queryBins(data, REQUEST_BINS_SQL, binnings);
-  const others = binnings.filter(({ run }) => !counted.has(run.run_id));
+  const parts = binnings.flatMap(splitAtSilence);
+  const counted = await queryBins(data, REQUEST_BINS_SQL, parts);
+  const withRequests = new Set([...counted.keys()].map(({ run }) => run));
+  const others = binnings.filter(({ run, silence }) => !silence && !withRequests.has(run));
   const read = await queryBins(data, STORED_BINS_SQL, others);
   const series = new Map<string, Bin[]>();
   for (const binning of binnings) {
     const { run, stepS, fineS } = binning;
-    const ofRequests = counted.get(run.run_id);
-    const fine = ofRequests ? withEmptyBins(ofRequests, binning) : (read.get(run.run_id) ?? []);
-    const bins = downsample(mergeBins(fine, fineS), stepS);
+    const ownParts = parts.filter((part) => part.run === run);
+    const fineParts = others.includes(binning)
+      ? [read.get(binning) ?? []]
+      : ownParts.map((part) => withEmptyBins(counted.get(part) ?? [], part));
+    const bins = fineParts.flatMap((fine) => downsample(mergeBins(fine, fineS), stepS));
     series.set(run.run_id, hasFlag(run, 'no_latency') ? bins.map((bin) => ({ ...bin, maxMs: null })) : bins);
   }
   return series;
@@ -78,7 +87,7 @@ export const storedSeries = cached(async (data): Promise<ReadonlyMap<string, Sto
 });
 
 function binningOf(
-  { run, zeroS }: AlignedRun,
+  { run, zeroS, silence }: RunToBin,
   [fromS, toS]: TimeRange,
   spanS: number,
   stored: StoredSeries | undefined,
@@ -93,10 +102,18 @@ function binningOf(
   return {
     run,
     zeroS,
+    silence,
     range: [Math.max(fromS, -zeroS), Math.min(toS, run.duration_s - zeroS)],
     stepS,
     fineS: stepS / Math.ceil(stepS / wantedS),
   };
+}
+
+function splitAtSilence(binning: Binning): Binning[] {
+  const [fromS, toS] = binning.range;
+  const cuts = (binning.silence ?? []).filter((cutS) => cutS > fromS + EPSILON_S && cutS < toS - EPSILON_S);
+  const starts = fromS < toS ? [fromS, ...cuts] : [];
+  return starts.map((startS, i) => ({ ...binning, range: [startS, cuts[i] ?? toS] }));
 }
 
 /** Rounds up to a step that divides a second, or to whole seconds. */
@@ -108,36 +125,39 @@ export function roundStep(minS: number): number {
 
 /** Counts as the table `timelines` does. Whole nanoseconds keep a request at the edge of a bin on one side of it. */
 const REQUEST_BINS_SQL = `
-  SELECT run_id, bin * fine_s AS "fromS", (bin + 1) * fine_s AS "toS", (count(*) FILTER (is_ok))::DOUBLE AS ok,
+  SELECT run_id, binning, bin * fine_s AS "fromS", (bin + 1) * fine_s AS "toS", (count(*) FILTER (is_ok))::DOUBLE AS ok,
     (count(*) FILTER (NOT is_ok AND reason IS DISTINCT FROM 'run_ended'))::DOUBLE AS failed, max(latency_ms) FILTER (is_ok) AS "maxMs"
   FROM (
     SELECT *, outcome = 'ok' AND done_ns IS NOT NULL AS is_ok,
       round(1e9 * (due_s - zero_s) + coalesce(done_ns - due_ns, 0)) + 0.5 AS time_ns, floor(time_ns / (1e9 * fine_s)) AS bin
     FROM requests JOIN binnings USING (run_id)
   )
-  WHERE time_ns BETWEEN 1e9 * from_s AND 1e9 * to_s GROUP BY run_id, bin, fine_s`;
+  WHERE time_ns BETWEEN 1e9 * from_s AND 1e9 * to_s GROUP BY run_id, binning, bin, fine_s`;
 
 const STORED_BINS_SQL = `
-  SELECT run_id, time_s - zero_s AS "fromS", "fromS" + width_s AS "toS", ok::DOUBLE AS ok, errors::DOUBLE AS failed, max_ms AS "maxMs"
+  SELECT run_id, binning, time_s - zero_s AS "fromS", "fromS" + width_s AS "toS", ok::DOUBLE AS ok, errors::DOUBLE AS failed, max_ms AS "maxMs"
   FROM timelines JOIN binnings USING (run_id) WHERE "toS" > from_s + ${EPSILON_S} AND "fromS" < to_s - ${EPSILON_S}`;
 
 async function queryBins(
   data: Queryable,
   sql: string,
   binnings: readonly Binning[],
-): Promise<Map<string, Bin[]>> {
+): Promise<Map<Binning, Bin[]>> {
   if (binnings.length === 0) return new Map();
-  const values = binnings.map(({ run, zeroS, range, fineS }) => {
+  const values = binnings.map(({ run, zeroS, range, fineS }, index) => {
     const times = [zeroS, ...range, fineS].map((seconds) => `'${seconds}'::DOUBLE`);
-    return `(${literal(run.run_id)}, ${times.join(', ')})`;
+    return `(${index}, ${literal(run.run_id)}, ${times.join(', ')})`;
   });
   // the list of names lets DuckDB skip the other runs as it reads
   const names = binnings.map(({ run }) => literal(run.run_id));
-  const rows = await data.query<Bin & { run_id: string }>(
-    `WITH binnings (run_id, zero_s, from_s, to_s, fine_s) AS (VALUES ${values.join(', ')})
-     FROM (${sql}) WHERE run_id IN (${names.join(', ')}) ORDER BY run_id, "fromS"`,
+  const rows = await data.query<Bin & { binning: number }>(
+    `WITH binnings (binning, run_id, zero_s, from_s, to_s, fine_s) AS (VALUES ${values.join(', ')})
+     FROM (${sql}) WHERE run_id IN (${names.join(', ')}) ORDER BY binning, "fromS"`,
   );
-  return groupBy(rows, ({ run_id }) => run_id);
+  const byIndex = groupBy(rows, ({ binning }) => binning);
+  return new Map(
+    binnings.flatMap((binning, index) => (byIndex.has(index) ? [[binning, byIndex.get(index) ?? []]] : [])),
+  );
 }
 
 /** Fills the range. Its first and last bin take in what is left of a step, because a sliver would have an erratic rate. */

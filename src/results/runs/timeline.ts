@@ -3,12 +3,13 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { Queryable } from '../core/query.js';
 import { faultWindows } from '../derived/fault-windows.js';
-import { type Impact, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
+import { type Impact, impactByRun, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
 import { type Bin, usualWidthS } from './bins.js';
 import { faultPeriods, marksByRun } from './milestones.js';
 import { allRuns } from './run.js';
 import { type SentBin, sentRequests } from './sent-requests.js';
-import { type AlignedRun, storedSeries, type TimeRange, timeSeries } from './time-series.js';
+import { silenceOf } from './silences.js';
+import { type AlignedRun, type RunToBin, storedSeries, type TimeRange, timeSeries } from './time-series.js';
 import { type SeriesChoice, type SeriesResult, seriesContents, seriesCurves } from './timeline-series.js';
 
 export interface Timeline {
@@ -26,6 +27,8 @@ export interface TimelineRow {
   /** Empty for a series. */
   sent: SentBin[];
   impact: RunImpact | undefined;
+  /** The longest time without a response, if stored requests show exactly when it was. */
+  silence?: TimeRange;
   /** The result of each fault, if the run has one for each, and when the fault came. */
   outages: (Partial<RunImpact> & { faultS: number })[];
   faultPeriods: TimeRange[];
@@ -60,12 +63,11 @@ export async function timelineOf(
     const drawable = counted.filter(({ run }) => stored.has(run.run_id));
     return middleOf(drawable) ?? middleOf(counted);
   });
-  const binsByRun = await timeSeries(
+  const drawn = await withSilences(
     data,
     medians.filter((median) => median !== undefined),
-    range,
-    spanS,
   );
+  const binsByRun = await timeSeries(data, drawn, range, spanS);
 
   const rows: TimelineRow[] = [];
   for (const [index, configuration] of configurations.entries()) {
@@ -73,7 +75,8 @@ export async function timelineOf(
     const bins = (median && binsByRun.get(median.run.run_id)) ?? [];
     if (median && bins.length > 0) {
       const sent = await sentRequests(data, median, range, usualWidthS(bins));
-      rows.push({ configuration, bins, sent, ...(await resultsOf(data, median, configuration)) });
+      const silence = drawn.find(({ run }) => run === median.run)?.silence;
+      rows.push({ configuration, bins, sent, silence, ...(await resultsOf(data, median, configuration)) });
     }
     for (const { trials, series } of await seriesCurves(data, rankings[index] ?? [], range, seriesChoice)) {
       const trial = middleOf(trials.filter((candidate) => candidate.bins.length > 0));
@@ -92,6 +95,19 @@ export async function timelineOf(
     range: chosenRange ?? drawnPart(whole, rows),
     startsAtFault: runs.some(({ zeroS }) => zeroS > 0),
   };
+}
+
+async function withSilences(data: Queryable, runs: readonly AlignedRun[]): Promise<RunToBin[]> {
+  const marks = await marksByRun(data);
+  const impacts = await impactByRun(data);
+  const found: RunToBin[] = [];
+  for (const aligned of runs) {
+    const { run, zeroS } = aligned;
+    const [faultS = 0] = faultPeriods(run, marks.get(run.run_id) ?? [])[0] ?? [];
+    const gapS = impacts.get(run.run_id)?.longest_gap_s ?? 0;
+    found.push({ ...aligned, silence: await silenceOf(data, aligned, faultS - zeroS, gapS) });
+  }
+  return found;
 }
 
 /** A trial that is not drawn may be longer than those that are. */

@@ -22,12 +22,17 @@ export async function staleTidyFiles(folder: string): Promise<Problem[]> {
   const problems: Problem[] = [];
   const { resources } = await readDataPackage(folder);
   const listed = TIDY_TABLES.filter(({ file }) => resources.some(({ path }) => path === file));
+  const files = listed.map((table) => {
+    const [header = [], ...stored] = parse(readFileSync(join(folder, table.file)), { bom: true });
+    return { table, stored, hasOtherColumns: header.join() !== table.columns.map(({ name }) => name).join() };
+  });
+  // the labels in one file may have changed, although its columns have not
+  const isOfOtherRelease = files.some(({ hasOtherColumns }) => hasOtherColumns);
   await withDataset(folder, async (data) => {
-    for (const table of listed) {
-      const [header = [], ...stored] = parse(readFileSync(join(folder, table.file)), { bom: true });
-      if (header.join() === table.columns.map(({ name }) => name).join())
-        problems.push(...firstDifference(table, stored, await data.query(`FROM ${table.name}`)));
-      else say(`note: ${table.file} is from another release, and may be stale. ${upgradeAdvice(folder)}`);
+    for (const { table, stored } of files) {
+      if (isOfOtherRelease)
+        say(`note: ${table.file} is from another release, and may be stale. ${upgradeAdvice(folder)}`);
+      else problems.push(...firstDifference(table, stored, await data.query(`FROM ${table.name}`)));
     }
   });
   return problems;

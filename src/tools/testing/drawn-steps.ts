@@ -51,7 +51,7 @@ export function outcomesIn(spec: object, outcome: keyof typeof FILLS): Step[][] 
 export function bracketsIn(spec: object): number[][] {
   return panelsIn(spec)
     .flat()
-    .filter(({ mark }) => mark.type === 'line' && mark.color === FILLS.failed)
+    .filter(({ mark }) => mark.type === 'line' && ['$fail', '$leader'].includes(mark.color ?? ''))
     .map(({ data }) => (data.values as { x: number }[]).map(({ x }) => Number(x.toFixed(1)) + 0));
 }
 

@@ -6,6 +6,7 @@ import { type TestContext, test } from 'vitest';
 import { readDataPackage, writeDataPackage } from '../../dataset/datapackage.js';
 import { ingest } from '../../ingest/ingest.js';
 import { STORED_TABLES } from '../../open/tables.js';
+import { staleTidyFiles } from '../../sharing/verify/tidy-files.js';
 import { afterFile } from '../testing/after-file.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
@@ -65,7 +66,10 @@ test.for([
     (text: string) => text.replace(',500.0,', ',501.0,'),
     /performance.csv, row 2, column throughput_per_s: is stale/,
   ],
-  [(text: string) => text.replace(/No fault\n/, 'Healthy\n'), /row 1, column label: is stale/],
+  [
+    (text: string) => text.replace(/No fault,imported\n/, 'Healthy,imported\n'),
+    /row 1, column label: is stale/,
+  ],
   [(text: string) => text.replace(/.*\n$/, ''), /is stale: it has 6 rows, but the runs give 7/],
 ] as const)('verify notices stale file %#, and upgrade writes it again', async ([edit, message], context) => {
   const folder = await edited(context, edit);
@@ -76,6 +80,14 @@ test.for([
   await dataset('upgrade', folder);
   assert.deepEqual(rowsIn(join(folder, 'performance.csv')), rowsIn(join(original, 'performance.csv')));
   assert.equal((await dataset('verify', folder)).exitCode, 0);
+});
+
+test('the files of 0.7.0 are no error, even if it had other labels', async (context) => {
+  const folder = await edited(context, (text) => text.replace(/,(source|imported)$/gm, ''));
+  const summary = join(folder, 'performance_summary.csv');
+  writeFileSync(summary, readFileSync(summary, 'utf8').replace(/Crash$/m, 'Former label'));
+  await writeDataPackage(folder, await readDataPackage(folder), STORED_TABLES);
+  assert.deepEqual(await staleTidyFiles(folder), []);
 });
 
 test('a file that a spreadsheet saved again fails verify, but stops neither a summary nor an upgrade', async (context) => {

@@ -45,6 +45,7 @@ function withSideName({ name, faults, curves, losses }: FigureData) {
   const rename = <T extends FaultItem>(item: T): T => ({
     ...item,
     origin: joinWithCommas(name, item.origin),
+    keyOrigin: joinWithCommas(name, item.keyOrigin),
   });
   const baselines = new Map(faults.means.map(({ baseline }) => [baseline, baseline && rename(baseline)]));
   const hasOneRelease = new Set(losses.map(releaseOf)).size === 1;

@@ -115,7 +115,7 @@ function pairSources(allA: Runs, allB: Runs) {
   const bySource = (runs: Runs) => {
     const hasSystems = new Set(runs.map(({ configuration }) => releaseOf(configuration))).size > 1;
     return groupBy(runs, ({ configuration }) =>
-      joinWithCommas(hasSystems && releaseOf(configuration), configuration.origin),
+      joinWithCommas(hasSystems && releaseOf(configuration), configuration.keyOrigin),
     );
   };
   const [sourcesA, sourcesB] = [bySource(allA), bySource(allB)];

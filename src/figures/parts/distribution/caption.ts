@@ -4,8 +4,9 @@ import {
   formatFaultVariant,
   joinWithCommas,
   labelOnRole,
-  onRole,
+  onTargets,
   round,
+  targetOf,
 } from '../../../format/phrases.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import {
@@ -20,6 +21,7 @@ import type { ConfigurationSummary } from '../../../results/performance/summarie
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { withBaselines } from '../faults/choice.js';
 import { rowLabels } from '../faults/labels.js';
+import { otherSetupsSentence } from '../faults/most-harmful.js';
 import { type CaptionParts, caveats, sentences } from '../text/captions.js';
 import { formatSharedSetup, setupSentence, systemLabel } from '../text/names.js';
 import { joinSentences } from '../text/notes.js';
@@ -42,7 +44,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
     bySystem(available.means).length > 1 ? systemLabel(fault, available.means, choices) : '';
   const nameOf: Namer = (fault) =>
     joinWithCommas(
-      fault.baseline ? labelOnRole(labelOf(fault), roleOf(fault)) : labelOf(fault),
+      fault.baseline ? labelOnRole(labelOf(fault), targetOf(fault)) : labelOf(fault),
       systemOf(fault),
     );
   const hasTrials = drawn.some((distribution) => distribution.trials.length > 1);
@@ -55,7 +57,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
   const system = onlySystem(means, choices);
   const fillsStore = drawn.some(({ workload }) => workload === FILLING_WORKLOAD);
   return {
-    subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', for each fault’s most harmful level' : ''}.`,
+    subject: `Latency CDF of successful requests and its tail${milder.length > 0 ? ', at one level of each fault' : ''}.`,
     method: {
       full: sentences(
         setupSentence(drawn, choices),
@@ -76,6 +78,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
     findings: ROLES.map((role) => findingOn(role, plot, nameOf)),
     notes: allCaveats(false),
     details: [
+      milder.length > 0 ? 'It is the level that raises p99 most, where any level doubles it.' : '',
       hasWindows ? OTHER_SECONDS : '',
       ...allCaveats(true),
       'A tail ends where a trial has too few requests.',
@@ -95,7 +98,7 @@ function findingOn(role: Role, { means }: DistributionPlot, nameOf: Namer): stri
     return `${nameOf(worst)}: ${quantile} ${worst.kind} latency rises from ${describeDuration(tail.baselineMs)} to ${describeDuration(tail.ms)}.`;
   }
   const areAllKnown = faults.every((fault) => tailComparison(fault)?.share === 0.99);
-  return areAllKnown ? `No fault shown ${onRole(role)} doubles p99.` : '';
+  return areAllKnown ? `No fault shown ${onTargets(faults)} doubles p99.` : '';
 }
 
 function omissions(
@@ -112,7 +115,8 @@ function omissions(
   };
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   return [
-    list('for lack of room', withoutRoom, (fault) => labelOnRole(formatFaultVariant(fault), roleOf(fault))),
+    list('for lack of room', withoutRoom, (fault) => labelOnRole(formatFaultVariant(fault), targetOf(fault))),
+    otherSetupsSentence(means, milder),
     list(
       'for lack of a baseline with the same load',
       unusable.filter(({ baseline }) => !baseline),

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../common/group.js';
 import { faultLabels } from '../../../format/labels.js';
-import { capitalize, joinWithCommas, onRole, uncapitalize } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas, onRole, onTargets, uncapitalize } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import type { Distribution } from '../../../results/performance/latency-distributions.js';
 import { ROLES, roleOf } from '../../../results/performance/order.js';
@@ -76,13 +76,14 @@ export function distributionStrips(plot: DistributionPlot, width: number): Strip
   });
 }
 
-const roleHeading = (role: string) => `Fault ${onRole(role)}`;
+const roleHeading = (faults: readonly Distribution[]) => `Fault ${onTargets(faults)}`;
 const kindHeading = (kind: string) => `${capitalize(kind)}s`;
 
 /** The headings and axis titles, which the option `labels` can replace. */
 export function fixedTexts({ means }: DistributionPlot): Names[] {
   const texts = [
-    ...means.map(roleOf).map(roleHeading),
+    ...means.map((fault) => `Fault ${onRole(roleOf(fault))}`),
+    ...[...groupBy(means, roleOf).values()].map(roleHeading),
     ...kindsIn(means).map(kindHeading),
     ...Object.values(AXIS_TITLES),
   ];
@@ -100,7 +101,11 @@ function columnsOf(plot: DistributionPlot): Column[] {
   );
   return groups.flatMap((faults) => {
     const [first] = faults;
-    const role = relabel(choices, roleHeading(roleOf(first)));
+    const role = relabel(
+      choices,
+      roleHeading(means.filter((fault) => roleOf(fault) === roleOf(first))),
+      `Fault ${onRole(roleOf(first))}`,
+    );
     const kind = relabel(choices, kindHeading(first.kind));
     const baselines = new Map(
       faults.flatMap(({ baseline }) => (baseline ? [[baseline.setting, baseline] as const] : [])),

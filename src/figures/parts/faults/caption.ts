@@ -8,8 +8,9 @@ import {
   trialsWordsOf,
 } from '../../../format/impact.js';
 import { NOT_RECOVERED } from '../../../format/outage.js';
-import { isUnclear, joinWithCommas, labelOnRole, levelLabel } from '../../../format/phrases.js';
+import { isUnclear, joinWithCommas, labelOnRole, levelLabel, targetOf } from '../../../format/phrases.js';
 import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
+import { isTokenDelay } from '../../../results/derived/baseline.js';
 import { isUnrecovered, worstFirst } from '../../../results/derived/impacts.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { exceedsControl } from '../../../results/performance/harm.js';
@@ -54,7 +55,7 @@ export function faultCaption(
   const hasRoles = ROLES.filter((role) => all.some((item) => roleOf(item) === role)).length > 1;
   const nameOf = (item: FaultItem) => {
     const namesRole = hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault);
-    const label = namesRole ? labelOnRole(labelOf(item), roleOf(item)) : labelOf(item);
+    const label = namesRole ? labelOnRole(labelOf(item), targetOf(item)) : labelOf(item);
     return joinWithCommas(label, hasSystems && systemLabel(item, all, choices));
   };
   const [loss] = outages.toSorted(worstFirst);
@@ -76,7 +77,7 @@ export function faultCaption(
     choices,
     method: withOutageTrials(method, faults),
     findings,
-    definitions: [fractionsNote(means)],
+    definitions: [fractionsNote(means), injectorNote(means)],
     notes: [
       loss ? `Outages: ${trialsWordsOf(outages)}${ownLoadWords(outages, drawn)}.` : '',
       ...caveats(drawn, nameOf, false, statistics).filter((note) => !note.startsWith(BELOW_LIMIT)),
@@ -108,6 +109,11 @@ function fractionsNote(means: readonly ConfigurationSummary[]): string {
   const relative = means.find(({ severity_share }) => severity_share != null);
   if (!relative) return '';
   return `A limit such as ${levelLabel({ ...relative, severity: null })} is relative to the node’s fault-free usage.`;
+}
+
+function injectorNote(means: readonly ConfigurationSummary[]): string {
+  const token = means.find(isTokenDelay);
+  return token ? `A delay of ${levelLabel(token)} measures the injector alone.` : '';
 }
 
 function failureSentence(

@@ -10,6 +10,7 @@ import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { type AttemptedOutage, attemptedOutages } from '../../../results/performance/excluded-trials.js';
+import type { Origins } from '../../../results/performance/names.js';
 import { hasOutage } from '../../../results/performance/notes.js';
 import {
   type ConfigurationSummary,
@@ -40,8 +41,7 @@ export interface FaultPlot extends ChosenFaults {
 }
 
 /** A configuration that is shown as a text instead of a bar. */
-export type Remark = Configuration &
-  Pick<ConfigurationSummary, 'origin'> & { text: string; failures?: string };
+export type Remark = Configuration & Origins & { text: string; failures?: string };
 
 /** What a cell of a figure shows. */
 export type FaultItem = ConfigurationSummary | Remark;
@@ -78,13 +78,20 @@ function outageRemarks(
     const measuredAlongside = summaries.find((summary) =>
       outage.trials.some(({ sitting }) => sitting === summary.sitting),
     );
-    return [{ ...outage, origin: measuredAlongside?.origin ?? null, text }];
+    const { origin = null, keyOrigin = null } = measuredAlongside ?? {};
+    return [{ ...outage, origin, keyOrigin, text }];
   }
 
   const byOrigin = groupBy(matching, ({ origin }) => origin);
   return [...byOrigin].map(([origin, [summary]]) => {
     const failures = summary && formatSystemFailures(summary);
-    return { ...outage, origin, text: joinWithCommas(text, failures), failures };
+    return {
+      ...outage,
+      origin,
+      keyOrigin: summary?.keyOrigin ?? null,
+      text: joinWithCommas(text, failures),
+      failures,
+    };
   });
 }
 

@@ -1,6 +1,6 @@
 // The labels of faults and their baselines in the main figures.
 
-import { formerLabels } from '../../../compat/figure-labels.js';
+import { formerLabels, withoutCampaignNames } from '../../../compat/figure-labels.js';
 import { faultLabel, joinWithCommas, levelLabel } from '../../../format/phrases.js';
 import {
   detailsOf,
@@ -10,19 +10,50 @@ import {
   withCommonAmount,
 } from '../../../format/row-labels.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
-import { bySystem } from '../../../results/derived/systems.js';
+import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { loadOf } from '../../../results/performance/load-curve.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { isAmong, labelFor, type Names, type Offer } from '../choices.js';
+import { loadText } from '../load/panels.js';
 import { axisNames, type DrawnStatistic } from '../statistic.js';
 import { allNames, faultNames, faultsNamed, levelNames, NO_FAULT_NAMES, systemNames } from '../text/names.js';
-import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
+import { baselinesOf, type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 
 /** Returns a function that labels a configuration, differently from the others of its system, role and baseline. So systems share their rows. */
 export function rowLabels(faults: ChosenFaults): (configuration: FaultItem) => string {
   const all = [...withBaselines(faults.means), ...faults.outages];
   const labels = new Map<FaultItem, string>(
-    labelsWithinGroups(all).map(([item, label]) => [item, finalLabel(item, label, faults)]),
+    labelsWithinGroups(all).map(([item, label]) => [
+      item,
+      finalLabel(item, withOwnLoad(item, label, faults), faults),
+    ]),
   );
-  return (configuration) => labels.get(configuration) ?? '';
+  return (configuration) => labels.get(namesakeOf(configuration, faults)) ?? '';
+}
+
+/** A fault without a baseline has no row above it that names its load. It needs the name if it has other loads too. */
+function withOwnLoad(item: FaultItem, label: string, { means, available }: ChosenFaults): string {
+  const summary = means.find((mean) => mean === item);
+  if (!summary || summary.baseline || detailsOf(item, label)) return label;
+  const keyOf = (mean: ConfigurationSummary) =>
+    [systemKey(mean), mean.target_role, storedName(mean), mean.kind].join();
+  const siblings = available.means.filter((mean) => keyOf(mean) === keyOf(summary));
+  return siblings.some((mean) => loadOf(mean) !== loadOf(summary))
+    ? joinWithCommas(label, loadText(summary))
+    : label;
+}
+
+/** The only baseline of a system needs no details. But it belongs in the row of its load, if another system has several. */
+function namesakeOf(item: FaultItem, { means }: ChosenFaults): FaultItem {
+  if (item.fault !== NO_FAULT) return item;
+  const settingsOf = (baselines: readonly ConfigurationSummary[]) =>
+    new Set(baselines.map(({ setting }) => setting));
+  const withSeveral = bySystem(baselinesOf(means)).filter((baselines) => settingsOf(baselines).size > 1);
+  const candidates = withSeveral.flat();
+  if (candidates.some((baseline) => systemKey(baseline) === systemKey(item))) return item;
+  const loadColumns = ['workload', 'workers', 'client_settings', 'node_settings'] as const;
+  return candidates.find((baseline) => loadColumns.every((name) => baseline[name] === item[name])) ?? item;
 }
 
 /** The fault and its level as the dataset spells them, which the option `labels` accepts too. */
@@ -54,7 +85,8 @@ export function faultOffer(
   const drawn = [...withBaselines(faults.means), ...faults.outages];
   const labelOf = rowLabels({ ...faults, choices: {} });
   const namesOf = (item: FaultItem): Names => [labelOf(item) || allNames(item)[0], ...allNames(item)];
-  const fullLabels = bySystem(drawn).flatMap((system) =>
+  const unnamed = withoutCampaignNames(drawn);
+  const fullLabels = [...bySystem(drawn), ...bySystem(unnamed)].flatMap((system) =>
     distinctLabelsOf(system, storedName).map(([, label]) => label),
   );
   const axes = statistics.flatMap((statistic) =>
@@ -68,7 +100,7 @@ export function faultOffer(
       ...drawn.map(namesOf),
       ...drawn.map(systemNames(drawn)),
       ...axes,
-      ['', ...fullLabels, ...formerLabels(fullLabels)],
+      ['', ...fullLabels, ...formerLabels(fullLabels), ...unnamed.flatMap(systemNames(unnamed))],
     ],
   };
 }

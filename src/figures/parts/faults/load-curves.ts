@@ -8,8 +8,7 @@ import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
-import { curvePanel } from '../curve-panel.js';
-import type { Strip } from '../layout/layout.js';
+import type { CurvePanel } from '../curve-panel.js';
 import { type LoadSeries, loadPanels, variantOf } from '../load/panels.js';
 import { THROUGHPUT } from '../statistic.js';
 import { systemLabel } from '../text/names.js';
@@ -30,11 +29,11 @@ export function faultCurves(plot: FaultPlot): LoadSeries[] {
 }
 
 /** Latency is plotted against throughput if every point has one. Otherwise, the x axis is the load. */
-export function loadCurveStrips(curves: readonly LoadSeries[], plot: FaultPlot, width: number): Strip[] {
+export function loadCurvePanels(curves: readonly LoadSeries[], plot: FaultPlot): CurvePanel[] {
   const { statistic, choices } = plot;
   const hasThroughput = curves.every(({ points }) => points.every(({ means }) => means.throughput_per_s));
   const xAxis = statistic !== THROUGHPUT && hasThroughput ? THROUGHPUT : 'load';
-  return loadPanels(curves, xAxis, statistic, choices).map((panel) => curvePanel(panel, width));
+  return loadPanels(curves, xAxis, statistic, choices);
 }
 
 /** Groups the summaries that differ only in their load. */
@@ -57,16 +56,17 @@ function formsCurve(points: readonly ConfigurationSummary[]): boolean {
   return points.length > 1 && loads.size === points.length;
 }
 
-/** A label names the system and the variant only if the curves differ in them. */
+/** A label names the system only if the plot has several, and the variant only if the curves differ in it. */
 function curveLabeller(
   points: readonly ConfigurationSummary[],
   plot: FaultPlot,
 ): (point: ConfigurationSummary) => string {
-  const systemsDiffer = bySystem(points).length > 1;
+  const all = [...points, ...plot.means];
+  const systemsDiffer = bySystem(all).length > 1;
   const variantsDiffer = new Set(points.map(variantOf)).size > 1;
   return (point) =>
     joinWithCommas(
-      systemsDiffer && systemLabel(point, points, plot.choices),
+      systemsDiffer && systemLabel(point, all, plot.choices),
       finalLabel(point, faultLabel(point), plot),
       variantsDiffer && variantOf(point),
     );

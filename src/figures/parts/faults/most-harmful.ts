@@ -1,46 +1,100 @@
 // Reduces each fault to one level, for the figures that show all roles together.
 
 import { groupBy } from '../../../common/group.js';
+import { naturalOrder } from '../../../common/natural-order.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
-import { isZeroLevel } from '../../../results/derived/baseline.js';
+import { isTokenDelay, isZeroLevel } from '../../../results/derived/baseline.js';
 import { levelKey } from '../../../results/derived/configurations.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
-import { mostHarmfulLevel } from '../../../results/performance/harm.js';
+import { mostHarmfulLevels } from '../../../results/performance/harm.js';
 import { levelRanks, mildness } from '../../../results/performance/levels.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
+import { faultName, withPlaceNames } from '../../../results/performance/names.js';
 import { roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { METRICS } from '../../../results/performance/table.js';
 import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { type Choices, isAmong } from '../choices.js';
+import { variantOf } from '../load/panels.js';
 import type { DrawnStatistic } from '../statistic.js';
 import { levelNames } from '../text/names.js';
 import type { ChosenFaults } from './choice.js';
 
-/**
- * Keeps the most harmful level of each fault, for each system and role. It also keeps levels with failed
- * runs, and levels that the option `faults` names.
- */
+interface Reduction {
+  /** Whether systems share their rows. Each then keeps every level that another keeps. */
+  sharesRows?: boolean;
+  /** Whether to keep other levels and loads at which runs failed. Default: true. */
+  keepsFailures?: boolean;
+}
+
+/** Keeps the most harmful level of each fault, for each system and role, and the levels that the option `faults` names. */
 export function mostHarmful(
   faults: ChosenFaults,
   statistics: readonly DrawnStatistic[] = METRICS,
+  { sharesRows = false, keepsFailures = true }: Reduction = {},
 ): ChosenFaults {
-  const byBaseline = groupBy(faults.means, ({ baseline }) => baseline?.setting);
-  const countAtSameLoad = ({ baseline }: ConfigurationSummary) =>
-    byBaseline.get(baseline?.setting)?.length ?? 0;
+  const loadKey = (summary: ConfigurationSummary) =>
+    sharesRows ? sharedLoadKey(summary) : summary.baseline?.setting;
+  const byLoad = groupBy(faults.means, loadKey);
+  const countAtSameLoad = (summary: ConfigurationSummary) => byLoad.get(loadKey(summary))?.length ?? 0;
 
-  const kept = [...groupBy(faults.means, faultKey).values()].flatMap((summaries) => {
-    const candidates = summaries.filter((summary) => isMeasured(summary) && !isZeroLevel(summary));
-    const levels = levelsByPreference(candidates, countAtSameLoad);
-    const [worst] = mostHarmfulLevel(levels, statistics);
-    const configurations = new Set(summaries.filter(hasFailedRuns).map(({ setting }) => setting));
-    if (worst) configurations.add(worst.setting);
-    return summaries.filter(
-      (summary) => configurations.has(summary.setting) || isRequested(summary, faults.choices),
-    );
+  const byFault = [...groupBy(faults.means, faultKey).values()];
+  const kept = byFault.flatMap((summaries) => {
+    const measured = summaries.filter((summary) => isMeasured(summary) && !isZeroLevel(summary));
+    const candidates = measured.every(isTokenDelay)
+      ? measured
+      : measured.filter((summary) => !isTokenDelay(summary));
+    const worst = mostHarmfulLevels(levelsByPreference(candidates, countAtSameLoad), statistics).flat();
+    const failed = summaries.filter(hasFailedRuns);
+    const requested = summaries.filter((summary) => isRequested(summary, faults.choices));
+    return [...worst, ...requested, ...(keepsFailures || worst.length === 0 ? failed : [])];
   });
-  return { ...faults, means: kept };
+  const rowOf = sharesRows ? sharedRowKey : ({ setting }: ConfigurationSummary) => setting;
+  const rows = new Set(kept.map(rowOf));
+  const sharedLevels = new Set(sharesRows ? kept.map(sharedLevelKey) : []);
+  const means = byFault.flatMap((summaries) => {
+    const inRows = summaries.filter((summary) => rows.has(rowOf(summary)));
+    // a system may have another system's level only at a load of its own
+    const atOwnLoad = levelsByPreference(summaries, countAtSameLoad)
+      .flat()
+      .filter((summary) => sharedLevels.has(sharedLevelKey(summary)))
+      .filter((summary) => !inRows.some((drawn) => levelKey(drawn) === levelKey(summary)));
+    return summaries.filter((summary) => inRows.includes(summary) || atOwnLoad.includes(summary));
+  });
+  return { ...faults, means };
+}
+
+function sharedLoadKey(summary: ConfigurationSummary): string {
+  return [summary.workload, summary.rate ?? summary.workers, variantOf(summary)].join();
+}
+
+function sharedLevelKey(summary: ConfigurationSummary): string {
+  return [roleOf(summary), formatFaultVariant(summary), levelKey(summary)].join();
+}
+
+function sharedRowKey(summary: ConfigurationSummary): string {
+  return [sharedLevelKey(summary), sharedLoadKey(summary)].join();
+}
+
+/** Names the loads and settings at which a drawn fault was also measured. Empty if there are none. */
+export function otherSetupsSentence(
+  drawn: readonly ConfigurationSummary[],
+  all: readonly ConfigurationSummary[],
+): string {
+  const partsOf = (summary: ConfigurationSummary) =>
+    withPlaceNames(summary.setting.replace(faultName(summary), ''), summary).split(', ');
+  const typeOf = (summary: ConfigurationSummary) =>
+    [systemKey(summary), roleOf(summary), summary.fault].join();
+  const drawnByType = groupBy(drawn, typeOf);
+  const others = all.flatMap((summary) => {
+    const drawnParts = drawnByType.get(typeOf(summary))?.filter(isMeasured).flatMap(partsOf);
+    return drawnParts?.length && !drawn.includes(summary)
+      ? partsOf(summary).filter((part) => !drawnParts.includes(part))
+      : [];
+  });
+  const names = [...new Set(others)].sort(naturalOrder);
+  return names.length > 0 ? `Not drawn: these faults with ${names.join('; ')}.` : '';
 }
 
 /** Equal for all levels and loads of one fault, on one role of one system. */

@@ -8,6 +8,7 @@ import { isUnrecovered } from '../../../results/derived/impacts.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { barTable, labelWidth } from '../bar-table.js';
 import type { BarColumn, BarRow } from '../bars/types.js';
+import { curvePanel } from '../curve-panel.js';
 import { paragraphs, type Strip } from '../layout/layout.js';
 import type { LoadSeries } from '../load/panels.js';
 import { systemLabel } from '../text/names.js';
@@ -16,20 +17,23 @@ import { ownLoadWords } from './caption.js';
 import { barAxis, barRow } from './cells.js';
 import { everyFault, type FaultItem, type FaultPlot } from './choice.js';
 import { rowLabels } from './labels.js';
-import { faultCurves, loadCurveStrips } from './load-curves.js';
+import { faultCurves, loadCurvePanels } from './load-curves.js';
 import { faultRows, type Labeller } from './rows.js';
 
 export function faultStrips(plot: FaultPlot, width: number): Strip[] {
   const curves = faultCurves(plot);
   const bars = barsOutside(curves, plot);
   const barStrips = drawSections(sectionsOf(bars), bars, width);
-  return [...loadCurveStrips(curves, plot, width), ...barStrips, ...paragraphs(outageLines(bars), width)];
+  const curveStrips = loadCurvePanels(curves, plot).map((panel) => curvePanel(panel, width));
+  return [...curveStrips, ...barStrips, ...paragraphs(outageLines(bars), width)];
 }
 
 /** The part of a plot that is drawn as bars. */
 interface BarPlot extends FaultPlot {
   /** One item of each system that gets a column. */
   systems: FaultItem[];
+  /** Also those that have only curves. */
+  allSystems: FaultItem[];
   /** The operation types that get a section. */
   kinds: Kind[];
   isRelative: boolean;
@@ -51,6 +55,7 @@ function barsOutside(curves: readonly LoadSeries[], plot: FaultPlot): BarPlot {
     ...plot,
     means: summaries,
     systems,
+    allSystems: hasBars ? bySystem(plot.means).map(([first]) => first) : systems,
     // Even without bars, the outages need a section.
     kinds: kindsIn(hasBars ? summaries : plot.means.slice(0, 1)),
     isRelative: prefersRatios && summaries.some(({ ratios }) => ratios[plot.statistic]),
@@ -116,11 +121,11 @@ function drawSections(sections: readonly Section[], plot: BarPlot, width: number
 }
 
 function systemColumns({ kind, rows }: Section, plot: BarPlot): BarColumn[] {
-  const { systems, statistic, isRelative, choices } = plot;
+  const { systems, allSystems, statistic, isRelative, choices } = plot;
   const cells = rows.flatMap((row) => row.cells ?? []);
   const axis = barAxis(cells, { kind, statistic, isRelative }, choices);
   return systems.map((system) => ({
-    title: systems.length > 1 ? systemLabel(system, systems, choices) : '',
+    title: allSystems.length > 1 ? systemLabel(system, allSystems, choices) : '',
     axis,
   }));
 }

@@ -1,20 +1,19 @@
 // The faults on all roles in one table of bars, as `overview` shows them.
 
-import { capitalize, uncapitalize } from '../../../common/capitalize.js';
-import { bySystem, systemKey } from '../../../results/derived/systems.js';
+import { capitalize } from '../../../common/capitalize.js';
+import { systemKey } from '../../../results/derived/systems.js';
 import { barTable } from '../bar-table.js';
 import type { BarCell, BarColumn, BarRow } from '../bars/types.js';
 import { type Choices, relabel } from '../choices.js';
 import type { Strip } from '../layout/layout.js';
 import { axisNames, type DrawnStatistic, formatMetric } from '../statistic.js';
-import { systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import { type BarMetric, barAxis, barRow } from './cells.js';
-import { type ChosenFaults, everyFault, filterFaults, isRemark } from './choice.js';
+import { type ChosenFaults, everyFault, isRemark } from './choice.js';
 import { rowLabels } from './labels.js';
 import { type FaultRow, faultRows } from './rows.js';
 
-/** Draws a column for each statistic and operation type, and a section for each system. */
+/** Draws the faults of one system, with a column for each statistic and operation type. */
 export function roleTable(
   faults: ChosenFaults,
   statistics: readonly DrawnStatistic[],
@@ -35,27 +34,12 @@ export function roleTable(
 const BLANK_ROW: BarRow = { label: ' ' };
 
 function rowsOf(faults: ChosenFaults, metrics: readonly BarMetric[]): BarRow[] {
-  const labelOf = rowLabels(faults);
-  const systems = bySystem(everyFault(faults)).map(([first]) => first);
-  const rows: BarRow[] = [];
-  for (const system of systems) {
-    const key = systemKey(system);
-    const name = systems.length > 1 ? systemLabel(system, systems, faults.choices) : '';
-    const { means, outages } = filterFaults(faults, (item) => systemKey(item) === key);
-    for (const row of faultRows({ ...faults, means, outages }, labelOf, true)) {
-      // The gap shows that a baseline does not belong to the heading above it.
-      if (row.isBaseline && rows.length > 0) rows.push(BLANK_ROW);
-      rows.push(barsOrRemark(withSystemName(row, name), metrics, key));
-    }
-  }
-  return rows;
-}
-
-/** Only baselines and headings name their system. */
-function withSystemName(row: FaultRow, systemName: string): FaultRow {
-  const startsSection = row.isBaseline || row.items.length === 0;
-  if (!systemName || !startsSection) return row;
-  return { ...row, label: `${systemName}: ${uncapitalize(row.label)}` };
+  const [system = ''] = everyFault(faults).map(systemKey);
+  return faultRows(faults, rowLabels(faults), true).flatMap((row, index) => {
+    const bars = barsOrRemark(row, metrics, system);
+    // The gap shows that a baseline does not belong to the heading above it.
+    return row.isBaseline && index > 0 ? [BLANK_ROW, bars] : bars;
+  });
 }
 
 export function barsOrRemark(row: FaultRow, metrics: readonly BarMetric[], system: string): BarRow {
@@ -65,7 +49,7 @@ export function barsOrRemark(row: FaultRow, metrics: readonly BarMetric[], syste
   return barRow(row, columns);
 }
 
-function cellsWithStatistic(
+export function cellsWithStatistic(
   rows: readonly BarRow[],
   metrics: readonly BarMetric[],
   statistic: DrawnStatistic,
@@ -78,8 +62,7 @@ function cellsWithStatistic(
 function columnOf(metric: BarMetric, cells: readonly BarCell[], choices: Choices): BarColumn {
   const { statistic, kind, isRelative } = metric;
   const defaultTitle = capitalize(formatMetric(statistic, kind)).replace('P99', 'p99');
-  const aliases = [...axisNames(statistic, kind, true), ...axisNames(statistic, kind)];
-  const title = relabel(choices, defaultTitle, ...aliases);
+  const title = relabel(choices, defaultTitle, ...axisNames(statistic, kind, isRelative));
 
   const axis = barAxis(cells, metric, choices);
   if (!isRelative) return { title, axis };

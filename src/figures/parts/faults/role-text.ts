@@ -1,37 +1,60 @@
 // The caption and the heading of a figure of the faults on one role.
 
 import { uncapitalize } from '../../../common/capitalize.js';
-import { capitalize, formatFault, joinWithCommas, onRole } from '../../../format/phrases.js';
+import { capitalize, formatFault, joinWithCommas, onRole, onTargets } from '../../../format/phrases.js';
+import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { KINDS } from '../../../results/derived/find-service-levels.js';
+import { bySystem } from '../../../results/derived/systems.js';
+import { readsOnlyFromLeader } from '../../../results/performance/notes.js';
 import { type Role, roleOf } from '../../../results/performance/order.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { formatFormerFault } from '../../../vocabulary/fault-labels.js';
 import { faultDescription } from '../../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../../vocabulary/not-known.js';
 import { labelFor, type Names, relabel } from '../choices.js';
+import { errorBarScope } from '../load/panels.js';
 import { controlSentence, type RolePlot, roleCurves } from '../severity/role-curves.js';
 import { formatStatistic, type Quantity, THROUGHPUT } from '../statistic.js';
-import type { CaptionParts } from '../text/captions.js';
-import { NO_FAULT_NAMES } from '../text/names.js';
+import { type CaptionParts, sentences } from '../text/captions.js';
+import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { faultCaption } from './caption.js';
-import { faultCurves } from './load-curves.js';
+import { everyFault } from './choice.js';
+import { faultCurves, loadCurvePanels } from './load-curves.js';
 import { withCounterparts } from './query.js';
 
 export function roleCaption(plot: RolePlot, role: Role): CaptionParts {
   const { choices, statistic } = plot;
   const customHeading = choices.withoutTitle && labelFor(choices, roleHeadings(plot, role));
-  const subject = `${customHeading || formatSubject(plot, role)}.`;
+  const subject = sentences(`${customHeading || formatSubject(plot, role)}.`, followerReadsSentence(plot));
+  if (!roleCurves(plot))
+    return faultCaption(plot, statistic, subject, errorBarScope(loadCurvePanels(faultCurves(plot), plot)));
   const caption = faultCaption(plot, statistic, subject);
-  if (!roleCurves(plot)) return caption;
 
   // Curves may show both roles. The method and the notes then cover both, but the findings only this one.
   const drawn = withCounterparts(plot);
   const fullCaption = faultCaption(drawn, statistic, subject);
   const hasBothRoles = drawn.means.length > plot.means.length;
   const findings = caption.findings.map((finding) =>
-    finding && hasBothRoles ? `${capitalize(onRole(role))}, ${uncapitalize(finding)}` : finding,
+    finding && hasBothRoles ? `${capitalize(ownTargets(plot, role))}, ${uncapitalize(finding)}` : finding,
   );
   const details = fullCaption.details ?? [];
   return { ...fullCaption, findings, details: [controlSentence(plot), ...details] };
+}
+
+/** The toolkit's client of PostgreSQL connects only to the primary. */
+function sparesFollowers(summary: ConfigurationSummary): boolean {
+  const isOurPostgres = ['postgres', 'postgres-sync'].includes(summary.database ?? '') && !isOwnLoad(summary);
+  return isOurPostgres || readsOnlyFromLeader(summary);
+}
+
+/** Explains why a fault on a follower leaves reads as they are. */
+function followerReadsSentence({ means, choices }: RolePlot): string {
+  const reads = means.filter((summary) => summary.kind === 'read' && roleOf(summary) === 'follower');
+  const systems = bySystem(reads.filter(sparesFollowers)).map(([first]) => first);
+  if (systems.length === 0) return '';
+  if (systems.length === bySystem(reads).length) return 'Reads never reach a follower.';
+  const names = systems.map((system) => systemLabel(system, means, choices));
+  return `With ${new Intl.ListFormat('en-GB').format(names)}, reads never reach a follower.`;
 }
 
 /** Says what is plotted, such as `Throughput with a fault on the leader, compared with no fault`. */
@@ -48,8 +71,8 @@ function formatSubject(plot: RolePlot, role: Role): string {
   }
 
   const fault = plot.levelsOf ? 'at each level of one fault' : 'with a fault';
-  if (faultCurves(plot).length > 0) return `${quantity} at each load, ${fault} ${onRole(role)}`;
-  return `${quantity} ${fault} ${onRole(role)}, compared with no fault`;
+  if (faultCurves(plot).length > 0) return `${quantity} at each load, ${fault} ${ownTargets(plot, role)}`;
+  return `${quantity} ${fault} ${ownTargets(plot, role)}, compared with no fault`;
 }
 
 /** Returns the heading, and then the other names by which the option `labels` can replace it. */
@@ -88,10 +111,15 @@ function referenceName(plot: RolePlot): string | undefined {
   return labelFor(plot.choices, NO_FAULT_NAMES);
 }
 
+function ownTargets(plot: RolePlot, role: Role): string {
+  const faults = everyFault(plot).filter((item) => roleOf(item) === role);
+  return faults.length > 0 ? onTargets(faults) : onRole(role);
+}
+
 /** Returns `on the leader`, or `on the leader or a follower` if both have a curve. */
 function formatTargets(plot: RolePlot, role: Role): string {
   const onCurves = roleCurves(plot)?.means ?? [];
   const counterpart = onCurves.find((summary) => roleOf(summary) !== role && roleOf(summary) !== 'control');
-  if (!counterpart) return onRole(role);
+  if (!counterpart) return ownTargets(plot, role);
   return `${onRole(role)} ${onRole(counterpart.target_role).replace('on', 'or')}`;
 }

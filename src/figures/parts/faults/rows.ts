@@ -2,7 +2,7 @@
 
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
-import { onRole } from '../../../format/phrases.js';
+import { onTargets } from '../../../format/phrases.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { compareFaults, ROLES, roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
@@ -66,10 +66,11 @@ function rowsByRole(items: readonly FaultItem[], labelOf: Labeller, withHeadings
   const byRole = groupBy(items, roleOf);
   const rows = mergeIntoRows(byRole.get('control') ?? [], labelOf);
   for (const role of ROLES) {
-    const roleItems = byRole.get(role);
-    if (!roleItems) continue;
-    if (withHeadings) rows.push({ label: capitalize(onRole(role)), items: [] });
-    rows.push(...mergeIntoRows(roleItems, labelOf));
+    const byHeading = groupBy(byRole.get(role) ?? [], (item) => (withHeadings ? onTargets([item]) : ''));
+    for (const [heading, section] of byHeading) {
+      if (heading) rows.push({ label: capitalize(heading), items: [] });
+      rows.push(...mergeIntoRows(section, labelOf));
+    }
   }
   return rows;
 }

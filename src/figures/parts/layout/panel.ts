@@ -88,8 +88,10 @@ export function panel({ x, y, width, height, layers, texts = [] }: Panel): Strip
   const abovePx = Math.max(0, ...texts.map(({ dy = 0 }) => LINE_PX / 2 - dy));
   const linesBelow = Number(!x.hidesLabels) + Number(Boolean(x.title));
   const belowPx = x.isHidden ? 0 : TICK_PX + linesBelow * LINE_PX;
+  // Vega-Lite cannot lay out a panel without layers
+  const needsTextLayer = texts.length > 0 || markLayers.length === 0;
   return {
-    panels: [{ width, height, layer: texts.length > 0 ? [...markLayers, textLayer(texts)] : markLayers }],
+    panels: [{ width, height, layer: needsTextLayer ? [...markLayers, textLayer(texts)] : markLayers }],
     height: abovePx + height + belowPx,
   };
 }

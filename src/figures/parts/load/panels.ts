@@ -25,7 +25,7 @@ export interface LoadSeries {
 }
 
 /** On a longer curve, only the first, second, fourth, eighth … and the last point get a label and error bars, which would bury it. */
-export const MAX_MARKED_POINTS = 8;
+const MAX_MARKED_POINTS = 8;
 
 export const loadText = (mean: ConfigurationSummary): string =>
   mean.arrivals === 'open' ? `${number(loadOf(mean))}/s` : counted(loadOf(mean), 'worker');
@@ -33,10 +33,20 @@ export const loadText = (mean: ConfigurationSummary): string =>
 export const variantOf = ({ variant }: ConfigurationSummary): string =>
   variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
 
-/** The number of the style of each distinct label. */
-export function seriesNumbers(all: readonly LoadSeries[]): number[] {
-  const byLabel = [...groupBy(all, ({ label }) => label).values()];
-  return styleNumbers(byLabel.map(([series]) => series?.points[0]?.systemNumber ?? 0));
+/** Returns a function that gives the number of a label's style. */
+export function seriesNumbers(all: readonly LoadSeries[]): (label: string) => number {
+  const byLabel = groupBy(all, ({ label }) => label);
+  const labels = [...byLabel.keys()];
+  const numbers = styleNumbers([...byLabel.values()].map(([series]) => series?.points[0]?.systemNumber ?? 0));
+  return (label) => numbers[labels.indexOf(label)] ?? 0;
+}
+
+/** Says which points have error bars, if not all do. It follows the words `confidence intervals`. */
+export function errorBarScope(panels: readonly CurvePanel[]): string {
+  const curves = panels.flatMap((panel) => panel.curves);
+  if (!curves.some(({ points }) => points.some((point) => point.hidesErrorBars))) return '';
+  const areLabelled = panels.every((panel) => panel.curves.length === 1);
+  return ` at the ${areLabelled ? 'labelled loads' : 'large markers'}; small dots: other loads`;
 }
 
 /** A panel for each operation type. More curves than there are markers continue in another panel with the same axes. */
@@ -45,9 +55,8 @@ export function loadPanels(
   x: 'load' | typeof THROUGHPUT,
   y: DrawnStatistic,
   choices: Choices,
+  styleOf = seriesNumbers(all),
 ): CurvePanel[] {
-  const labels = [...new Set(all.map(({ label }) => label))];
-  const numbers = seriesNumbers(all);
   const means = all
     .flatMap(({ points }) => points)
     .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
@@ -58,13 +67,7 @@ export function loadPanels(
     const curves = all
       .map(({ label, points }) => {
         const own = points.filter((mean) => panelKey(mean) === key);
-        const trials = trialPoints(own, x, y);
-        // the means between the marked loads would be lost among the trials
-        return {
-          label,
-          trials,
-          points: curvePoints(own, x, y).filter((point) => trials.length === 0 || !point.hidesErrorBars),
-        };
+        return { label, trials: trialPoints(own, x, y), points: curvePoints(own, x, y) };
       })
       .filter(({ points }) => points.length > 0);
     const points = curves.flatMap((curve) => [...curve.points, ...curve.trials]);
@@ -90,15 +93,13 @@ export function loadPanels(
       },
     };
     const highestLoad = Math.max(...points.map(({ load = 0 }) => load));
-    const keepsStyles =
-      labels.length <= MAX_CURVES && new Set(curves.map(({ label }) => label)).size === curves.length;
     return chunks(curves, MAX_CURVES).map((group) => ({
       ...axes,
       heading: kindsIn(means).length > 1 ? `${capitalize(first.kind)}s` : '',
-      curves: group.map(({ label, points, trials }, i) => ({
+      curves: group.map(({ label, points, trials }) => ({
         label,
         trials,
-        style: keepsStyles ? (numbers[labels.indexOf(label)] ?? i) : i,
+        style: styleOf(label),
         points: group.length > 1 ? withFewTexts(points, highestLoad) : points,
       })),
     }));
@@ -131,6 +132,9 @@ function curvePoints(
   xName: 'load' | typeof THROUGHPUT,
   yName: DrawnStatistic,
 ): CurvePoint[] {
+  // beside the dots of trials, a small marker would pass for one
+  const hasErrorBars =
+    means.some(({ rows }) => rows.length > 1) && !means.some(({ isImprecise }) => isImprecise);
   return means
     .toSorted((a, b) => loadOf(a) - loadOf(b))
     .flatMap((mean, i) => {
@@ -148,7 +152,7 @@ function curvePoints(
             y,
             load: round(loadOf(mean)),
             text: hasText ? text : '',
-            hidesErrorBars: !isMarked && xName !== 'load',
+            hidesErrorBars: !isMarked && xName !== 'load' && hasErrorBars,
           }
         : [];
     });

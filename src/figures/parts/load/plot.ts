@@ -29,7 +29,7 @@ import { caveats } from '../text/captions.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn, withoutRareWrites } from '../text/operation-types.js';
 import { formatNoFault } from '../timeline/text.js';
-import { type LoadSeries, loadPanels, loadText, variantOf } from './panels.js';
+import { type LoadSeries, loadPanels, loadText, seriesNumbers, variantOf } from './panels.js';
 import { variantOrder } from './parameter-rows.js';
 
 export interface LoadPlot {
@@ -155,11 +155,12 @@ function seriesOrder(a: LoadSeries, b: LoadSeries): number {
 /** Latency against throughput. If only one of them was measured, it is plotted against the load. */
 export function baselinePanels(plot: LoadPlot): CurvePanel[] {
   const [first = THROUGHPUT, second] = statisticsOf(plot);
-  const series = seriesOf(plot).map(({ label, points }) => ({
+  const all = seriesOf(plot);
+  const series = all.map(({ label, points }) => ({
     label,
     points: points.filter(({ kind }) => hasCurve(plot, kind) && !isOnlyQuoted(plot, kind)),
   }));
-  return loadPanels(series, second ? THROUGHPUT : 'load', second ?? first, plot.choices);
+  return loadPanels(series, second ? THROUGHPUT : 'load', second ?? first, plot.choices, seriesNumbers(all));
 }
 
 export function loadNotes(plot: LoadPlot): string[] {

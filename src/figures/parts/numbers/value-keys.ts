@@ -9,7 +9,7 @@ import type { ConfigurationSummary } from '../../../results/performance/summarie
 import { formatFault, formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 
-type Keyed = Configuration & Partial<Pick<ConfigurationSummary, 'kind' | 'origin' | 'variant'>>;
+type Keyed = Configuration & Partial<Pick<ConfigurationSummary, 'kind' | 'keyOrigin' | 'variant'>>;
 type KeyPart = (item: Keyed) => string | null | undefined;
 
 /** Follows the name of a measure whose value leaves out runs, so that it cannot pass for that of all. */
@@ -18,7 +18,7 @@ export const SOME_TRIALS = '-in-some-trials';
 const SYSTEM_PARTS: readonly KeyPart[] = [
   (item) => item.database,
   (item) => item.debian_release,
-  (item) => item.origin,
+  (item) => item.keyOrigin,
 ];
 
 const DETAIL_PARTS: readonly KeyPart[] = [

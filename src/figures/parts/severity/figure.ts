@@ -1,5 +1,5 @@
 import { meansCsv } from '../../../compat/estimates/figure-csv.js';
-import { capitalize, joinWithCommas, onRole } from '../../../format/phrases.js';
+import { capitalize, joinWithCommas, onRole, targetOf } from '../../../format/phrases.js';
 import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { roleOf } from '../../../results/performance/order.js';
@@ -82,7 +82,7 @@ function curvesOf(plot: Severities): SeverityPlot {
 }
 
 function heading(plot: Severities): string {
-  const [role = '', ...otherRoles] = new Set(curvesOf(plot).means.map(({ target_role }) => target_role));
+  const [role = '', ...otherRoles] = new Set(curvesOf(plot).means.map(targetOf));
   const quantity = capitalize(formatStatistic(plot.statistic)).replace('P99', 'p99');
   return `${quantity} against fault severity${otherRoles.length > 0 ? '' : ` ${onRole(role)}`}`;
 }

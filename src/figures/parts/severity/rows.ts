@@ -3,7 +3,7 @@
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
 import { naturalOrder } from '../../../common/natural-order.js';
-import { joinWithCommas, number, onRole } from '../../../format/phrases.js';
+import { joinWithCommas, number, onRole, targetOf } from '../../../format/phrases.js';
 import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { faultDurationS } from '../../../results/derived/trials.js';
@@ -119,7 +119,7 @@ function pointMaker(
   { means, statistic, failovers }: SeverityPlot,
   isRelative: boolean,
 ): (mean: ConfigurationSummary) => LevelPoint {
-  const hasRoles = new Set(means.map(({ target_role }) => target_role)).size > 1;
+  const hasRoles = new Set(means.map(targetOf)).size > 1;
   const detailsOf = detailLabels(means);
   const textOf = (estimate: Interval) =>
     isRelative ? formatRatioValue(estimate, ratioUnitOf(statistic)) : amountText(statistic, estimate.value);
@@ -127,7 +127,7 @@ function pointMaker(
     const estimate = isRelative ? mean.ratios[statistic] : mean.means[statistic];
     const drawn = drawnEstimate(mean, statistic, isRelative);
     return {
-      label: joinWithCommas(hasRoles && capitalize(onRole(mean.target_role)), detailsOf(mean)),
+      label: joinWithCommas(hasRoles && capitalize(onRole(targetOf(mean))), detailsOf(mean)),
       role: mean.target_role,
       level: severityLevel(mean) ?? 0,
       systemNumber: mean.systemNumber,

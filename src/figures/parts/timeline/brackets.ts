@@ -4,6 +4,7 @@ import { round } from '../../../format/phrases.js';
 import { runReading, valueText } from '../../../format/readings.js';
 import { isUnrecovered } from '../../../results/derived/impacts.js';
 import { areAdjacent, type Bin, usualWidthS } from '../../../results/runs/bins.js';
+import { MIN_SILENCE_S } from '../../../results/runs/silences.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { FONT_PX, LINE_PX, type TextLine } from '../layout/layout.js';
 import { type Marks, marks } from '../layout/panel.js';
@@ -13,10 +14,9 @@ import { textPx } from '../layout/wrap.js';
 export interface Bracket {
   spans: { fromS: number; toS: number; isDashed?: boolean }[];
   text: string;
+  colour: string;
 }
 
-/** A shorter time without a response also occurs in healthy runs. */
-const MIN_SILENCE_S = 0.25;
 /** An outage that ends later than its length would suggest began late, or was interrupted. */
 const MAX_DELAY_S = 0.3;
 const MIN_BRACKET_PX = 1.5;
@@ -34,29 +34,40 @@ function outageBracket({ outages, bins }: TimelineRow): Bracket | undefined {
     const length = runReading(outage, 'disruption_s');
     if (!length?.value) return [];
     const toS = outage.back_s ? outage.faultS + outage.back_s : endS;
-    const isDashed = !outage.back_s || Math.abs(outage.back_s - length.value) > MAX_DELAY_S;
-    return { fromS: outage.faultS, toS, isDashed, length: valueText(length) };
+    const delayS = outage.back_s ? outage.back_s - length.value : 0;
+    // requests that were sent just before the fault count from their start
+    const fromS = outage.faultS + (delayS < -MAX_DELAY_S ? delayS : 0);
+    const isDashed = !outage.back_s || delayS > MAX_DELAY_S;
+    return { fromS, toS, isDashed, length: valueText(length) };
   });
   if (parts.length === 0) return undefined;
-  const lengths = parts.map(({ length }) => length).join(', ');
+  // the heading has the length of a single outage
+  const lengths = outages.length > 1 ? ` ${parts.map(({ length }) => length).join(', ')}` : '';
   const isInterrupted = parts.some(({ isDashed, toS }) => isDashed && toS !== endS);
-  return { spans: parts, text: `outage ${lengths}${isInterrupted ? ' within this time' : ''}` };
+  return {
+    spans: parts,
+    text: `outage${lengths}${isInterrupted ? ' within this time' : ''}`,
+    colour: '$leader',
+  };
 }
 
-/** The result has only the length of the longest gap, so the empty bins place it. */
-function silenceBracket({ impact, bins, outages }: TimelineRow): Bracket | undefined {
+function silenceBracket(row: TimelineRow): Bracket | undefined {
+  const { impact } = row;
   const gap = runReading(impact, 'longest_gap_s');
-  const silence = longestSilence(bins.filter(({ toS }) => toS > (outages[0]?.faultS ?? -Infinity)));
-  if (!gap || !silence || gap.value < MIN_SILENCE_S) return undefined;
+  if (!gap || gap.value < MIN_SILENCE_S) return undefined;
   // two lower bounds of the same time would only differ in their rounding
   if (impact && isUnrecovered(impact) && gap.value >= (impact.disruption_s || Infinity)) return undefined;
-  const text = `no response ${valueText(gap)}`;
+  const span = row.silence ? { fromS: row.silence[0], toS: row.silence[1] } : emptyBinsOfGap(row, gap.value);
+  return span && { spans: [span], text: `no response ${valueText(gap)}`, colour: '$fail' };
+}
+
+/** Without exact times, a bin at either end has both silence and responses. The span leaves these out. */
+function emptyBinsOfGap({ bins, outages }: TimelineRow, lengthS: number): Bin | undefined {
+  const silence = longestSilence(bins.filter(({ toS }) => toS > (outages[0]?.faultS ?? -Infinity)));
+  if (!silence) return undefined;
   const isCutByRange = silence.fromS === bins[0]?.fromS || silence.toS === bins.at(-1)?.toS;
-  if (isCutByRange) return { spans: [silence], text };
-  if (silence.toS - silence.fromS + 2 * usualWidthS(bins) < gap.value) return undefined;
-  const centredS = (silence.fromS + silence.toS - gap.value) / 2;
-  const fromS = Math.max(centredS, Math.min(outages[0]?.faultS ?? centredS, silence.fromS));
-  return { spans: [{ fromS, toS: fromS + gap.value }], text };
+  const isLongEnough = silence.toS - silence.fromS + 2 * usualWidthS(bins) >= lengthS;
+  return isCutByRange || isLongEnough ? silence : undefined;
 }
 
 function longestSilence(bins: readonly Bin[]): Bin | undefined {
@@ -80,14 +91,14 @@ export function drawBrackets(brackets: readonly Bracket[], { time, y, width, hei
   const texts: TextLine[] = [];
   // leaves room for the marker of a peak
   let abovePx = brackets.length > 0 ? 4 : 0;
-  for (const { spans, text } of brackets.toReversed()) {
+  for (const { spans, text, colour } of brackets.toReversed()) {
     const visible = spans.filter(({ fromS, toS }) => clamp(time, fromS) < clamp(time, toS));
     if (visible.length === 0) continue;
     const middlePx = abovePx + LINE_PX / 2 + 1;
     const level = valueAt(y, 1 + middlePx / height);
     for (const { fromS, toS, isDashed } of visible) {
       const end = Math.max(clamp(time, toS), valueAt(time, placeOn(time, fromS) + MIN_BRACKET_PX / width));
-      const style = { color: '$fail', strokeWidth: 2.2, strokeDash: isDashed ? [2, 1.5] : [] };
+      const style = { color: colour, strokeWidth: 2.2, strokeDash: isDashed ? [2, 1.5] : [] };
       const ends = [clamp(time, fromS), end].map((timeS) => ({ x: round(timeS), y: level }));
       layers.push(marks('line', ends, style));
     }

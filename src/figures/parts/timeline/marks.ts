@@ -1,7 +1,6 @@
 // The y axis and the curves of a timeline's panels.
 
 import { round } from '../../../format/phrases.js';
-import { formatSeriesRate } from '../../../format/series.js';
 import { type Bin, EPSILON_S, failureRateOf, quantileOf, throughputOf } from '../../../results/runs/bins.js';
 import type { SentBin } from '../../../results/runs/sent-requests.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
@@ -11,7 +10,6 @@ import type { LegendEntry } from '../layout/legend.js';
 import { dots, type Marks, marks, type Position } from '../layout/panel.js';
 import { type Axis, clamp, verticalTicks } from '../layout/ticks.js';
 import { seriesMarks } from './series-marks.js';
-import { unitOf } from './series-numbers.js';
 
 export interface Curves {
   y: Axis;
@@ -60,7 +58,7 @@ export function throughputCurves(row: TimelineRow, timeline: Timeline, height: n
       ...seriesMarks(row, timeline),
     ],
     remark: peak && {
-      text: `peak ${formatSeriesRate(throughputOf(peak), unitOf(row.series))}`,
+      text: hasBacklogPeak(row) ? 'backlog drains' : 'peak cut off',
       timeS:
         row.bins.find((bin) => bin.fromS > peak.fromS && throughputOf(bin) < 0.7 * top)?.fromS ?? peak.toS,
     },

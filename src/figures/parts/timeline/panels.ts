@@ -1,4 +1,4 @@
-// The panels of a timeline, for `timeline` and `overview`.
+// The panels of a timeline, for `timeline` and `leader-or-follower`.
 
 import { capitalize, round } from '../../../format/phrases.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';

@@ -1,7 +1,8 @@
-// What `timeline` and `overview` say about a timeline.
+// What `timeline` and `leader-or-follower` say about a timeline.
 
 import { formatSomeLost } from '../../../format/impact.js';
 import {
+  asOutage,
   formatMeanOutage,
   formatSickness,
   formatStall,
@@ -76,13 +77,13 @@ export function formatParameter(configuration: Configuration, all: readonly Conf
     .join(', ');
 }
 
-/** Returns `down for 7.1 s`, or `no response for 0.7 s, no outage over 1 s`. Times are means over trials. */
+/** Returns `outage of 7.1 s`, or `no response for 0.7 s, no outage over 1 s`. Times are means over trials. */
 export function outcomeOf(configuration: Impact): string {
   const { runs } = configuration;
   const stall = formatStall(configuration);
   // beside such a gap, `no outage over 1 s` would be a contradiction
   const isLongStall = stall && runs.some(({ longest_gap_s }) => (longest_gap_s ?? 0) > LATE_AFTER_S);
-  const outage = formatMeanOutage(configuration, { isShort: true });
+  const outage = formatMeanOutage(configuration, { isShort: true, wording: asOutage });
   const isContradicted = isLongStall && outage?.startsWith(NO_OUTAGE);
   return joinWithCommas(
     formatSomeLost(runs, false),
@@ -108,11 +109,7 @@ export function trialOutcome({ configuration, runId, impact, series }: TimelineR
     const ofOthers = joinWithCommas(gaps && `${gaps} s`, endedEarlyWords({ trials: others }));
     return ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome;
   }
-  // above a curve that shows responses before the outage ends, “down” would look like a contradiction
-  const outcome = outcomeOf({ ...configuration, runs: impact ? [impact] : [] }).replace(
-    /(^|[,:] )down for/,
-    '$1outage of',
-  );
+  const outcome = outcomeOf({ ...configuration, runs: impact ? [impact] : [] });
   const others = configuration.runs.filter((run) => run !== impact);
   const measure =
     impact?.disruption_s || others.some((run) => run.disruption_s) ? 'disruption_s' : 'longest_gap_s';
@@ -163,6 +160,8 @@ export function timelineDetails({ rows }: Timeline): string[] {
     rows.some(({ series }) => series?.means.during_per_s !== undefined) &&
       !rows.some(({ configuration }) => configuration.lifted) &&
       '“During” is from the fault to the end of the run.',
+    rows.some(({ silence }) => silence) &&
+      '“No response” is the longest time without a success after the fault.',
     !rows.every(isSeries) && 'Throughput counts successes when they end.',
     rows.some(({ sent }) => sent.some(({ late, failed }) => late + failed > 0)) &&
       'Requests start when they are due, even if they have to queue in the client.',

@@ -1,20 +1,16 @@
-// The panels below the bars of `overview`: the baseline by load, and an outage over time.
+// An outage over time, as a panel beside bars.
 
 import { joinWithCommas } from '../../format/phrases.js';
 import type { Queryable } from '../../results/core/query.js';
 import { worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
 import { rangeAroundOutage, type Timeline, timelineOf } from '../../results/runs/timeline.js';
-import { type Choices, relabel } from './choices.js';
-import { type Curve, curvePanel } from './curve-panel.js';
+import type { Choices } from './choices.js';
 import { ownLoadWords } from './faults/caption.js';
 import { type ChosenFaults, everyFault } from './faults/choice.js';
-import { beside, boldLinesOf, GAP_PX, type Strip } from './layout/layout.js';
-import { margin } from './layout/panel.js';
-import { MAX_MARKED_POINTS } from './load/panels.js';
-import { baselinePanels, type LoadPlot } from './load/plot.js';
+import { beside, boldLinesOf, type Strip } from './layout/layout.js';
 import { type CaptionParts, sentences } from './text/captions.js';
-import { NO_FAULT_NAMES, systemLabel } from './text/names.js';
+import { systemLabel } from './text/names.js';
 import { frameOf, THROUGHPUT_PANEL, timelinePanel } from './timeline/panels.js';
 import { faultHeading, outageDefinition, timelineNotes, trialOutcome } from './timeline/text.js';
 
@@ -36,50 +32,6 @@ export async function worstOutage(data: Queryable, faults: ChosenFaults): Promis
   const name =
     joinWithCommas(faultHeading(worst, faults.choices), system) + ownLoadWords([worst], faults.means);
   return { timeline, headings: [`${name}:`, outcome] };
-}
-
-/** In a narrower picture, the baseline stands above the outage. */
-const MIN_ROW_PX = 560;
-const LOAD_FRACTION = 0.4;
-const ROW_HEIGHT_PX = 84;
-const STACKED_HEIGHT_PX = 52;
-
-export function overviewPanels(
-  load: LoadPlot | undefined,
-  outage: Outage | undefined,
-  choices: Choices,
-  width: number,
-): Strip[] {
-  const isRow = width >= MIN_ROW_PX;
-  const height = isRow ? ROW_HEIGHT_PX : STACKED_HEIGHT_PX;
-  const loadPx = isRow ? Math.round((outage ? LOAD_FRACTION : 0.6) * width) : width;
-  const curves = load ? loadStrips(load, choices, loadPx, height) : [];
-  if (!outage) return curves.length > 0 ? [margin(0), ...curves] : [];
-  const neighbour = isRow ? curves.pop() : undefined;
-  const leftPx = neighbour ? loadPx + GAP_PX : 0;
-  const panel = outagePanel(outage, choices, width - leftPx, height);
-  return [margin(0), ...curves, neighbour ? beside(neighbour, panel) : panel];
-}
-
-/** Only the first operation type has room. */
-function loadStrips(load: LoadPlot, choices: Choices, width: number, height: number): Strip[] {
-  const panels = baselinePanels(load);
-  const heading = `${relabel(choices, ...NO_FAULT_NAMES)}, by load`;
-  return panels
-    .filter((panel) => panel.heading === panels[0]?.heading)
-    .map((panel) => curvePanel({ ...panel, curves: simplify(panel.curves), heading, height }, width));
-}
-
-/** A long curve keeps its first, second, fourth … and last point. Only a single curve has room for labels. */
-function simplify(curves: readonly Curve[]): Curve[] {
-  return curves.map((curve) => {
-    const { length } = curve.points;
-    const kept = curve.points.filter(
-      (_, i) => length <= MAX_MARKED_POINTS || i === length - 1 || Number.isInteger(Math.log2(i + 1)),
-    );
-    const points = curves.length > 1 ? kept.map((point) => ({ ...point, text: '' })) : kept;
-    return { ...curve, points };
-  });
 }
 
 export function outagePanel(
