@@ -1,10 +1,12 @@
+import { spreadsheetCsv } from '../common/csv.js';
 import { trialsWordsOf } from '../format/impact.js';
 import { configurationLabel, shortDatabaseLabels } from '../format/labels.js';
 import { formatMeanParts } from '../format/mean.js';
 import { headingOf, headingWithUnit } from '../format/measures.js';
 import { capitalize, joinWithCommas } from '../format/phrases.js';
-import { inOrder, inSomeTrials, statedCell } from '../format/tables/stated-outages.js';
+import { inOrder, inSomeTrials, quantileCells, statedCell } from '../format/tables/stated-outages.js';
 import {
+  hasManyTrials,
   STATED_MEASURES,
   type StatedMeasure,
   type StatedOutages,
@@ -13,12 +15,15 @@ import {
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
-import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import { contentWidth, type Strip, stackSpec } from './parts/layout/layout.js';
 import { legend } from './parts/layout/legend.js';
+import { scaleEstimate } from './parts/layout/scale-estimate.js';
 import type { FigureNumbers } from './parts/numbers/numbers.js';
+import { cdfStrips, type TimeUnit, unitFor } from './parts/outages/cdfs.js';
 import { barSeries, seriesIn, type TrialCell, withRoomForTrials } from './parts/outages/trial-cell.js';
 import { trialTable } from './parts/outages/trial-table.js';
 import { type CaptionParts, captionsFrom } from './parts/text/captions.js';
+import { trialCount } from './parts/text/system-note.js';
 
 interface StatedPlot {
   all: StatedOutages[];
@@ -26,6 +31,7 @@ interface StatedPlot {
   choices: Choices;
 }
 
+const UNIT_WORDS = { s: 'seconds', ms: 'milliseconds' };
 const MEAN = barSeries('Mean', '$measured');
 
 export default figure<StatedPlot>({
@@ -41,11 +47,17 @@ export default figure<StatedPlot>({
   },
   spec,
   numbers,
+  tables,
   ...captionsFrom(caption),
 });
 
 function spec(plot: StatedPlot, widthPx = COLUMN_PX): Spec {
-  const { all, measures } = plot;
+  const width = contentWidth(widthPx);
+  const strips = hasManyTrials(plot.all) ? distributions(plot, width) : bars(plot, width);
+  return stackSpec(strips, subjectOf(plot), caption(plot), widthPx);
+}
+
+function rowsOf({ all }: StatedPlot) {
   const systemOf = shortDatabaseLabels(all);
   const shared = sharedWords(all);
   const parameter = onlyParameter(all);
@@ -53,26 +65,51 @@ function spec(plot: StatedPlot, widthPx = COLUMN_PX): Spec {
     const words = joinWithCommas(...wordsOf(configuration).filter((word) => !shared.includes(word)));
     return parameter ? words.replace(`${parameter}=`, '') : words;
   };
-  const namesGroups = new Set(all.map(systemOf)).size > 1 && all.some(ownWords);
-  const rows = all.map((configuration) => {
+  const hasSystems = new Set(all.map(systemOf)).size > 1;
+  const namesGroups = hasSystems && all.some(ownWords);
+  return all.map((configuration) => {
     const { database, trials, failed } = configuration;
+    const isNamed = hasSystems || database !== NOT_KNOWN;
     return {
-      label: ownWords(configuration) || (database === NOT_KNOWN ? 'All trials' : systemOf(configuration)),
+      configuration,
+      label: ownWords(configuration) || (isNamed ? systemOf(configuration) : 'All trials'),
       details: failed.length > 0 ? [`${failed.length} of ${trials.length + failed.length} runs failed`] : [],
       group: namesGroups ? systemOf(configuration) : '',
-      cells: measures.map((measure) => cellOf(configuration, measure)),
     };
   });
-  const width = contentWidth(widthPx);
-  const headings = measures.map((measure) => `${capitalize(headingOf(measure))}, as stated`);
-  const table = trialTable({ headings, rows, namesGroups, axisTitle: 'Seconds' }, width);
-  const cells = rows.flatMap((row) => row.cells);
-  return stackSpec(
-    [...table, legend(seriesIn(cells, [MEAN]), width)],
-    subjectOf(plot),
-    caption(plot),
-    widthPx,
+}
+
+const titleOf = (measure: StatedMeasure) => `${capitalize(headingOf(measure))}, as stated`;
+
+function distributions(plot: StatedPlot, width: number): Strip[] {
+  return plot.measures.flatMap((measure) => {
+    const rows = rowsOf(plot).map(({ configuration, label, details, group }) => ({
+      label: joinWithCommas(group !== label && group, label),
+      time: configuration.times[measure],
+      remark: joinWithCommas(remarkOn(configuration, measure), ...details),
+    }));
+    return cdfStrips(rows, titleOf(measure), width);
+  });
+}
+
+function unitOfBars({ all }: StatedPlot): TimeUnit {
+  return unitFor(all.flatMap(({ times }) => Object.values(times).map(({ value }) => value)));
+}
+
+function bars(plot: StatedPlot, width: number): Strip[] {
+  const unit = unitOfBars(plot);
+  const rows = rowsOf(plot).map((row) => ({
+    ...row,
+    cells: plot.measures.map((measure) => cellOf(row.configuration, measure, unit)),
+  }));
+  const headings = plot.measures.map(titleOf);
+  const namesGroups = rows.some(({ group }) => group);
+  const table = trialTable(
+    { headings, rows, namesGroups, axisTitle: capitalize(UNIT_WORDS[unit.name]) },
+    width,
   );
+  const cells = rows.flatMap((row) => row.cells);
+  return [...table, legend(seriesIn(cells, [MEAN]), width)];
 }
 
 /** The parts of a configuration's label, without its system. */
@@ -102,14 +139,19 @@ function subjectOf({ all }: StatedPlot): string {
   return joinWithCommas(...sharedWords(all), isNamed && system, parameter && `by ${parameter}`);
 }
 
-function cellOf(configuration: StatedOutages, measure: StatedMeasure): TrialCell {
-  const time = configuration.times[measure];
-  const remark = time ? inSomeTrials(configuration, measure) : 'not stated';
+function remarkOn(configuration: StatedOutages, measure: StatedMeasure): string {
+  return configuration.times[measure] ? inSomeTrials(configuration, measure) || '' : 'not stated';
+}
+
+function cellOf(configuration: StatedOutages, measure: StatedMeasure, { perSecond }: TimeUnit): TrialCell {
+  const stated = configuration.times[measure];
+  const time = stated && scaleEstimate({ ...stated, singles: stated.values }, perSecond);
+  const remark = remarkOn(configuration, measure);
   return withRoomForTrials({
     text: time ? formatMeanParts({ ...time, high: null }).mean : '',
     segments: time ? [{ length: time.value, series: MEAN }] : [],
     interval: time?.low == null || time.high === null ? undefined : [time.low, time.high],
-    trials: time?.values ?? [],
+    trials: time?.singles ?? [],
     lowerBounds: [],
     remarks: remark ? [{ text: remark }] : [],
   });
@@ -119,30 +161,84 @@ function caption(plot: StatedPlot): CaptionParts {
   const { all, measures, choices } = plot;
   const measured = all.filter(({ trials }) => trials.length > 0);
   const hasIntervals = measured.some(({ trials }) => trials.length > 1);
-  const method = `${capitalize(trialsWordsOf(measured))}${hasIntervals ? '; error bars: 95% confidence intervals' : ''}.`;
+  const isCdf = hasManyTrials(all);
+  const ofMeans = `${capitalize(trialsWordsOf(measured))}${hasIntervals ? '; error bars: 95% confidence intervals' : ''}.`;
+  const method = isCdf ? `${trialCount(measured)}${measured.length > 1 ? ' each' : ''}.` : ofMeans;
+  const quantities = measures.map(headingOf).join(' and ');
+  const marks = isCdf
+    ? `CDF of ${quantities}, as stated, with the median and p95.`
+    : `${capitalize(quantities)} in ${UNIT_WORDS[unitOfBars(plot).name]}, as stated, with a point for each trial.`;
   const failed = all.flatMap((configuration) => configuration.failed);
   const subject = subjectOf(plot);
   return {
-    subject: `${subject && `${subject}. `}${capitalize(measures.map(headingOf).join(' and '))} in seconds, as stated, with a point for each trial.`,
+    subject: `${subject && `${subject}. `}${marks}`,
     method: { full: method, brief: method },
     findings: [],
     notes: [],
-    definitions: failed.length > 0 ? [`Failed runs, which are not averaged: ${failed.length}.`] : [],
+    definitions:
+      failed.length > 0
+        ? [`Failed runs, which are not ${isCdf ? 'drawn' : 'averaged'}: ${failed.length}.`]
+        : [],
     choices,
   };
 }
 
 function numbers({ all, measures }: StatedPlot): FigureNumbers {
+  const quantilesOf = (configuration: StatedOutages) =>
+    hasManyTrials(all) ? measures.flatMap((measure) => quantileCells(configuration, measure)) : [];
   const rows = all.map((configuration) => ({
     label: configurationLabel(configuration),
     cells: [
       String(configuration.trials.length),
       String(configuration.failed.length),
       ...measures.map((measure) => statedCell(configuration, measure) ?? '–'),
+      ...quantilesOf(configuration).map(([, cell]) => cell ?? '–'),
     ],
   }));
-  const headings = ['Trials', 'Failed', ...measures.map((measure) => capitalize(headingWithUnit(measure)))];
+  const headings = [
+    'Trials',
+    'Failed',
+    ...measures.map((measure) => capitalize(headingWithUnit(measure))),
+    ...all
+      .slice(0, 1)
+      .flatMap(quantilesOf)
+      .map(([heading]) => heading.replace(/^m/, 'M')),
+  ];
   const notes = ['As stated: mean ± 95% confidence interval, and the range.'];
   const runIds = all.flatMap(({ trials }) => trials.map(({ run_id }) => run_id));
   return { table: { sections: [{ title: 'Configuration', headings, rows }], notes }, values: {}, runIds };
+}
+
+const CSV_COLUMNS = [
+  'configuration',
+  'measure',
+  'trials',
+  'mean',
+  'ci_low',
+  'ci_high',
+  'median',
+  'p95',
+  'max',
+];
+
+function tables({ all, measures }: StatedPlot): Record<string, string> {
+  const rows = all.flatMap((configuration) =>
+    measures.flatMap((measure) => {
+      const time = configuration.times[measure];
+      if (!time) return [];
+      const { trials, value: mean, low: ci_low, high: ci_high, median, p95, max } = time;
+      return {
+        configuration: configurationLabel(configuration),
+        measure,
+        trials,
+        mean,
+        ci_low,
+        ci_high,
+        median,
+        p95,
+        max,
+      };
+    }),
+  );
+  return { csv: spreadsheetCsv(CSV_COLUMNS, rows) };
 }

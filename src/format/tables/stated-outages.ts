@@ -2,6 +2,7 @@ import { naturalOrder } from '../../common/natural-order.js';
 import { number } from '../../common/quantities.js';
 import type { Queryable } from '../../results/core/query.js';
 import {
+  hasManyTrials,
   STATED_MEASURES,
   type StatedMeasure,
   type StatedOutages,
@@ -21,21 +22,36 @@ const CAPTION =
 export const statedOutagesTable: FindingsTable = {
   title: 'Outage and failover time',
   about: CAPTION,
-  rows: async (data) => inOrder(await statedOutages(data)).map(statedRow),
+  async rows(data) {
+    const all = inOrder(await statedOutages(data));
+    return all.map((configuration) => statedRow(configuration, hasManyTrials(all)));
+  },
 };
 
 export async function statedOutagesSummary(data: Queryable): Promise<CaptionedTable> {
   return { name: 'stated-outages', caption: CAPTION, rows: await statedOutagesTable.rows(data), notes: [] };
 }
 
-function statedRow(configuration: StatedOutages): FindingsRow {
+function statedRow(configuration: StatedOutages, hasQuantiles: boolean): FindingsRow {
   const cells = STATED_MEASURES.map((name) => [headingWithUnit(name), statedCell(configuration, name)]);
   return {
     configuration: configurationLabel(configuration),
     n: configuration.trials.length,
     failed: configuration.failed.length || null,
     ...Object.fromEntries(cells),
+    ...Object.fromEntries(
+      hasQuantiles ? STATED_MEASURES.flatMap((name) => quantileCells(configuration, name)) : [],
+    ),
   };
+}
+
+/** The headings and cells of the median and the 95th percentile. */
+export function quantileCells({ times }: StatedOutages, measure: StatedMeasure): [string, string | null][] {
+  const time = times[measure];
+  return (['median', 'p95'] as const).map((name) => [
+    `${name} ${headingWithUnit(measure)}`,
+    time ? number(time[name]) : null,
+  ]);
 }
 
 /** Returns `1.50 ± 0.25 (1.4 to 1.6)`. */

@@ -1,6 +1,7 @@
 declare module 'jstat' {
   const jstat: {
     median(values: readonly number[]): number;
+    quantiles(values: readonly number[], fractions: number[], alpha: number, beta: number): number[];
     /** The logarithm of the binomial coefficient. */
     combinationln(n: number, k: number): number;
     /** The regularized incomplete beta function. */

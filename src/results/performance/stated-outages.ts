@@ -1,5 +1,6 @@
 // Outages that their authors measured, and imported as one number for each trial.
 
+import jstat from 'jstat';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
@@ -11,9 +12,17 @@ import { faultName } from './names.js';
 export const STATED_MEASURES = ['disruption_s', 'failover_s'] as const;
 export type StatedMeasure = (typeof STATED_MEASURES)[number];
 
+export interface StatedTime extends Estimate, Record<'median' | 'p95' | 'max', number> {
+  /** In ascending order. */
+  values: number[];
+}
+
+/** From this many trials on, the distribution says more than the mean: such times are skewed. */
+const MIN_TRIALS_FOR_QUANTILES = 20;
+
 export interface StatedOutages extends NamedConfiguration {
   /** A measure is missing if no trial states it. */
-  times: Partial<Record<StatedMeasure, Estimate & { values: number[] }>>;
+  times: Partial<Record<StatedMeasure, StatedTime>>;
   /** The IDs of the runs that failed. */
   failed: string[];
 }
@@ -44,7 +53,7 @@ export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
     const times: StatedOutages['times'] = {};
     for (const measure of STATED_MEASURES) {
       const values = configuration.trials.flatMap(({ run_id }) => byRun.get(run_id)?.[measure] ?? []);
-      if (values.length > 0) times[measure] = { ...meanEstimate(values), values };
+      if (values.length > 0) times[measure] = statedTime(values);
     }
     const runIds = new Set(configuration.trials.map(({ run_id }) => run_id));
     const failed = new Set(
@@ -57,6 +66,20 @@ export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
     };
   });
 });
+
+/** With both parameters at 1, quantiles are interpolated as in pandas. `jstat.percentile` is wrong between the last two values. */
+function statedTime(times: readonly number[]): StatedTime {
+  const values = times.toSorted((a, b) => a - b);
+  const max = values.at(-1) ?? 0;
+  const [median = max, p95 = max] = values.length > 1 ? jstat.quantiles(values, [0.5, 0.95], 1, 1) : [];
+  return { ...meanEstimate(times), values, median, p95, max };
+}
+
+export function hasManyTrials(all: readonly StatedOutages[]): boolean {
+  return all.some(({ times }) =>
+    Object.values(times).some(({ trials }) => trials >= MIN_TRIALS_FOR_QUANTILES),
+  );
+}
 
 export function runIdsOf({ trials, failed }: StatedOutages): string[] {
   return [...trials.map(({ run_id }) => run_id), ...failed];
