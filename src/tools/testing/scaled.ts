@@ -5,3 +5,8 @@ export const SIZE_ENV = 'DQLITE_RELIABILITY_TEST_SIZE';
 export function scaled<T>({ small, full }: { small: T; full: T }): T {
   return process.env[SIZE_ENV] === 'full' ? full : small;
 }
+
+/** The seeds of a property test, from 0. */
+export function seeds(counts: { small: number; full: number }): number[] {
+  return Array.from({ length: scaled(counts) }, (_, seed) => seed);
+}
