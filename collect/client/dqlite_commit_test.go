@@ -90,11 +90,11 @@ func TestADeadlineDoesNotEndACommit(t *testing.T) {
 			for !isStopped(t, node.Process.Pid) { // a commit may be answered until then
 				time.Sleep(100 * time.Microsecond)
 			}
+			start = time.Now() // before the timer starts, or the wait can seem shorter than the freeze
 			time.AfterFunc(frozen, func() {
 				node.Process.Signal(syscall.SIGCONT)
 				close(thawed)
 			})
-			start = time.Now()
 		})
 		if waited := time.Since(start); (waited < frozen) != c.bounded {
 			t.Errorf("%s took %v on a node that froze for %v, with a deadline of %v: %v", c.name, waited, frozen, deadline, err)
