@@ -116,7 +116,7 @@ async function run(line: string, status = 0, folder = installed.folder): Promise
 test('a bare `figures` draws the README’s picture first, and still draws the example', async () => {
   assertTells(
     await run('figures'),
-    'The five plots',
+    'All faults, in one picture',
     join('figures', 'overview.pdf'),
     join('figures', 'example'),
   );

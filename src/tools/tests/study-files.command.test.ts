@@ -184,7 +184,9 @@ test('the start and injection events of interleaved runs change no result', asyn
       const tables = [];
       for (const table of ['load_times', 'impact', 'recovery', 'seconds', 'performance'])
         tables.push(
-          await data.query(`SELECT COLUMNS(name -> name <> 'campaign') FROM ${table} ORDER BY ALL`),
+          await data.query(
+            `SELECT COLUMNS(name -> name NOT IN ('campaign', 'source')) FROM ${table} ORDER BY ALL`,
+          ),
         );
       return tables;
     });
