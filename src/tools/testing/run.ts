@@ -1,6 +1,7 @@
 import { execa } from 'execa';
 import { Exit, print } from '../../cli/terminal.js';
 import { asDockerUser } from './docker-user.js';
+import { collectFailures } from './failures.js';
 import { installFor } from './install.js';
 import {
   chooseKinds,
@@ -26,6 +27,7 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
     return requireAll(await runKind(options.kind, ['--reporter=verbose', SLOWEST_FILES, ...filters]));
   }
   if (filters.length > 0) return requireAll(await vitest(kinds, filters));
+  using failures = collectFailures();
   const stages = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
   const quick = kinds.filter((kind) => DEFAULT_KINDS.includes(kind));
   const others = kinds.filter((kind) => !quick.includes(kind));
@@ -36,7 +38,7 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   }
   if (!options.rest) print(notRunText(kinds));
   const allPassed = stages.every(({ passed }) => passed);
-  if (!allPassed) print('A stage has FAILED: see above.\n');
+  if (!allPassed) print(`A stage has FAILED: see above.\n${failures.read()}`);
   requireAll(allPassed);
 }
 
