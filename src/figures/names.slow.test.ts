@@ -85,3 +85,22 @@ test('one system with curves and another with bars both have their names', async
   );
   assert.match(JSON.stringify(spec), /etcd,\sbackup/);
 });
+
+test('overview draws the control at the load of the fault that it draws', async (t) => {
+  const data = await openTotals(
+    t,
+    `fault,role,severity,workers,throughput
+    none,,,8,400
+    healthy-control,,,8,390
+    network-delay,leader,100,8,100
+    none,,,16,900
+    healthy-control,,,16,700
+    network-delay,leader,1,16,800
+    network-delay,leader,2,16,750`,
+  );
+  const [panel] = barsIn(await specOf(data, 'overview'));
+  assert.deepEqual(
+    panel?.rows.flatMap(({ value }) => value ?? []),
+    [100, 97.5, 25],
+  );
+});

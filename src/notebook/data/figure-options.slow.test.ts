@@ -60,14 +60,18 @@ test('faults stand in the chosen order, by name or by label', async () => {
   assertTells(JSON.stringify(await specOf(data, 'leader-throughput', { faults })), 'Host failure: down for');
 });
 
-test.for(['overview', 'leader-latency'])('%s accepts the options and labels of 0.5.0', async (name) => {
+// overview draws only the most harmful level, and relative latencies, which a label in ms does not rename
+test.for([
+  ['overview', />2 CPU hogs(?!.*Wait)/s],
+  ['leader-latency', />Busy<.*>Wait</s],
+] as const)('%s accepts the options and labels of 0.5.0', async ([name, expected]) => {
   const labels = {
     '2022': 'Then',
     'CPU contention, 3 CPU hogs': 'Busy',
     'Faults on the leader: latency of reads': 'Tail',
     'Mean latency (ms)': 'Wait',
   };
-  assert.match((await data.figure(name, { labels, without2022: true })).svg, />Busy<.*>Wait</s);
+  assert.match((await data.figure(name, { labels, without2022: true })).svg, expected);
 });
 
 test('labels reach the picture and the caption', async () => {

@@ -40,7 +40,7 @@ export function mostHarmful(
   const countAtSameLoad = (summary: ConfigurationSummary) => byLoad.get(loadKey(summary))?.length ?? 0;
 
   const byFault = [...groupBy(faults.means, faultKey).values()];
-  const kept = byFault.flatMap((summaries) => {
+  const keptOf = (summaries: readonly ConfigurationSummary[]) => {
     const measured = summaries.filter((summary) => isMeasured(summary) && !isZeroLevel(summary));
     const candidates = measured.every(isTokenDelay)
       ? measured
@@ -49,7 +49,14 @@ export function mostHarmful(
     const failed = summaries.filter(hasFailedRuns);
     const requested = summaries.filter((summary) => isRequested(summary, faults.choices));
     return [...worst, ...requested, ...(keepsFailures || worst.length === 0 ? failed : [])];
-  });
+  };
+  const isControl = ([first]: readonly ConfigurationSummary[]) =>
+    first !== undefined && roleOf(first) === 'control';
+  const keptFaults = byFault.filter((summaries) => !isControl(summaries)).flatMap(keptOf);
+  const keptControls = byFault
+    .filter(isControl)
+    .flatMap((controls) => keptOf(besideFaults(controls, keptFaults)));
+  const kept = [...keptFaults, ...keptControls];
   const rowOf = sharesRows ? sharedRowKey : ({ setting }: ConfigurationSummary) => setting;
   const rows = new Set(kept.map(rowOf));
   const sharedLevels = new Set(sharesRows ? kept.map(sharedLevelKey) : []);
@@ -63,6 +70,15 @@ export function mostHarmful(
     return summaries.filter((summary) => inRows.includes(summary) || atOwnLoad.includes(summary));
   });
   return { ...faults, means };
+}
+
+/** A control shows the noise of the faults that have its baseline. Returns all if no drawn fault has. */
+function besideFaults(
+  controls: ConfigurationSummary[],
+  faults: readonly ConfigurationSummary[],
+): ConfigurationSummary[] {
+  const beside = controls.filter((control) => faults.some(({ baseline }) => baseline === control.baseline));
+  return beside.length > 0 ? beside : controls;
 }
 
 function sharedLoadKey(summary: ConfigurationSummary): string {
