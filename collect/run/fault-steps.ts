@@ -50,7 +50,18 @@ function inject(state: RunState, fault: number, at: number): Transition {
   const { node } = choice;
   if (node === plan.driver && FAULTS[kind].unavailable)
     return giveUp('wrong_target', `the leader had changed to ${node}, which runs the benchmark`);
+  if (followsOpenStep(state, fault, node)) return goTo(state);
   return issue(updateFault(state, fault, { target: node }), { do: 'inject', fault, node });
+}
+
+/** The next level of a fault waits for the lift of the last, which could otherwise come later and remove the new level. */
+function followsOpenStep({ plan, faults }: RunState, fault: number, node: string): boolean {
+  const next = plan.faults[fault];
+  return plan.faults.some(({ kind, liftAtS }, i) => {
+    const step = faults[i];
+    const isOpen = step?.target === node && (step.stage === 'planned' || isActive(step));
+    return isOpen && kind === next?.kind && liftAtS !== null && liftAtS <= next.injectAtS;
+  });
 }
 
 /** Chooses the node that a fault hits now (see src/vocabulary/targets.ts); `wait` if it is not known yet, `nobody` if there is none. */

@@ -83,12 +83,27 @@ test('simultaneous faults are injected together, and each is lifted and recovers
 
 test('a fault that is lifted at the moment when another is injected is not forgotten', () => {
   const { told } = play(
-    planOf(fault('leader', 1, 5), fault('same', 5, 7)),
+    planOf(fault('leader', 1, 5), fault('same', 5, 7, 'network-cut')),
     [1000, time],
     [1001, done('inject', 0)],
     [5000, time],
   );
   assert.deepEqual(told.slice(-2), ['5000: do lift 0', '5000: do inject 1']);
+});
+
+test('the next step of a fault is injected only after the lift of the last, which would remove it', () => {
+  const { told } = play(
+    planOf(fault('leader', 1, 5, 'cpu-limit'), fault('same', 5, 7, 'cpu-limit')),
+    [1000, time],
+    [1001, done('inject', 0)],
+    [5000, time],
+    [5020, done('lift', 0)],
+    [5020, time],
+  );
+  assert.deepEqual(
+    told.filter((line) => /do (lift|inject)/.test(line)),
+    ['1000: do inject 0', '5000: do lift 0', '5020: do inject 1'],
+  );
 });
 
 test('each fault has its own due time, and none while it is being injected or lifted', () => {
