@@ -32,12 +32,13 @@ import {
 import { describeRange } from './parts/text/range.js';
 import { type RowHeading, timelineStrips } from './parts/timeline/layout.js';
 import { metricsOf, panelNames, timelineTitles } from './parts/timeline/panels.js';
+import { withPhaseNumbers } from './parts/timeline/phase-numbers.js';
 import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/timeline/series-numbers.js';
 import {
   faultHeading,
   formatParameter,
+  meanOutcome,
   outageDefinition,
-  outcomeOf,
   timelineDetails,
   timelineNotes,
   trialOutcome,
@@ -48,7 +49,7 @@ interface TimelinePlot extends Timeline {
   leftOut: Impact[];
   /** For each row, the runs that failed, in words. */
   failures: string[];
-  /** Only for the means of time series. */
+  /** Not for single runs. */
   excluded?: ExcludedTrials;
 }
 
@@ -66,7 +67,11 @@ export default figure<TimelinePlot>({
     (plot.rows.length > 2 && metricsOf(plot).length > 2),
   spec,
   offer,
-  numbers: (plot) => seriesNumbers(plot.rows.filter(isSeries), (row) => shortName(row, plot), plot.excluded),
+  numbers(plot) {
+    const nameOf = (row: TimelineRow) => shortName(row, plot);
+    const ofSeries = seriesNumbers(plot.rows.filter(isSeries), nameOf, plot.excluded);
+    return withPhaseNumbers(ofSeries, plot.rows, nameOf, plot.excluded);
+  },
   tables: (plot) => seriesCsv(plot.rows.filter(isSeries), (row) => shortName(row, plot)),
   ...captionsFrom(caption),
 });
@@ -92,7 +97,7 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
     ...timeline,
     choices: choicesIn(options),
     leftOut: available.filter((configuration) => !drawn.includes(configuration)),
-    excluded: run || !timeline.rows.some(isSeries) ? undefined : await excludedTrials(data),
+    excluded: run ? undefined : await excludedTrials(data),
     failures: await Promise.all(
       timeline.rows.map(({ configuration }) => (run ? statusOf : failuresOf)(data, configuration)),
     ),
@@ -157,14 +162,14 @@ function caption(plot: TimelinePlot): CaptionParts {
   const fault = commonFault(plot);
   const panels = new Intl.ListFormat('en-GB').format(panelNames(plot));
   const findings = plot.rows
-    .flatMap(({ configuration, series }) => (series ? [] : configuration))
-    .filter(outcomeOf)
-    .sort(worstFirst)
+    .filter((row) => !row.series && meanOutcome(row))
+    .sort((a, b) => worstFirst(a.configuration, b.configuration))
     .slice(0, 3)
-    .map(
-      (row) =>
-        `${rowName(row, plot, true)}: ${outcomeOf(row)}${row.runs.length > 1 ? formatMeanTrials([row]) : ''}.`,
-    );
+    .map((row) => {
+      const { configuration } = row;
+      const ofTrials = configuration.runs.length > 1 ? formatMeanTrials([configuration]) : '';
+      return `${rowName(configuration, plot, true)}: ${meanOutcome(row)}${ofTrials}.`;
+    });
   return {
     subject: fault ? `${fault}: ${panels} over time.` : `${capitalize(panels)} over time.`,
     method: {

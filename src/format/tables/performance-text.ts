@@ -12,12 +12,14 @@ import {
   isMeasured,
 } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, type Metric } from '../../results/performance/table.js';
+import { totalsOf } from '../../results/performance/totals.js';
 import { allRuns } from '../../results/runs/run.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { formatNoTrials } from '../failed-runs.js';
 import { configurationLabel } from '../labels.js';
 import { plusMinus } from '../mean.js';
 import { outageTable, unmeasuredNotes } from '../outage-table.js';
+import { phaseTable } from '../phase-rates.js';
 import { joinWithCommas } from '../phrases.js';
 import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
@@ -33,7 +35,9 @@ export async function performanceText(data: Queryable, format: TableFormat = 'ta
     await outageTable(data),
     await statedOutagesSummary(data),
     ...(await seriesTables(data)),
+    await phaseTable(data),
     throughputTable(all),
+    totalTable(all),
     latencyTable(all),
     failureTable(all),
   ];
@@ -69,6 +73,11 @@ export function throughputTable(
     caption: `Throughput, absolute and relative to the baseline: ${METHOD}.`,
     ...rowsWithNotes(measured, cells),
   };
+}
+
+export function totalTable(all: readonly ConfigurationSummary[]): CaptionedTable {
+  const caption = `Total throughput of reads and writes, absolute and relative to the baseline: ${METHOD}.`;
+  return { ...throughputTable(totalsOf(all)), name: 'total-throughput', caption, notes: [] };
 }
 
 function latencyTable(all: readonly ConfigurationSummary[]): CaptionedTable {

@@ -75,7 +75,9 @@ export function typicalConfigurations(all: readonly Impact[]): Impact[] {
   const byFault = groupBy(ranked, (candidate) =>
     [faultKey(candidate), isOwnLoad(candidate) && candidate.scenario].join(),
   );
-  return [...byFault.values()].flatMap((levels) => levels.slice(0, 1)).slice(0, MAX_FAULTS);
+  // the only fault of an experiment has room for its levels, if it ends and so has a recovery to show
+  const levelCount = byFault.size === 1 && ranked.every(({ lifted }) => lifted) ? MAX_FAULTS : 1;
+  return [...byFault.values()].flatMap((levels) => levels.slice(0, levelCount)).slice(0, MAX_FAULTS);
 }
 
 /** The fault that most systems have, preferably a loss of the leader, and then the first by name. */

@@ -6,6 +6,7 @@ import { faultWindows } from '../derived/fault-windows.js';
 import { type Impact, impactByRun, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
 import { type Bin, usualWidthS } from './bins.js';
 import { faultPeriods, marksByRun } from './milestones.js';
+import { type PhaseRates, phaseRatesByRun } from './phase-rates.js';
 import { allRuns } from './run.js';
 import { type SentBin, sentRequests } from './sent-requests.js';
 import { silenceOf } from './silences.js';
@@ -32,6 +33,8 @@ export interface TimelineRow {
   /** The result of each fault, if the run has one for each, and when the fault came. */
   outages: (Partial<RunImpact> & { faultS: number })[];
   faultPeriods: TimeRange[];
+  /** Of all trials of the configuration, by run. Empty for a series. */
+  phaseRates: ReadonlyMap<string, PhaseRates>;
   /** Only for an imported time series, which has a row for each operation type. */
   series?: SeriesResult;
 }
@@ -153,13 +156,17 @@ async function resultsOf(
   data: Queryable,
   { run, zeroS }: AlignedRun,
   configuration: Impact,
-): Promise<Pick<TimelineRow, 'runId' | 'impact' | 'outages' | 'faultPeriods'>> {
+): Promise<Pick<TimelineRow, 'runId' | 'impact' | 'outages' | 'faultPeriods' | 'phaseRates'>> {
   const marks = (await marksByRun(data)).get(run.run_id) ?? [];
   const windows = run.faults ? (await faultWindows(data)).get(run.run_id) : undefined;
   const impact = configuration.runs.find(({ run_id }) => run_id === run.run_id);
   const periods = faultPeriods(run, marks);
   const outages = windows ?? [{ ...impact, inject_at_s: periods[0]?.[0] ?? 0 }];
+  const rates = [...(await phaseRatesByRun(data))];
   return {
+    phaseRates: new Map(
+      rates.filter(([runId]) => configuration.trials.some(({ run_id }) => run_id === runId)),
+    ),
     runId: run.run_id,
     impact,
     outages: outages.map((outage) => ({ ...outage, faultS: outage.inject_at_s - zeroS })),

@@ -73,14 +73,17 @@ const shownName = ({ setting }: Group) =>
 /** Checks the rows that name a setting, or a fault on a role. Returns the number of values. */
 function checkRows(rows: Cells[], all: Group[]): number {
   const ofSpeed = rows.filter((row) => row['operation'] && (row['configuration'] || row['target']));
-  return ofSpeed.flatMap((row) => {
+  return ofSpeed.flatMap((row): string[][] => {
     const isFault = (one: Group) =>
       one.target_role === row['target'] &&
       plain(row['fault']!).startsWith(labelOf(one).replace('CPU contention, ', ''));
-    const group = all.find(
-      (one) =>
-        `${one.kind}s` === row['operation'] && (shownName(one) === row['configuration'] || isFault(one)),
-    );
+    const isNamed = (one: Group) => shownName(one) === row['configuration'] || isFault(one);
+    if (row['operation'] === 'requests' && !all.some(({ kind }) => kind === 'request')) {
+      const total = all.filter(isNamed).reduce((sum, one) => sum + one.throughput_per_s, 0);
+      assertSays(row['per second'] ?? '', total, `${row['configuration']}, in total`);
+      return [['per second', row['per second'] ?? '']];
+    }
+    const group = all.find((one) => `${one.kind}s` === row['operation'] && isNamed(one));
     assert.ok(group, JSON.stringify(row));
     const cells = Object.entries(row).filter(([name, text]) => columnNamed(name) && /^[\d×]/.test(text));
     for (const [name, text] of cells) {

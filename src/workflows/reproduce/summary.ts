@@ -2,11 +2,12 @@ import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
 import { systemLabels } from '../../format/labels.js';
 import { outageTable } from '../../format/outage-table.js';
+import { phaseTable } from '../../format/phase-rates.js';
 import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
 import { formatRatio } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import { byRoleAndFault } from '../../format/tables/performance.js';
-import { failureTable, throughputTable } from '../../format/tables/performance-text.js';
+import { failureTable, throughputTable, totalTable } from '../../format/tables/performance-text.js';
 import { repeats2022 } from '../../results/core/run-filters.js';
 import {
   matchesFaultAndRole,
@@ -18,6 +19,7 @@ import { bySystem } from '../../results/derived/systems.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { type ConfigurationSummary, configurationSummaries } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 
 /** Returns the tables of `summary` for the faults and their baselines, with 2022's ratios beside the reads, and the peak of each load curve. */
 export async function summarise(data: Dataset): Promise<string> {
@@ -26,7 +28,15 @@ export async function summarise(data: Dataset): Promise<string> {
   const baselines = all.filter((mean) => faults.some(({ baseline }) => baseline === mean));
   const shown = bySystem([...new Set([...baselines, ...faults])]).flat();
   const throughput = throughputTable(shown, (mean) => ({ 'in 2022': publishedRatio(mean) }));
-  const tables = [await outageTable(data, hasOutage), throughput, failureTable(all)];
+  const isStudy = all.some(({ workload }) => workload === SLICED_WORKLOAD);
+  const phases = isStudy ? [] : [await phaseTable(data)];
+  const tables = [
+    await outageTable(data, hasOutage),
+    ...phases,
+    throughput,
+    totalTable(shown),
+    failureTable(all),
+  ];
   const systems = bySystem(all);
   const labelOf = systemLabels(all);
   const peaks = systems.flatMap((means) => describePeak(means, systems.length > 1 ? labelOf(means[0]) : ''));

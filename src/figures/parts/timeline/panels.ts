@@ -1,6 +1,8 @@
 // The panels of a timeline, for `timeline` and `leader-or-follower`.
 
+import { stepLabels } from '../../../format/phase-rates.js';
 import { capitalize, round } from '../../../format/phrases.js';
+import { stepsOf } from '../../../results/runs/phase-rates.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
 import { faultDescription } from '../../../vocabulary/faults.js';
 import { TooNarrow } from '../../render/render.js';
@@ -77,12 +79,14 @@ export function timelinePanel(
         width,
       )
     : [];
+  const steps = metric === THROUGHPUT_PANEL ? stepTexts(row, frame) : [];
   const above = [...shown.heading, ...title].reverse();
   const texts = [
     ...brackets.texts,
     ...above.map((text, i) => textAbove(text, brackets.abovePx / LINE_PX + i, i >= title.length)),
-    ...remarkText(remark, frame),
+    ...remarkText(remark, frame, steps.length > 0 ? LINE_PX : 0),
     ...endLabel(row, frame),
+    ...steps,
   ];
   const x = shown.hasTimeLabels ? time : { ...time, title: '', hidesLabels: true };
   const all = [faultMarks(row, frame, y), ...layers, ...brackets.layers];
@@ -168,7 +172,7 @@ function timeTitles(timeline: Timeline): [full: string, short: string] {
   return [`Time${timeline.startsAtFault ? since : ''} (${unit})`, `Time (${unit})`];
 }
 
-function remarkText(remark: Curves['remark'], { time, width }: Frame): TextLine[] {
+function remarkText(remark: Curves['remark'], { time, width }: Frame, downPx: number): TextLine[] {
   if (!remark) return [];
   const { text, timeS } = remark;
   const dx = width * placeOn(time, timeS) + 5;
@@ -176,7 +180,17 @@ function remarkText(remark: Curves['remark'], { time, width }: Frame): TextLine[
     dx + textPx(text, FONT_PX) <= width
       ? { dx }
       : { dx: Math.max(dx - 14, textPx(text, FONT_PX)), align: 'right' as const };
-  return [{ text, ...place, dy: LINE_PX / 2 + 3, colour: '$muted' }];
+  return [{ text, ...place, dy: downPx + LINE_PX / 2 + 3, colour: '$muted' }];
+}
+
+/** Each step of a fault gets its level, if there is room. */
+function stepTexts({ configuration, faultPeriods }: TimelineRow, { time, width }: Frame): TextLine[] {
+  return stepLabels(stepsOf(configuration)).flatMap((text, i) => {
+    const [fromPx = 0, toPx = 0] =
+      faultPeriods[i]?.map((timeS) => width * placeOn(time, clamp(time, timeS))) ?? [];
+    const sparePx = toPx - fromPx - textPx(text, FONT_PX);
+    return sparePx > 0 ? { text, dx: fromPx + sparePx / 2, dy: LINE_PX / 2 + 1, colour: '$muted' } : [];
+  });
 }
 
 /** Without it, the end of a shorter run could be taken for an outage. */
@@ -193,9 +207,11 @@ function needsShade({ startsAtFault }: Timeline): (row: TimelineRow) => boolean 
     faultPeriods.length > 1 || configuration.lifted || (!startsAtFault && (faultPeriods[0]?.[0] ?? 0) > 0);
 }
 
-function faultMarks(row: TimelineRow, { timeline, time }: Frame, { domain: [y, y2] }: Axis): Marks {
+function faultMarks(row: TimelineRow, { timeline, time, width }: Frame, { domain: [y, y2] }: Axis): Marks {
+  // steps that follow each other at once would look like one
+  const gapS = stepsOf(row.configuration).length > 0 ? (time.domain[1] - time.domain[0]) / width : 0;
   const positions = (needsShade(timeline)(row) ? row.faultPeriods : [])
-    .map(([fromS, toS]) => ({ x: round(clamp(time, fromS)), x2: round(clamp(time, toS)), y, y2 }))
+    .map(([fromS, toS]) => ({ x: round(clamp(time, fromS)), x2: round(clamp(time, toS - gapS)), y, y2 }))
     .filter(({ x, x2 }) => x < x2);
   return marks('rect', positions, FAULT_SHADE);
 }

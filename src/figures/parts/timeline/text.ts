@@ -11,6 +11,7 @@ import {
   NOT_RECOVERED,
   withThreshold,
 } from '../../../format/outage.js';
+import { formatPhaseRates } from '../../../format/phase-rates.js';
 import { faultOnRole, joinWithCommas, onRole } from '../../../format/phrases.js';
 import { bareText, runReading } from '../../../format/readings.js';
 import { isOwnLoad, isStated } from '../../../results/core/run-filters.js';
@@ -18,7 +19,7 @@ import type { Configuration } from '../../../results/derived/configurations.js';
 import { type Impact, isUnrecovered } from '../../../results/derived/impacts.js';
 import { usualWidthS } from '../../../results/runs/bins.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
-import { meanRates } from '../../../results/runs/timeline-series.js';
+import { meanRates, type SeriesResult } from '../../../results/runs/timeline-series.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../../../vocabulary/recovery.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
@@ -97,18 +98,9 @@ export function outcomeOf(configuration: Impact): string {
 const MAX_LISTED_TRIALS = 5;
 
 /** Returns `outage of 6.0 s (other trials: 5.9, 7.9 s)`. */
-export function trialOutcome({ configuration, runId, impact, series }: TimelineRow): string {
-  if (series) {
-    const [own = [], others = []] = [true, false].map((isDrawn) =>
-      series.trials.filter(({ run_id }) => (run_id === runId) === isDrawn),
-    );
-    const listed = others.length > MAX_LISTED_TRIALS ? [others] : others.map((trial) => [trial]);
-    const hasGaps = series.trials.some(({ longest_gap_s }) => longest_gap_s);
-    const gaps = hasGaps && joinWithCommas(...listed.map((trials) => gapRange({ trials })));
-    const outcome = seriesOutcome({ ...series, trials: own, means: meanRates(own) });
-    const ofOthers = joinWithCommas(gaps && `${gaps} s`, endedEarlyWords({ trials: others }));
-    return ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome;
-  }
+export function trialOutcome(row: TimelineRow): string {
+  const { configuration, runId, impact, series } = row;
+  if (series) return seriesTrialOutcome(series, runId);
   const outcome = outcomeOf({ ...configuration, runs: impact ? [impact] : [] });
   const others = configuration.runs.filter((run) => run !== impact);
   const measure =
@@ -118,7 +110,26 @@ export function trialOutcome({ configuration, runId, impact, series }: TimelineR
   const list = lengths.length > MAX_LISTED_TRIALS ? `${lengths[0]} to ${lengths.at(-1)}` : lengths.join(', ');
   const isOfOutage = measure === 'disruption_s' || /\d/.test(outcome.replace(NO_LONG_OUTAGE, ''));
   const ofOthers = joinWithCommas(isOfOutage && list && `${list} s`, formatSomeLost(others, false));
+  const rates = impact?.disruption_s ? '' : formatPhaseRates([row.phaseRates.get(runId) ?? []].flat());
+  return joinWithCommas(rates, ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome);
+}
+
+function seriesTrialOutcome(series: SeriesResult, runId: string): string {
+  const [own = [], others = []] = [true, false].map((isDrawn) =>
+    series.trials.filter(({ run_id }) => (run_id === runId) === isDrawn),
+  );
+  const listed = others.length > MAX_LISTED_TRIALS ? [others] : others.map((trial) => [trial]);
+  const hasGaps = series.trials.some(({ longest_gap_s }) => longest_gap_s);
+  const gaps = hasGaps && joinWithCommas(...listed.map((trials) => gapRange({ trials })));
+  const outcome = seriesOutcome({ ...series, trials: own, means: meanRates(own) });
+  const ofOthers = joinWithCommas(gaps && `${gaps} s`, endedEarlyWords({ trials: others }));
   return ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome;
+}
+
+/** Like `outcomeOf`. Where no trial had an outage, the cost of the fault is in the rates, which then come first. */
+export function meanOutcome({ configuration, phaseRates }: TimelineRow): string {
+  const hasOutage = configuration.runs.some(({ disruption_s }) => disruption_s);
+  return joinWithCommas(!hasOutage && formatPhaseRates([...phaseRates.values()]), outcomeOf(configuration));
 }
 
 /** What a reader needs to understand the numbers in the picture. */

@@ -1,0 +1,33 @@
+// The throughput of a mixed workload, reads and writes together.
+
+import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
+import type { MeasuredRow } from './measured.js';
+import { averageTrials, type ConfigurationSummary, relativeTo } from './summaries.js';
+
+/** In these workloads, one operation type is only there for the other's sake. */
+const UNMIXED_WORKLOADS: readonly string[] = [FILLING_WORKLOAD, 'reads'];
+
+/** Returns a summary of all requests for each configuration whose runs have reads and writes. It has no latencies. */
+export function totalsOf(all: readonly ConfigurationSummary[]): ConfigurationSummary[] {
+  const mixed = all.filter(({ kind, workload }) => kind === 'read' && !UNMIXED_WORKLOADS.includes(workload));
+  return mixed.flatMap((reads) => {
+    const writes = all.find(({ kind, setting }) => kind === 'write' && setting === reads.setting);
+    const rows = writes && sumRows(reads.rows, writes.rows);
+    if (!rows) return [];
+    const total = { ...averageTrials({ ...reads, kind: 'request', rows }), notes: [] };
+    const baselineRows = sumRows(reads.baselineRows, writes.baselineRows);
+    return reads.baseline && baselineRows ? relativeTo(total, reads.baseline, baselineRows) : total;
+  });
+}
+
+/** Undefined unless both are of the same runs and the same seconds. */
+function sumRows(reads: readonly MeasuredRow[], writes: readonly MeasuredRow[]): MeasuredRow[] | undefined {
+  const sums = reads.flatMap((read) => {
+    const write = writes.find(({ run_id, seconds }) => run_id === read.run_id && seconds === read.seconds);
+    if (read.throughput_per_s === null || write?.throughput_per_s == null) return [];
+    const throughput_per_s = read.throughput_per_s + write.throughput_per_s;
+    const failed_per_s = (read.failed_per_s ?? 0) + (write.failed_per_s ?? 0);
+    return { ...read, throughput_per_s, failed_per_s, mean_ms: null, p50_ms: null, p99_ms: null };
+  });
+  return sums.length > 0 && sums.length === reads.length && sums.length === writes.length ? sums : undefined;
+}
