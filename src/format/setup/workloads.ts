@@ -24,6 +24,12 @@ const OPERATION_NAMES: Record<string, string> = {
 };
 
 const MAX_LISTED_FAULTS = 3;
+const SEPARATELY = 'reads and writes measured separately';
+
+/** Corrects the description of a study that has only one operation type, which only its slices tell. */
+export function withOnlyKind(text: string, [kind, otherKind]: readonly string[]): string {
+  return kind && !otherKind ? text.replaceAll(SEPARATELY, `only ${kind}s`) : text;
+}
 
 /** The distinct workloads of all campaigns, beginning with the one that has the most runs. */
 function distinctWorkloads(runs: readonly Run[], describe: (runs: readonly Run[]) => string) {
@@ -124,7 +130,7 @@ function requestsOf(run: Run): string {
 }
 
 function mixOf({ workload }: Run, { mix }: ClientSettings): string {
-  if (workload === SLICED_WORKLOAD && !mix) return 'reads and writes measured separately';
+  if (workload === SLICED_WORKLOAD && !mix) return SEPARATELY;
   const description = RUN_WORKLOADS[workload];
   const defaultMix = 'mix' in description ? description.mix : {};
   const weights: Record<string, number> = typeof mix === 'string' ? MIXES[mix] : (mix ?? defaultMix);
