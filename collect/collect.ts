@@ -18,11 +18,12 @@ import { createCampaign } from './campaign/create-campaign.js';
 import { needsOverlay } from './campaign/machines.js';
 import type { CollectOptions } from './campaign/options.js';
 import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
-import { whyNotResumable } from './campaign/resume.js';
+import { requireSameRuns, whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
 import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
 import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
 import { localResources } from './observe/resources.js';
+import { disksOf } from './planning/disks.js';
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
@@ -61,7 +62,7 @@ export async function collect(
   const unlock = lockCampaign(name);
   const progress = createProgressReporter(output().stderr);
   const { hosts, network, tryResults, readKeys } = options;
-  const cutsPower = campaign.runs.some(({ faults }) => faults.some(({ kind }) => kind === 'power-cut'));
+  const cutsPower = campaign.runs.some((run) => disksOf(run).cutsPower);
   const runtimeOptions = {
     hosts,
     hasOverlay: needsOverlay(campaign),
@@ -87,8 +88,8 @@ export async function collect(
       });
       const { retries, repeatDisturbed, halfWidths, jobs } = options;
       const beforeFirstRun = async () => {
-        if (hasBegun) return;
-        await options.makeRoom?.();
+        if (hasBegun && !options.addsBaselines) return;
+        if (!hasBegun) await options.makeRoom?.();
         await writeCampaign(campaign, folder);
         hasBegun = true;
       };
@@ -131,7 +132,16 @@ async function openCampaign(options: CollectOptions) {
     : await readStacks(options);
   const isComposeChecked = await checkComposeFiles(stacks);
   const campaign = resumed ?? (await createCampaign(options, stacks));
-  if (resumed?.study && options.study && options.study.trials > resumed.study.trials) {
+  if (resumed && options.addsBaselines) {
+    const planned = await createCampaign(options, stacks);
+    requireSameRuns(resumed, planned, folder);
+    resumed.runs = planned.runs;
+  }
+  if (resumed?.study && options.study && options.study.trials !== resumed.study.trials) {
+    if (options.study.trials < resumed.study.trials)
+      say(
+        `Note: nothing after trial ${options.study.trials} is measured. Finished runs of later trials stay in the dataset`,
+      );
     resumed.study.trials = options.study.trials;
     resumed.study.file &&= options.study.file;
   }

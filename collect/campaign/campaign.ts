@@ -12,7 +12,7 @@ import type { OfSystem } from '../model/system.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Study } from '../study/configurations.js';
-import { upgradeRun, upgradeStudy } from './upgrade.js';
+import { needsDisks, upgradeDisks, upgradeRun, upgradeStudy } from './upgrade.js';
 
 export interface Campaign {
   name: string;
@@ -91,12 +91,14 @@ export function withDebianReleases(needs: CampaignNeeds, own: object = {}): Camp
 }
 
 /** The version of campaign.json, which is in its field `format`. A file without this field is older than version 1. */
-const FORMAT = 3;
+const FORMAT = 4;
 
 export async function writeCampaign(campaign: Campaign, folder: string): Promise<void> {
   const { plan } = campaignPaths(folder);
   // an earlier release would continue a study with another design, and measure a partly stored trial again
-  const format = campaign.study ? FORMAT : 1;
+  let format = campaign.study ? 3 : 1;
+  // or continue it without disks
+  if (campaign.study && needsDisks(campaign.study)) format = 4;
   await writeFileWhole(plan, `${JSON.stringify({ format, ...campaign }, null, 2)}\n`);
 }
 
@@ -114,7 +116,11 @@ export async function readCampaign(folder: string): Promise<Campaign> {
         `a newer dqlite-reliability wrote this file (format ${format}, expected at most ${FORMAT}): update dqlite-reliability`,
       );
     const runs = campaign.runs.map((run: PlannedRun) => upgradeRun(run, format, campaign.runtime));
-    return { ...campaign, ...(campaign.study && { study: upgradeStudy(campaign.study) }), runs };
+    return {
+      ...campaign,
+      ...(campaign.study && { study: upgradeDisks(upgradeStudy(campaign.study), format) }),
+      runs,
+    };
   } catch (cause) {
     throw new UserError(`${plan} cannot be read as a campaign: ${(cause as Error).message}`, { cause });
   }

@@ -6,6 +6,7 @@ import { readOwnBuilds } from '../image/own-build.js';
 import { scenarioClientSchema } from '../model/client-settings.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeOptions } from '../model/runtime.js';
+import { withBaselines } from '../planning/baselines.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
 import { obstaclesOf } from '../planning/obstacles.js';
 import { takePart } from '../planning/part.js';
@@ -91,7 +92,9 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     releases,
     stacks: descriptions,
     hitFirstNode,
-    scenarios: scenarios.flatMap((one) => variantsOf(one, { ...options, hardest })),
+    scenarios: (options.addsBaselines ? scenarios.flatMap(withBaselines) : scenarios).flatMap((one) =>
+      variantsOf(one, { ...options, hardest }),
+    ),
   });
   if (until) requireComparison(allRuns);
   const runs = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));

@@ -12,6 +12,8 @@ export interface CollectOptions
     Pick<CampaignRunOptions, 'halfWidths' | 'jobs'>,
     Pick<RuntimeOptions, 'tryResults' | 'readKeys'> {
   scenarios: readonly string[];
+  /** Adds a baseline and a control to the only scenario. With `resume`, `trials` may then change. Default: false. */
+  addsBaselines?: boolean;
   /** Adds the scenarios for all faults that this machine can inject. */
   everyFault?: boolean;
   out: string;
@@ -32,7 +34,7 @@ export interface CollectOptions
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
   after?: readonly string[];
   part?: Pick<Part, 'number' | 'of'>;
-  /** Also measures each system under steady faults. With `resume`, it can only add trials. Default: no study. */
+  /** Also measures each system under steady faults. With `resume`, only its number of trials may change. Default: no study. */
   study?: Study;
   durationS: number;
   faultWorkers?: number;

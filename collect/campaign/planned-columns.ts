@@ -1,7 +1,9 @@
+import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
 import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { ownFaultOf, type PlannedRun } from '../model/planned-run.js';
 import { systemOf } from '../model/system.js';
+import { fileSystemOf } from '../planning/disks.js';
 import { faultColumns } from '../planning/fault-columns.js';
 import { partName } from '../planning/part.js';
 import type { Campaign } from './campaign.js';
@@ -12,6 +14,8 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
   const { address: _, ...settings } = planned.nodeSettings ?? {};
   const { database, label, debian, promises, mayLoseWrites } = systemOf(planned);
   const own = ownFaultOf(planned);
+  const isControl =
+    scenario === CONTROL_FAULT && planned.faults.length === 0 && planned.comparedFaults !== undefined;
   const occasions = planned.faults.map(({ kind }) => occasionOf(own?.scenario ?? kind));
   const isLossAllowed =
     typeof mayLoseWrites === 'boolean' ? mayLoseWrites : occasions.some((one) => mayLoseWrites.includes(one));
@@ -28,6 +32,8 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
     runtime,
     ...faultColumns(planned.faults),
     ...(own && { fault: own.label }),
+    ...(isControl && { fault: CONTROL_FAULT }),
+    file_system: fileSystemOf(planned, runtime),
     duration_s: planned.durationS,
     node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,
     consistency_expected: client ? (planned.consistency ?? promises) : null,

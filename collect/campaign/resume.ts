@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../../src/common/counted.js';
+import { UserError } from '../../src/common/errors.js';
 import { partName } from '../planning/part.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { type Campaign, systemsOf } from './campaign.js';
@@ -28,7 +30,7 @@ export function whyNotResumable(
     return `the campaign in ${folder} was planned without the release ${newRelease}: start a new campaign with another --out`;
   // --trials is compared with the number of blocks, because per_block and --after can make trial numbers higher than that
   const plannedBlocks = new Set(campaign.runs.map(({ block }) => block)).size;
-  if (!campaign.part && plannedBlocks > 0 && trials > plannedBlocks)
+  if (!campaign.part && !options.addsBaselines && plannedBlocks > 0 && trials > plannedBlocks)
     return `--trials ${trials}: the campaign in ${folder} was planned with ${counted(plannedBlocks, 'trial')}, and cannot be extended in that folder. Choose another --out. To add new trials to the old ones, use “npm run collect” with --after ${folder} instead of --resume`;
   if (until && (until.reach !== campaign.until?.reach || until.most !== campaign.until?.most))
     return `--until: the campaign in ${folder} was planned with another --until or --max-trials: leave out --until and --max-trials, or choose another --out`;
@@ -38,4 +40,14 @@ export function whyNotResumable(
   if (runtime && runtime !== campaign.runtime)
     return `--runtime ${runtime}: the campaign in ${folder} was begun with the runtime ${campaign.runtime}: leave --runtime out, or choose another --out`;
   return undefined;
+}
+
+/** With the same seed, plans with more and fewer trials begin alike. @throws UserError if these do not */
+export function requireSameRuns(begun: Campaign, planned: Campaign, folder: string): void {
+  // the stored runs have lost their undefined fields
+  const plannedRuns = JSON.parse(JSON.stringify(planned.runs.slice(0, begun.runs.length)));
+  if (begun.study || !isDeepStrictEqual(plannedRuns, begun.runs.slice(0, plannedRuns.length)))
+    throw new UserError(
+      `the campaign in ${folder} was begun with another file or --duration. Repeat them to continue it, choose another --out, or add --fresh`,
+    );
 }

@@ -1,10 +1,11 @@
-import { CONTROL_FAULT, FAULTS } from '../../src/vocabulary/faults.js';
+import { FAULTS } from '../../src/vocabulary/faults.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { MachineFacts, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
+import { fileSystemOf } from '../planning/disks.js';
 import type { KnownColumns } from '../study/capture.js';
-import { configurationsOf, type StudyConfiguration } from '../study/configurations.js';
+import { configurationsOf, faultKindsOf, type StudyConfiguration } from '../study/configurations.js';
 import { clientSettingsOf } from '../study/design.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
 import type { Campaign } from './campaign.js';
@@ -28,7 +29,9 @@ export function studyColumns(
   return {
     ...provenance,
     ...columns,
-    ...(configuration.scenario === CONTROL_FAULT && { fault: CONTROL_FAULT }),
+    ...(subject.study.lacksFaultDisks && {
+      file_system: fileSystemOf({ ...planned, faults: [] }, campaign.runtime),
+    }),
     ...machineColumns(planned, remoteMachines),
     ...(design.preload === false && {
       client_settings: JSON.stringify({ ...planned.client, preload: false }),
@@ -90,6 +93,7 @@ function plannedRunOf(
     ...system,
     ...{ scenario, workers, faults, trial, block: trial, position: 1 },
     ...{ workload: 'reads', durationS: 0, driverRole: 'client' },
+    comparedFaults: faultKindsOf(systemOf(subject), study),
     client: clientSettingsOf(systemOf(subject), study.design),
   };
 }

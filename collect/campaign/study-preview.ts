@@ -4,11 +4,18 @@ import { counted } from '../../src/common/counted.js';
 import { UserError } from '../../src/common/errors.js';
 import { bytes } from '../../src/common/quantities.js';
 import { textTable } from '../../src/common/table.js';
+import { FAULTS } from '../../src/vocabulary/faults.js';
 import { voterCountOf } from '../model/node-roles.js';
 import { systemOf } from '../model/system.js';
+import { describeDisks } from '../planning/disks.js';
 import { describePlan } from '../planning/plan.js';
-import { configurationsOf, countClusters, type StudyConfiguration } from '../study/configurations.js';
-import { formatFaultLevel } from '../study/fault-table.js';
+import {
+  configurationsOf,
+  countClusters,
+  faultKindsOf,
+  type StudyConfiguration,
+} from '../study/configurations.js';
+import { type FaultLevel, formatFaultLevel } from '../study/fault-table.js';
 import { interleavedConfigurations } from '../study/trial.js';
 import type { Campaign } from './campaign.js';
 import { expectedDurationS, formatDuration } from './progress.js';
@@ -59,7 +66,7 @@ function describeSubject(subject: Subject, freeBytes: number): string {
   const loadOf = ({ turns }: StudyConfiguration) =>
     [turns.read > 0 && 'reads', turns.write > 0 && 'writes'].filter(Boolean).join(', ');
   const rows = configurations.map((configuration) => ({
-    fault: configuration.fault ? formatFaultLevel(configuration.fault) : configuration.name,
+    fault: configuration.fault ? describeLevel(configuration.fault) : configuration.name,
     role: configuration.fault?.role,
     workers: configuration.workers,
     load: client.mix ? 'mixed' : loadOf(configuration),
@@ -82,11 +89,20 @@ function describeSubject(subject: Subject, freeBytes: number): string {
   ].join('');
 }
 
+function describeLevel(level: FaultLevel): string {
+  const isZero = level.amount !== undefined && level.amount === FAULTS[level.kind].zeroLevelSeverity;
+  return `${formatFaultLevel(level)}${isZero ? ' (overhead of the injector)' : ''}`;
+}
+
 /** Such as `5 nodes, 3 voters`. Who votes in PostgreSQL or a user's system is up to that system. */
 function describeNodes(subject: Subject): string[] {
-  const { nodes, can } = systemOf(subject);
+  const system = systemOf(subject);
+  const { nodes, can } = system;
   const parts = [counted(nodes.length, 'node')];
   if (can('more-voters')) parts.push(counted(voterCountOf(subject.nodeSettings), 'voter'));
+  const comparedFaults = faultKindsOf(system, subject.study);
+  const disks = describeDisks({ ...subject, faults: [], comparedFaults });
+  if (disks) parts.push(disks);
   const { pinned } = subject.study.design;
   for (const role of pinnedRolesOf(subject))
     parts.push(`${role} on CPU ${pinned?.[role]} (also in the baseline)`);

@@ -2,6 +2,7 @@
 
 import { LEGACY_NODE_ADDRESS } from '../../src/vocabulary/runtimes.js';
 import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
+import { disksOf } from '../planning/disks.js';
 import type { Study } from '../study/configurations.js';
 import type { Design } from '../study/design.js';
 import type { FaultLevel } from '../study/fault-table.js';
@@ -74,6 +75,17 @@ function upgradeStudyOf050(stored: StoredStudy): Study {
     hasShortCpuPeriod: false,
     resumedBy: { design: UNSTORED_DESIGN, faults: UNSTORED_FAULTS, ignores: ['cpus', 'seconds'] },
   };
+}
+
+export function needsDisks({ faults, design }: Study): boolean {
+  return disksOf({ faults: [...faults, ...design.dqlite.readFaults] }).volumeMB !== null;
+}
+
+/** Before format 4, only `nodes.volume_MB` gave the nodes of a study disks. */
+export function upgradeDisks(study: Study, format: number): Study {
+  if (format >= 4 || !needsDisks(study) || study.design.nodes?.volume_MB) return study;
+  const combinations = study.combinations?.map((part) => ({ ...part, lacksFaultDisks: true }));
+  return { ...study, combinations, lacksFaultDisks: true };
 }
 
 export function upgradeRun({ fault, ...run }: StoredRun, format: number, runtime: string): PlannedRun {

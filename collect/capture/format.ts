@@ -67,8 +67,11 @@ export const COLUMNS_FROM_INGEST = [
   'consistency_witness',
 ] as const;
 
-export type CapturedRun = Omit<Row<'runs'>, (typeof COLUMNS_FROM_INGEST)[number] | 'machines'> &
-  Partial<Pick<Row<'runs'>, 'machines'>>;
+export type CapturedRun = Omit<
+  Row<'runs'>,
+  (typeof COLUMNS_FROM_INGEST)[number] | 'machines' | 'file_system'
+> &
+  Partial<Pick<Row<'runs'>, 'machines' | 'file_system'>>;
 
 export type Manifest = Omit<z.infer<typeof manifestSchema>, 'run'> & { run: CapturedRun };
 

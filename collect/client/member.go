@@ -12,6 +12,7 @@ type memberFlags struct {
 	dir, address               string
 	nodes                      []string
 	synchronous, shortTimeouts bool
+	electionTimeoutMs          int
 }
 
 func parseMemberFlags(arguments []string) (*memberFlags, error) {
@@ -22,6 +23,7 @@ func parseMemberFlags(arguments []string) (*memberFlags, error) {
 	flags.StringVar(&nodes, "nodes", "", "`addresses` of all nodes that form the cluster, separated by commas")
 	flags.BoolVar(&m.synchronous, "synchronous", false, "only for PostgreSQL: a write also waits for a standby")
 	flags.BoolVar(&m.shortTimeouts, "short-timeouts", false, "short time-outs, which the documentation of the database allows")
+	flags.IntVar(&m.electionTimeoutMs, "election-timeout-ms", 0, "only for etcd: its election time-out; default: etcd's own")
 	if err := flags.Parse(arguments); err != nil {
 		return nil, err
 	}

@@ -1,12 +1,11 @@
 import { quoted, type Shell } from '../docker/network-shell.js';
 import type { Nodes } from '../model/cluster.js';
-import type { Disks, Volume } from '../model/disks.js';
+import { type DiskSpec, type Disks, SPARSE_DISK_MB, type Volume } from '../model/disks.js';
 import { pollUntil } from '../observe/clock.js';
+import { flushesOf } from './flushes.js';
 import { powerOf } from './power.js';
 import { volumeOf } from './volume.js';
 
-/** The file of a disk is sparse, so it takes only the space that is written. */
-const DEFAULT_SIZE_MIB = 8192;
 const UNMOUNT_TIMEOUT_MS = 30_000;
 
 /**
@@ -14,19 +13,24 @@ const UNMOUNT_TIMEOUT_MS = 30_000;
  * for root. Several databases refuse a folder that has lost+found. Another program may take the free device first, hence the tries. While
  * `tail` has the device open, `losetup -d` only marks it. The kernel then frees it with its last user, so nothing is left behind even if the
  * campaign is killed.
+ * @param fuseFolder if given, the device gets its file through delay-flushes, which is mounted there
  */
-export const makeDiskScript = (folder: string, sizeMiB = DEFAULT_SIZE_MIB): string => `(
+export const makeDiskScript = (folder: string, sizeMiB = SPARSE_DISK_MB, fuseFolder?: string): string => `(
   set -e; image=$(mktemp -p ${quoted(folder)}); truncate -s ${sizeMiB}M "$image"
   mkfs.ext4 -q -F -b 4096 -m 0 -e remount-ro -E lazy_journal_init=1 "$image"
   debugfs -w -R 'rmdir lost+found' "$image" >/dev/null 2>&1
+  ${fuseFolder ? serveThroughFuse(quoted(fuseFolder)) : 'file=$image'}
   for try in $(seq 20); do
     name=$(losetup -f | grep -o 'loop[0-9]*')
     [ -b /dev/$name ] || mknod /dev/$name b $(tr : ' ' </sys/block/$name/dev)
-    losetup /dev/$name "$image" || continue
+    losetup /dev/$name "$file" || continue
     exec 9</dev/$name; tail -f -s 0.5 --pid $$ /dev/null <&9 >/dev/null 2>&1 &
     losetup -d /dev/$name; rm "$image"; echo /dev/$name; exit
   done
   exit 1)`;
+
+const serveThroughFuse = (folder: string) =>
+  `mkdir ${folder}; delay-flushes "$image" ${folder}; file=${folder}/disk`;
 
 /** e2fsck ends with 1 if it has corrected errors. It makes a new lost+found, which stays only if it has files. */
 const repairScript = (device: string) =>
@@ -65,12 +69,15 @@ export interface NodeDisks {
 export async function makeDisks(
   place: DiskPlace,
   names: readonly string[],
-  sizeMiB?: number,
+  { volumeMB, delaysFlushes }: DiskSpec = {},
 ): Promise<NodeDisks> {
   const { keeper } = place;
+  const fuseFolderOf = (name: string) => (delaysFlushes ? `${place.imageFolder}/${name}.fuse` : undefined);
   const byName = new Map<string, Disk>();
   for (const name of names) {
-    const output = await keeper.run(makeDiskScript(place.imageFolder, sizeMiB));
+    const output = await keeper.run(
+      makeDiskScript(place.imageFolder, volumeMB ?? undefined, fuseFolderOf(name)),
+    );
     byName.set(name, await place.add(name, output.trim().split('\n').at(-1) ?? ''));
   }
   const all = [...byName.values()];
@@ -97,7 +104,9 @@ export async function makeDisks(
   const volumes = new Map<string, Volume>();
   for (const [name, disk] of byName) {
     const repair = () => remount([disk], repairScript(disk.device));
-    volumes.set(name, volumeOf(disk, place.ext4Folder, runOn([disk]), repair));
+    const fuseFolder = fuseFolderOf(name);
+    const flushes = fuseFolder ? flushesOf(keeper, fuseFolder) : undefined;
+    volumes.set(name, { ...volumeOf(disk, place.ext4Folder, runOn([disk]), repair), flushes });
   }
   return { power: powerOf(runOn(all), () => remount(all)), volumes };
 }

@@ -1,6 +1,9 @@
 import type { Engine } from '../docker/api.js';
+import { CAMPAIGN_LABEL } from '../docker/containers.js';
 import { openShell } from '../docker/network-shell.js';
+import type { DiskSpec } from '../model/disks.js';
 import { type DiskPlace, makeDiskScript, makeDisks, type NodeDisks } from './disks.js';
+import { removeIfKilled } from './flushes.js';
 
 const IMAGE_FOLDER = '/disks';
 const EXT4_FOLDER = '/ext4';
@@ -14,11 +17,21 @@ const KEEPER_OPTIONS = [
   '-v',
   IMAGE_FOLDER,
 ];
+/** Docker's AppArmor profile denies mounts even with SYS_ADMIN. The largest CPU weight keeps the delays precise on a busy host. */
+const FUSE_KEEPER_OPTIONS = [
+  ...KEEPER_OPTIONS,
+  ...['--device', '/dev/fuse', '--cap-add', 'SYS_ADMIN'],
+  ...['--security-opt', 'apparmor=unconfined', '--cpu-shares', '262144'],
+];
 /** SYS_ADMIN is needed only to stop a file system, or to make it fail. */
 const MOUNT_OPTIONS = ['--cap-add', 'SYS_ADMIN', '-v', `/sys/fs/ext4:${EXT4_FOLDER}`];
 
 /** A command that succeeds in a container with these options only if the engine can make disks. */
 export const DISK_PROBE = { command: makeDiskScript(IMAGE_FOLDER), options: KEEPER_OPTIONS };
+export const FUSE_PROBE = {
+  command: makeDiskScript(IMAGE_FOLDER, undefined, `${IMAGE_FOLDER}/probe`),
+  options: FUSE_KEEPER_OPTIONS,
+};
 
 export interface DockerPlace {
   readonly engine: Engine;
@@ -37,14 +50,16 @@ export async function makeDockerDisks(
   { engine, image, labels }: DockerPlace,
   prefix: string,
   names: readonly string[],
-  sizeMiB?: number,
+  spec: DiskSpec = {},
 ): Promise<NodeDisks> {
   const labelOptions = Object.entries(labels).flatMap(([name, value]) => ['--label', `${name}=${value}`]);
   const run = ['run', '--rm', '-i', '--network', 'none', '--security-opt', 'label=disable', ...labelOptions];
   const shellWith = (options: readonly string[]) =>
     openShell('docker', [...run, ...options, image, 'sh'], { detached: true });
+  const keeper = await shellWith(spec.delaysFlushes ? FUSE_KEEPER_OPTIONS : KEEPER_OPTIONS);
+  if (spec.delaysFlushes) removeIfKilled(keeper, `${CAMPAIGN_LABEL}=${labels[CAMPAIGN_LABEL]}`);
   const place: DiskPlace = {
-    keeper: await shellWith(KEEPER_OPTIONS),
+    keeper,
     imageFolder: IMAGE_FOLDER,
     ext4Folder: EXT4_FOLDER,
     async add(name, device) {
@@ -63,5 +78,5 @@ export async function makeDockerDisks(
       ]),
     release: (_disks, shell) => shell.close(),
   };
-  return makeDisks(place, names, sizeMiB);
+  return makeDisks(place, names, spec);
 }

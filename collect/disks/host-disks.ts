@@ -47,7 +47,7 @@ export async function makeHostDisks(
     mount,
     release: (disks) => tryUnmount(disks.map(({ folder }) => folder)),
   };
-  return makeDisks(place, names, sizeMiB);
+  return makeDisks(place, names, { volumeMB: sizeMiB });
 }
 
 /** Unmounts and removes the file systems of a campaign, whose keeper must have ended. Returns the removed paths. */

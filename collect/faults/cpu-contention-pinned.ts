@@ -8,6 +8,7 @@ const CORE = Number.parseInt([...allowedCpus(process.pid)][0] ?? '0', 10);
 /** Pins the CPU hogs and the node to the same core, so that the other nodes can use the other cores undisturbed. */
 export default {
   needs: ['cpu-hogs', 'pinning'],
+  endsAtRestart: true,
   async prepare({ cluster, severity, pinnedCore }) {
     const hogs = cpuHogInjection(cluster, await cluster.startCpuHogs(severity, pinnedCore ?? CORE));
     if (pinnedCore !== undefined) return hogs;

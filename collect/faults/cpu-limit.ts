@@ -8,6 +8,7 @@ const MIN_THROTTLED_SHARE = 0.05;
 
 export default {
   needs: ['cpu-limit'],
+  endsAtRestart: true,
   async prepare({ cluster, severity, cpuPeriodMs }) {
     // a limit that is a percentage of the normal use is not known when the runs are planned
     const refusal = whyLimitExceedsBudget(severity, cluster.cpuBudget);

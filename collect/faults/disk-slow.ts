@@ -13,6 +13,7 @@ const TAIL_BYTES = 40_000;
  */
 export default {
   needs: ['volumes', 'tracing'],
+  endsAtRestart: true,
   requires: ['traced-writes'],
   needsClientWorkload: true,
   async prepare({ cluster, severity }) {

@@ -11,6 +11,7 @@ const MIN_SPAN_NS = 1e9;
  */
 export default {
   needs: ['disk-limit'],
+  endsAtRestart: true,
   async prepare({ cluster, severity }) {
     const readCounter = async (node: Node) => {
       const usage = await usageOf(cluster, node);

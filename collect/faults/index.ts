@@ -7,6 +7,7 @@ import cpuContentionPinned from './cpu-contention-pinned.js';
 import cpuLimit from './cpu-limit.js';
 import crash from './crash.js';
 import crashServer from './crash-server.js';
+import diskDelay from './disk-delay.js';
 import diskFull from './disk-full.js';
 import diskReadOnly from './disk-read-only.js';
 import diskSlow from './disk-slow.js';
@@ -50,6 +51,7 @@ export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
   'cpu-limit': cpuLimit,
   crash,
   'crash-server': crashServer,
+  'disk-delay': diskDelay,
   'disk-full': diskFull,
   'disk-read-only': diskReadOnly,
   'disk-slow': diskSlow,

@@ -14,6 +14,7 @@ const PAGE_BYTES = 4096;
  */
 export default {
   needs: ['memory-limit'],
+  endsAtRestart: true,
   async prepare({ cluster, severity }) {
     const limitBytes = Math.round((severity * MIB) / PAGE_BYTES) * PAGE_BYTES;
     let atInjection: NodeUsage | undefined;

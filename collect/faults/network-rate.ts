@@ -4,6 +4,7 @@ import { networkInjection, onEachDevice } from './parts/network.js';
 /** Limits the outgoing bytes per second. Packets above this rate are queued or dropped. */
 export default {
   needs: ['network', 'rate'],
+  queuesPackets: true,
   prepare: (context) =>
     networkInjection(context, {
       inject: () =>

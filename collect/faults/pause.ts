@@ -5,6 +5,8 @@ import type { Fault } from './parts/fault.js';
 /** Freezes the node's processes. Connections stay open. After the lift, the node continues where it stopped. */
 export default {
   needs: ['freezer'],
+  endsAtRestart: true,
+  needsProcess: true,
   async prepare({ cluster }) {
     let frozenNode: Node | null = null;
     let latestNs: bigint | null | undefined;

@@ -4,6 +4,7 @@ import { measureVote, stepDown } from './parts/members.js';
 /** Removes the node from the cluster while its process keeps running. The lift adds it again as a voter. */
 export default {
   needs: ['members'],
+  movesLeader: true,
   requires: ['membership'],
   async prepare(context) {
     const { cluster, membership } = context;

@@ -13,10 +13,10 @@ type Effect = [changes: string[], severity?: number | 'memory in use', role?: 'n
  * All that each fault changes. The rest must stay as it was, on each node: its process, cores, limits on CPU, memory and disk, its disk,
  * its loopback, and its links to the other nodes and to the client. The target is a follower.
  * A stack's own fault is not ours to know. The tests beside this one have the faults that need other images.
- * Hogs on one host need several hosts.
+ * Hogs on one host need several hosts. A disk delay needs other disks, and has a test of its own.
  */
 const EFFECTS: Record<
-  Exclude<FaultKind, 'own' | 'crash-server' | 'upgrade' | 'cpu-contention-host'>,
+  Exclude<FaultKind, 'own' | 'crash-server' | 'upgrade' | 'cpu-contention-host' | 'disk-delay'>,
   Effect
 > = {
   'cpu-contention': [[], 1],

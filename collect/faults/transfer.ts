@@ -6,6 +6,8 @@ import { nextLeader } from './parts/members.js';
 /** Makes the target the leader. If the target leads already, transfers leadership to another node. */
 export default {
   needs: ['members'],
+  movesLeader: true,
+  needsProcess: true,
   requires: ['transfer'],
   async prepare({ cluster, membership }) {
     let oldLeader: Node | undefined;

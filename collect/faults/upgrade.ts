@@ -6,6 +6,8 @@ import type { Fault } from './parts/fault.js';
 /** Restarts the node with the next Debian release. The evidence is that the node reports a newer version of dqlite. */
 export default {
   needs: ['releases', 'signals'],
+  movesLeader: true,
+  needsProcess: true,
   requires: ['upgrade'],
   needsClientWorkload: true,
   liftStartsNode: true,

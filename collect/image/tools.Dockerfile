@@ -13,10 +13,17 @@ RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev l
 COPY image/nfq-delay.c /
 RUN gcc -O2 -Wall -Wextra -Werror -o /nfq-delay /nfq-delay.c -lnetfilter_queue
 
+FROM build-nfq-delay AS build-delay-flushes
+RUN apt-get update && apt-get install -y --no-install-recommends libfuse3-dev
+COPY image/delay-flushes.c /
+# static, because the name of the library's package differs between releases
+RUN gcc -O2 -Wall -Werror -static -D_FILE_OFFSET_BITS=64 -I/usr/include/fuse3 -o /delay-flushes /delay-flushes.c -lfuse3 -lpthread
+
 # Tools for faults of networks and disks.
 FROM debian AS network-tools
 RUN apt-get update && apt-get install -y --no-install-recommends e2fsprogs iproute2 iptables iputils-ping libnetfilter-queue1 mount procps strace
 COPY --from=build-nfq-delay /nfq-delay /usr/bin/nfq-delay
+COPY --from=build-delay-flushes /delay-flushes /usr/bin/delay-flushes
 
 # Runs the TypeScript file of a user's stack.
 FROM network-tools AS driver

@@ -1,11 +1,11 @@
 import type { Readable, Writable } from 'node:stream';
 import type { WorkloadName } from '../../src/vocabulary/workloads.js';
-import type { Disks, Volume } from './disks.js';
+import type { DiskSpec, Disks, Volume } from './disks.js';
 import type { Load } from './load.js';
 import type { Node, NodeUsage } from './node.js';
 import type { NodeSettings } from './node-settings.js';
 
-export interface ClusterSpec {
+export interface ClusterSpec extends DiskSpec {
   readonly release: string;
   /** Names the fault, for a stack that has its own. */
   readonly scenario?: string;
@@ -19,10 +19,6 @@ export interface ClusterSpec {
   readonly load?: Load | null;
   /** The addresses to which the client connects, in the order of the nodes. Default: the nodes' own addresses. */
   readonly clientAddresses?: readonly string[];
-  /** Gives each node its own file system of this size in MiB. Default: none. */
-  readonly volumeMB?: number | null;
-  /** Whether the data must stand on disks whose power can be cut. Default: false. */
-  readonly cutsPower?: boolean;
   /** Tells the clusters apart that run side by side. Default: 0. */
   readonly job?: number;
   /** Ends a start that takes long. */

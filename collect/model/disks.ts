@@ -1,3 +1,23 @@
+/** The file of a disk is sparse, so it takes only the space that is written. This size is for disks that need not fill up. */
+export const SPARSE_DISK_MB = 8192;
+
+/** The disks of a cluster's nodes. By default, they get none. */
+export interface DiskSpec {
+  /** Gives each node its own file system of this size in MiB. */
+  readonly volumeMB?: number | null;
+  /** Whether the data must stand on disks whose power can be cut. */
+  readonly cutsPower?: boolean;
+  /** Whether the flushes of those file systems can be delayed. It needs `volumeMB`. */
+  readonly delaysFlushes?: boolean;
+}
+
+export interface Flushes {
+  /** Makes each flush take this much longer from now on. */
+  delay(ms: number): Promise<void>;
+  /** Returns how many flushes were delayed so far, and the time that those took together. */
+  read(): Promise<{ count: number; totalMs: number }>;
+}
+
 /** So many test bytes are written to each file system with a sync, and as many without. A true cut keeps only the former. */
 export const TEST_BYTES = 65_536;
 
@@ -23,6 +43,8 @@ export interface Volume {
   readonly source: string;
   /** Its loop device, such as /dev/loop3. */
   readonly device: string;
+  /** Only if the cluster's spec has `delaysFlushes`. */
+  readonly flushes?: Flushes | undefined;
   bytesLeft(): Promise<number>;
   fill(): Promise<void>;
   /** Frees the space that `fill` has used. */

@@ -1,5 +1,6 @@
 import { z } from '../../src/common/bundled/zod.js';
 import { combinationsOf } from '../../src/common/combinations.js';
+import { UserError } from '../../src/common/errors.js';
 
 const logEntryCount = z.int().min(1).max(1_000_000);
 
@@ -31,6 +32,8 @@ export const nodeSettingsSchema = z.strictObject({
   tcp_retries2: z.int().min(1).max(15).optional(),
   /** The time-outs of the nodes. `default`: the defaults of the database. `short`: short ones that its documentation allows. */
   timeouts: z.enum(['default', 'short']).optional(),
+  /** How long a follower of etcd waits for the leader before it begins an election. etcd allows no more. Default: 1,000. */
+  election_timeout_ms: z.int().min(50).max(50_000).optional(),
   /** How long a write waits for another write to end. After that time, dqlite refuses the waiting write. Default: no waiting. */
   busy_timeout_ms: z.int().min(1).max(3_600_000).optional(),
 });
@@ -59,4 +62,14 @@ export function nodeVariantsOf(settings: Record<string, unknown> = {}) {
     nodes: Object.fromEntries(chosen.map(({ name, value }) => [name, value])) as NodeSettings,
     nameParts: chosen.flatMap(({ nameParts }) => nameParts),
   }));
+}
+
+/** @throws UserError if no cluster can have that many voters */
+export function withAllVoting(settings: NodeSettings): NodeSettings {
+  const result = nodeSettingsSchema.safeParse({ ...settings, voters: settings.count });
+  if (result.success) return result.data;
+  throw new UserError(
+    'nodes: expected 3, 5, 7 or 9 for a built-in database, ' +
+      `and for a driver the number that it lists, received ${settings.count}`,
+  );
 }

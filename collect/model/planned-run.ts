@@ -24,7 +24,7 @@ export interface PlannedRun {
   /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
   client?: ClientSettings | null;
   nodeSettings?: NodeSettings;
-  /** Set in a study that compares several settings. */
+  /** Set if `reproduce` compares several settings. */
   combination?: Combination;
   /** The weakest consistency model that counts as correct. Default: what the database promises, or else `EXPECTED_MODEL`. */
   consistency?: Model;
@@ -32,6 +32,8 @@ export interface PlannedRun {
   calibrates?: boolean;
   /** The faults of the run, which may overlap. The target `same` is the node that the previous fault in this list hits. */
   faults: readonly PlannedFault[];
+  /** The faults of runs that this one is compared with. It gets the disks that those need. */
+  comparedFaults?: readonly FaultKind[];
   trial: number;
   block: number;
   /** The place of the run in the whole campaign, from 1. */

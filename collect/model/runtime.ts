@@ -21,6 +21,7 @@ export type Capability =
   | 'packet-queue'
   | 'rate'
   | 'volumes'
+  | 'fuse'
   | 'power'
   | 'tracing'
   | 'own-address'

@@ -30,6 +30,10 @@ const OF_DQLITE = [
   'reuse', // the nodes have recovered when a run ends, so the next run can use them
 ] as const;
 
+const OF_ETCD = [
+  'etcd-settings', // the nodes take the settings of etcd
+] as const;
+
 const OF_POSTGRES = [
   'patroni', // Patroni supervises the server, and keeps its lock in an etcd on the same nodes
 ] as const;
@@ -42,6 +46,7 @@ const WITHOUT_PATRONI = [
 export type Ability = (
   | typeof OF_EVERY_DATABASE
   | typeof OF_DQLITE
+  | typeof OF_ETCD
   | typeof OF_POSTGRES
   | typeof WITHOUT_PATRONI
 )[number];
@@ -76,11 +81,12 @@ export function systemOf(run: OfSystem): System {
 
 function builtInSystem(run: OfSystem): System {
   const { database, debian } = parseRelease(run.release);
-  const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite, hasPatroni, probeTimeoutS } =
+  const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite, isEtcd, hasPatroni, probeTimeoutS } =
     databaseDescription(database);
   const abilities: readonly Ability[] = [
     ...OF_EVERY_DATABASE,
     ...(speaksDqlite ? OF_DQLITE : []),
+    ...(isEtcd ? OF_ETCD : []),
     ...(hasPatroni ? OF_POSTGRES : WITHOUT_PATRONI),
   ];
   return {
@@ -90,7 +96,8 @@ function builtInSystem(run: OfSystem): System {
     nodes: nodeNames(run.nodeSettings),
     promises: promises ?? EXPECTED_MODEL,
     mayLoseWrites: mayLoseWrites ?? false,
-    recoversWithinS: recoversWithinS ?? 0,
+    // etcd waits for a random time of up to twice its election timeout, and a first election may fail
+    recoversWithinS: recoversWithinS ?? Math.ceil((4 * (run.nodeSettings?.election_timeout_ms ?? 0)) / 1000),
     ...(probeTimeoutS && { clientDefaults: { probe_timeout_s: probeTimeoutS } }),
     can: (ability) => abilities.includes(ability),
   };

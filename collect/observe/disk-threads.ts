@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The block layer's high-priority workers, and the journal of ext4. No container is charged for them. */
-const DISK_THREAD = /^\d+ \((kworker\/\d+:\d+H|jbd2\/)/;
+/** The block layer's high-priority workers, the journal of ext4, and the servers of slow disks. No node is charged for them. */
+const DISK_THREAD = /^\d+ \((kworker\/\d+:\d+H|jbd2\/|delay-flushes\))/;
 
 /** Returns a function that reads how many ticks of CPU time the kernel's disk threads have used. A thread that has ended stays in the sum. */
 export function diskThreadClock(proc = '/proc'): () => number {

@@ -2,6 +2,7 @@ import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { shareOfCapacity } from '../model/client-settings.js';
 import type { Configuration, NamedConfiguration } from '../model/planned-run.js';
+import { disksOf } from './disks.js';
 
 // A scenario can give its request rate as a percentage of the cluster's capacity, which is the highest number of requests per second that
 // the cluster can answer. A calibration is an extra run that measures this capacity.
@@ -20,6 +21,8 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
       scenario: CALIBRATION_SCENARIO,
       durationS: DURATION_S,
       faults: [],
+      // without a slow disk, a calibration keeps the default disks
+      comparedFaults: disksOf(configuration).delaysFlushes ? ['disk-delay'] : undefined,
       // `final_reads` reads every key once more after the workload. It is turned off, because those reads would count towards the capacity
       client: { ...client, arrivals: 'closed', final_reads: undefined },
       calibrates: true,
@@ -33,9 +36,10 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
 }
 
 /** Returns a key for the settings that the capacity depends on. Time-outs that only expire during a fault are not among them. */
-export function loadKey({ release, workload, workers, client, nodeSettings = {} }: Configuration): string {
+export function loadKey(run: Configuration): string {
+  const { release, workload, workers, client, nodeSettings = {} } = run;
   const { count, voters, cpus, volume_MB, busy_timeout_ms } = nodeSettings;
   const { mix, keys, zipf, value_bytes, policy, release: clientRelease = release } = client!;
-  const nodeKey = [release, count, voters, cpus, volume_MB, busy_timeout_ms];
+  const nodeKey = [release, count, voters, cpus, volume_MB, busy_timeout_ms, disksOf(run).delaysFlushes];
   return JSON.stringify([workload, workers, mix, keys, zipf, value_bytes, policy, clientRelease, ...nodeKey]);
 }

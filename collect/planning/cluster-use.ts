@@ -18,7 +18,7 @@ export function clusterUseOf({ faults, release, stack, nodeSettings }: Configura
   // nodes of other databases may still be recovering when a run ends
   if (!systemOf({ release, stack }).can('reuse')) return 'exclusive';
   const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
-  if ((['members', 'releases', 'volumes', 'power'] as const).some((one) => needs.has(one)))
+  if ((['members', 'releases', 'volumes', 'fuse', 'power'] as const).some((one) => needs.has(one)))
     return 'exclusive';
   return needs.has('memory-limit') ? 'renewed' : 'shared';
 }

@@ -61,7 +61,10 @@ test('a stack takes the faults that need only containers, and more if its file s
   const ofBuiltIns = ['close', 'crash-server', 'disk-slow', 'join', 'remove', 'replace', 'upgrade'];
   assert.deepEqual(missing({ data: '/data', canHandOver: true }), ofBuiltIns);
   assert.deepEqual(missing({ data: '/data' }), [...ofBuiltIns, 'shutdown', 'transfer'].sort());
-  assert.deepEqual(missing({ canHandOver: true }), [...ofBuiltIns, 'disk-full', 'disk-read-only'].sort());
+  assert.deepEqual(
+    missing({ canHandOver: true }),
+    [...ofBuiltIns, 'disk-delay', 'disk-full', 'disk-read-only'].sort(),
+  );
   for (const name of SCENARIOS_LOST_LEADER) assert.equal(refused(loadScenario(name)), '');
 });
 

@@ -79,6 +79,7 @@ function* requirementsOf(run: Configuration): Generator<[string, Ability]> {
     if (GO_CLIENT_SETTINGS.includes(name)) yield [name, 'go-client'];
   }
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'data-folder'];
+  if (nodeSettings?.election_timeout_ms) yield ['election_timeout_ms', 'etcd-settings'];
   if (nodeSettings?.timeouts === 'short') yield ['timeouts: short', 'short-timeouts'];
   if (client && client.policy !== 'bare') yield [`policy: ${client.policy}`, 'go-client'];
   if (client) for (const choice of requestChoicesOf(workload, client)) yield [choice, 'chosen-requests'];
@@ -118,6 +119,11 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
     return `${feature} only works with dqlite, not with ${label}: choose the workload registers${stack ? '' : ' or lists'}`;
   if (ability === 'more-voters')
     return `${feature} does not work with ${label}, which has ${systemOf({ ...run, nodeSettings: {} }).nodes.length} nodes: ${leaveOut}`;
+  if (ability === 'etcd-settings') return `${feature} only works with etcd, not with ${label}: ${leaveOut}`;
+  if (ability === 'traced-writes')
+    return `${feature} only works with dqlite, not with ${label}: for a slow disk, use disk-delay`;
+  if (['count', 'voters'].includes(feature) && systemOf(run).can('more-voters'))
+    return `all nodes of ${label} are voters: write nodes: ${run.nodeSettings?.count ?? run.nodeSettings?.voters}, or give count and voters the same value`;
   if (ability === 'patroni')
     return `${feature} only works with the built-in PostgreSQL, not with ${label}: ${leaveOut}`;
   const nameNode = `name a node in the scenario (target: ${nodes[0]})`;

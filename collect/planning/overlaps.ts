@@ -1,30 +1,7 @@
 import { UserError } from '../../src/common/errors.js';
 import { FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
+import { MECHANICS } from '../faults/index.js';
 import type { PlannedFault } from '../model/planned-run.js';
-
-/** These faults need a running process, and so do all faults with `endsProcess`. */
-const FAULTS_NEEDING_PROCESS: readonly FaultKind[] = ['pause', 'transfer', 'upgrade'];
-
-/** These faults delay packets. Two of them must not overlap on one node, because the kernel might refuse the second. */
-const PACKET_DELAY_FAULTS: readonly FaultKind[] = [
-  'network-delay',
-  'network-delay-link',
-  'network-jitter',
-  'network-rate',
-];
-
-/** These faults act on the process of a node. A restart of the node would end them too early. */
-const FAULTS_ENDED_BY_RESTART: readonly FaultKind[] = [
-  'pause',
-  'cpu-limit',
-  'cpu-contention-pinned',
-  'memory-limit',
-  'disk-throttle',
-  'disk-slow',
-];
-
-/** These faults can move leadership to another node, and so can all faults with `unavailable`. */
-const FAULTS_MOVING_LEADER: readonly FaultKind[] = ['transfer', 'remove', 'upgrade'];
 
 /** The time from the first injection of a fault to its last lift, in seconds from the start of the workload. */
 interface FaultSpan {
@@ -61,7 +38,7 @@ function hasStableLeader(faults: readonly (readonly PlannedFault[])[]): boolean 
   return faults.every(([fault]) => {
     const { kind, target } = fault!;
     if (kind === 'transfer' || kind === 'partition-constrained') return false;
-    return target === 'follower' || !(FAULTS[kind].unavailable || FAULTS_MOVING_LEADER.includes(kind));
+    return target === 'follower' || !(FAULTS[kind].unavailable || MECHANICS[kind].movesLeader);
   });
 }
 
@@ -70,12 +47,12 @@ function conflicts(other: FaultSpan, span: FaultSpan): boolean {
   if (span.fromS >= other.toS || other.fromS >= span.toS) return false;
   const isSameNode = other.nodeKey === span.nodeKey || other.nodeKey === 'all';
   const restartsTooEarly =
-    FAULTS_ENDED_BY_RESTART.includes(other.kind) && FAULTS[span.kind].endsProcess && span.toS < other.toS;
+    MECHANICS[other.kind].endsAtRestart && FAULTS[span.kind].endsProcess && span.toS < other.toS;
   if (restartsTooEarly) return isSameNode || span.nodeKey === 'all';
   if (!isSameNode) return false;
   if (other.kind === span.kind) return true;
-  if (PACKET_DELAY_FAULTS.includes(other.kind) && PACKET_DELAY_FAULTS.includes(span.kind)) return true;
-  const needsProcess = FAULTS[span.kind].endsProcess || FAULTS_NEEDING_PROCESS.includes(span.kind);
+  if (MECHANICS[other.kind].queuesPackets && MECHANICS[span.kind].queuesPackets) return true;
+  const needsProcess = FAULTS[span.kind].endsProcess || MECHANICS[span.kind].needsProcess === true;
   return FAULTS[other.kind].endsProcess === true && needsProcess && span.fromS >= other.fromS;
 }
 

@@ -5,9 +5,10 @@ import { createRandom, shuffled } from '../../src/common/random.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
+import { formatNodeCount } from '../../src/vocabulary/voters.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import type { ClientSettings } from '../model/client-settings.js';
-import { nodeVariantsOf } from '../model/node-settings.js';
+import { nodeVariantsOf, withAllVoting } from '../model/node-settings.js';
 import {
   type EarlierRun,
   isComparable,
@@ -20,6 +21,7 @@ import { type System, systemOf } from '../model/system.js';
 import type { Scenario } from '../reading/scenario.js';
 import { calibrationsOf } from './calibrations.js';
 import { clusterUseOf } from './cluster-use.js';
+import { describeDisks, withSameDisks } from './disks.js';
 import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { checkRunCount } from './run-count.js';
 import { lengthOf } from './run-length.js';
@@ -31,6 +33,8 @@ interface CampaignOptions {
   stacks?: readonly StackDescription[];
   /** Whether the target `leader` means the first node in a stack that has no leader. Default: false, so `obstaclesOf` refuses such a run. */
   hitFirstNode?: boolean;
+  /** Whether the scenarios are those of all faults. Each run then keeps its own disks. Default: false. */
+  everyFault?: boolean;
   trials: number;
   /** Earlier runs of the same campaign. New runs continue the numbering of trials, blocks and positions. */
   after?: readonly EarlierRun[];
@@ -47,9 +51,10 @@ interface CampaignOptions {
 export function planCampaign(options: CampaignOptions): PlannedRun[] {
   const { scenarios, releases, trials, after = [], seed } = options;
   checkRunCount(scenarios, trials * releases.length, options.faultWorkers);
-  const configurations = releases.flatMap((release) =>
+  const planned = releases.flatMap((release) =>
     scenarios.flatMap((scenario) => configurationsOf(scenario, release, options)),
   );
+  const configurations = options.everyFault ? planned : withSameDisks(planned);
   for (const withoutFault of configurations.filter(({ faults }) => faults.length === 0)) {
     const comparable = configurations.filter((one) => isComparable(one, withoutFault) && !hasNoBaseline(one));
     withoutFault.durationS = Math.max(...comparable.map((one) => one.nodeReturn?.atS ?? one.durationS));
@@ -128,11 +133,15 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
     );
   const hasFault = scenario.faults.length > 0;
   const workerCounts = (hasFault && options.faultWorkers && [options.faultWorkers]) || scenario.workers;
-  const faultPlans = planFaults(
+  const planned = planFaults(
     withTargetsAmong(scenario, nodes, options.hitFirstNode && !can('leader')),
     options.durationS,
   );
-  const nodeVariants = nodeVariantsOf(scenario.nodes);
+  const longestS = Math.max(...planned.map(({ durationS }) => durationS));
+  const faultPlans = scenario.omitsFaults ? [{ durationS: longestS, faults: [], nameParts: [] }] : planned;
+  const nodeVariants = nodeVariantsOf(scenario.nodes).map((variant) =>
+    scenario.doAllVote ? { ...variant, nodes: withAllVoting(variant.nodes) } : variant,
+  );
   const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, system));
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
@@ -149,12 +158,13 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
       workload,
       workers,
       driverRole,
-      ...lengthOf(faultPlan, system, watchesReturn),
+      ...lengthOf(faultPlan, systemOf({ release, stack, nodeSettings: nodeVariant.nodes }), watchesReturn),
       client: clientVariant.client,
       ...(Object.keys(nodeVariant.nodes).length > 0 && { nodeSettings: nodeVariant.nodes }),
       ...(combination && { combination }),
       ...(consistency && { consistency }),
       faults,
+      ...(scenario.omitsFaults && { comparedFaults: scenario.faults.map(({ kind }) => kind) }),
     };
   });
 }
@@ -217,7 +227,9 @@ export function describePlan(runs: readonly PlannedRun[]): string {
       ? `${load}, “${own.label}” from ${run.faults[0]!.injectAtS} s until at least ${run.afterFaultS} s after inject has returned`
       : `${run.afterFaultS ? 'at most ' : ''}${run.nodeReturn?.atS ?? run.durationS} s, ${load}, ${describeFaults(run)}`;
     const andThen = run.nodeReturn ? '; then the fault is lifted under load' : '';
-    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${words}${andThen}`;
+    const nodes = [run.nodeSettings?.count && formatNodeCount(run.nodeSettings), describeDisks(run)];
+    const details = nodes.flatMap((text) => (text ? `; ${text}` : [])).join('');
+    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${words}${andThen}${details}`;
   });
   return lines.join('\n');
 }

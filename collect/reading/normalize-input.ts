@@ -19,6 +19,11 @@ const UNIT_FACTORS: Record<string, Record<string, number>> = {
 };
 /** Users can write these names with spaces, hyphens or underscores between the words. */
 const ENUM_VALUES = [...FAULT_KINDS, ...TARGET_NAMES, ...WORKLOAD_NAMES, ...MODELS];
+/** These are stored as weights, which earlier releases can read too. */
+const PURE_MIXES = new Map([
+  ['read-only', { read: 1 }],
+  ['write-only', { write: 1 }],
+]);
 const FREE_TEXT_FIELDS = ['title', 'question', 'expect', 'systems'];
 
 /**
@@ -55,12 +60,25 @@ const asText = (value: unknown) => (typeof value === 'number' ? String(value) : 
 function unitOfField(field: string, kind: unknown): string | undefined {
   if (field === 'severity') return faultDescription(String(parseScalar(`${kind}`)))?.unit ?? undefined;
   if (field === 'rate') return 'per_s';
+  if (field === 'mix') return 'mix';
   return /^(for|inject_at|lift_at|read_seconds|write_seconds)$/.test(field)
     ? 's'
     : /_(s|ms|MB)$/.exec(field)?.[1];
 }
 
+/** Returns the bytes per second of a text such as `10Mbit` or `100 kbit/s`; undefined for any other text. */
+export function parseBitRate(text: string): number | undefined {
+  const [, digits, prefix = ''] = /^(\d+(?:\.\d+)?) *([kmg]?)bit(?:\/s)?$/.exec(text.toLowerCase()) ?? [];
+  return digits
+    ? Number(((Number(digits) * 1000 ** ['', 'k', 'm', 'g'].indexOf(prefix)) / 8).toPrecision(12))
+    : undefined;
+}
+
 function parseScalar(text: string, unit = ''): unknown {
+  const bitRate = unit === 'bytes_per_s' ? parseBitRate(text) : undefined;
+  if (bitRate !== undefined) return bitRate;
+  const mix = unit === 'mix' ? PURE_MIXES.get(text.toLowerCase()) : undefined;
+  if (mix) return mix;
   const [, digits, suffix = ''] = /^([-+]?\d[\d_]*(?:\.\d+)?(?:e[-+]?\d+)?) *([^\d.,]*)$/i.exec(text) ?? [];
   const factor = suffix === '' ? 1 : UNIT_FACTORS[unit]?.[suffix.toLowerCase()];
   if (suffix === 'Mb/s' || suffix === 'Kb/s') return text; // these units mean bits, not bytes, so let the schema refuse the value

@@ -6,6 +6,7 @@ import { packagePath } from '../../src/common/paths.js';
 import { readText } from '../../src/common/read-text.js';
 import { scenarioClientSchema } from '../model/client-settings.js';
 import { refuseComposeFile } from './compose-file.js';
+import { experimentTypeOf } from './file-type.js';
 import { normalizeInput } from './normalize-input.js';
 import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';
 import { describeIssue } from './scenario-issue.js';
@@ -117,6 +118,8 @@ export function parseScenario(
   stackNodes: readonly string[] = [],
 ): Scenario {
   refuseComposeFile(text, path);
+  if (experimentTypeOf(text) === 'study')
+    throw new UserError(`${path} is a study, not a scenario. To run it, type: npm run reproduce -- ${path}`);
   const name = basename(path, extname(path));
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name)) {
     throw new UserError(
@@ -133,9 +136,13 @@ export function parseScenario(
   } catch (error) {
     throw new UserError(`${path}: ${describeYamlError(error as Error, text)}`, { cause: error });
   }
+  const { nodes } = Object(data);
+  const doAllVote = typeof nodes === 'number' || Array.isArray(nodes);
+  if (doAllVote) data = { ...Object(data), nodes: { count: nodes } };
   const result = scenarioSchema.safeParse(data, { reportInput: true });
   if (!result.success) throw toError(result.error.issues.flatMap((issue) => describeIssue(issue, data)));
-  const { fault, faults: faultList, ...rest } = result.data;
+  const { fault, faults: faultList, title = name, question = title, ...fields } = result.data;
+  const rest = { ...fields, title, question, ...(doAllVote && { doAllVote }) };
   const faults = faultList ?? (fault ? [fault] : []);
   const faultPaths = faultList?.map((_, i) => `faults[${i}]`) ?? ['fault'];
   const problems = scenarioProblems(rest, faults, faultPaths, stackNodes);

@@ -40,8 +40,8 @@ export const faultSchema = z.strictObject({
 export type ScenarioFault = z.infer<typeof faultSchema>;
 
 export const scenarioSchema = z.strictObject({
-  title: z.string().min(1),
-  question: z.string().min(1),
+  title: z.string().min(1).optional(),
+  question: z.string().min(1).optional(),
   workload: z.enum(WORKLOAD_NAMES),
   workers: oneOrMore(z.int().min(1).max(256)),
   /** The role of the node that runs the workers of the 2022 benchmark. Other workloads run in the client. */
@@ -77,11 +77,19 @@ export const KNOWN_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 export type ScenarioFields = z.infer<typeof scenarioSchema>;
 
-export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {
+export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults' | 'title' | 'question'> & {
+  /** Default: its name. */
+  title: string;
+  /** Default: its title. */
+  question: string;
   /** The name that the user typed: `crash` runs crash.yml with all of its targets, and `crash-leader` only with the target `leader`. */
   name: string;
   driver: PlannedRun['driverRole'];
   faults: ScenarioFault[];
-  /** Set in the leader crash of a study that compares several settings. */
+  /** Whether all nodes are voters, as with `nodes: 5`. */
+  doAllVote?: boolean;
+  /** Whether its runs are planned as usual, but inject nothing. */
+  omitsFaults?: boolean;
+  /** Set if `reproduce` compares several settings. */
   combination?: PlannedRun['combination'];
 };

@@ -64,10 +64,10 @@ export async function execute(command: Command, context: CommandContext): Promis
       const { kind } = context.plan.faults[command.fault]!;
       const target = targetOf(command.fault);
       const isNodeDown = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
-      // Network faults and CPU hogs outlive the node's process, and would disturb later runs. So `lift` is called even if the node is down.
+      // Network faults, slow disks and CPU hogs outlive the node's process, and would disturb later runs. So `lift` is called even if the node is down.
       // The run then records no event for the lift.
       const outlivesNode = MECHANICS[kind].needs.some((need) =>
-        ['network', 'cpu-hogs', 'host-hogs'].includes(need),
+        ['network', 'fuse', 'cpu-hogs', 'host-hogs'].includes(need),
       );
       if (!isNodeDown) await injections[command.fault]!.lift(target);
       else if (outlivesNode) await injections[command.fault]!.lift(target).catch(rethrowBugs);

@@ -57,7 +57,9 @@ export class KeptClusters {
 }
 
 /** Returns a key for the settings that a kept cluster cannot change. Runs with the same key can use the same cluster. */
-function clusterKey({ release, workload, nodeSettings, volumeMB, load }: ClusterSpec): string {
+function clusterKey(spec: ClusterSpec): string {
+  const { release, workload, nodeSettings, load } = spec;
+  const disks = [spec.volumeMB, spec.cutsPower, spec.delaysFlushes];
   const clientSettings = [load?.settings.release, load?.settings.tcp_retries2];
-  return JSON.stringify([release, WORKLOADS[workload].program, nodeSettings, volumeMB, ...clientSettings]);
+  return JSON.stringify([release, WORKLOADS[workload].program, nodeSettings, disks, ...clientSettings]);
 }

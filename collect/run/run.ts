@@ -12,12 +12,13 @@ import type { Injection } from '../faults/parts/fault.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Load } from '../model/load.js';
 import { CLIENT } from '../model/node.js';
-import { DEFAULT_VOLUME_MB, initialRolesOf, nodeNames } from '../model/node-roles.js';
+import { initialRolesOf, nodeNames } from '../model/node-roles.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import { systemOf } from '../model/system.js';
 import { pollUntil } from '../observe/clock.js';
 import { Sampler } from '../observe/sampler.js';
 import { clusterUseOf } from '../planning/cluster-use.js';
+import { disksOf } from '../planning/disks.js';
 import { benchmarkLoad } from './benchmark-load.js';
 import { attachedLoad, clientLoad, stackLoad } from './client-load.js';
 import { START_TIMEOUT_MS } from './due.js';
@@ -53,18 +54,14 @@ export async function makeRun(
 ): Promise<Findings> {
   await mkdir(join(folder, CAPTURE.results), { recursive: true });
   await mkdir(join(folder, CAPTURE.logs), { recursive: true });
-  const { nodeSettings: settings = {}, faults, stack } = planned;
+  const { stack } = planned;
   if (stack?.load)
     await writeFile(join(folder, CAPTURE.load), `${JSON.stringify(stack.load, ['columns', 'values'])}\n`);
   const plan = runPlanOf(planned, load);
-  const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
-  const cutsPower = needs.has('power');
-  // a node that is replaced gets its data folder emptied from this machine
-  const volumeMB = settings.volume_MB ?? (needs.has('volumes') ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
   try {
     cluster = await clusters.up(
-      { ...planned, driver: plan.driver, load, volumeMB, cutsPower, signal },
+      { ...planned, ...disksOf(planned), driver: plan.driver, load, signal },
       clusterUseOf(planned),
     );
   } catch (error) {

@@ -6,6 +6,7 @@ import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer, listContainers } from '../docker/containers.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { cpuQuotaOf } from '../model/cpu-budget.js';
+import type { DiskSpec } from '../model/disks.js';
 import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE } from '../model/node.js';
 import type { ReadKeys, TryResults } from '../model/stack.js';
@@ -38,7 +39,7 @@ export interface PreparedStack {
   readonly diskPlan?: DiskPlan | undefined;
 }
 
-type StartSpec = Pick<ClusterSpec, 'load' | 'nodeSettings' | 'volumeMB' | 'cutsPower' | 'signal'>;
+type StartSpec = DiskSpec & Pick<ClusterSpec, 'load' | 'nodeSettings' | 'signal'>;
 
 export type ReadyCopy = Awaited<ReturnType<typeof startReadyCopy>>;
 
@@ -133,7 +134,7 @@ export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsP
 }
 
 async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
-  const { load, nodeSettings, volumeMB, cutsPower, signal } = spec;
+  const { load, nodeSettings, volumeMB, cutsPower, delaysFlushes, signal } = spec;
   const { compose, driver, engine, campaign, label, image } = stack;
   const { nodes, data } = compose.stack.description;
   const sysctls = (retries: number | undefined) =>
@@ -146,7 +147,7 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
     holderImage: image,
     order: load ?? TRIAL_ORDER,
     isQuiet: load?.isSliced,
-    nodeDisks: volumeMB && data ? { target: data, sizeMiB: volumeMB } : undefined,
+    nodeDisks: volumeMB && data ? { target: data, volumeMB, delaysFlushes } : undefined,
     diskPlan: cutsPower ? stack.diskPlan : undefined,
     nodeQuota: cpuQuotaOf(nodeSettings),
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),

@@ -8,7 +8,9 @@ import { readLogs, StartError, writeLogs } from '../capture/logs.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
+import { disksOf } from '../planning/disks.js';
 import { KeptClusters } from '../run/kept-clusters.js';
+import { faultKindsOf } from './configurations.js';
 import { clientSettingsOf, maxWorkers } from './design.js';
 import type { ConfiguredCluster, MeasureOptions } from './measure-clusters.js';
 import { awaitMembers } from './members.js';
@@ -86,7 +88,7 @@ function clusterSpecOf({ study, system, release, seed, signal }: ClusterOptions)
     workers,
     durationS,
     nodeSettings: design.nodes,
-    volumeMB: design.nodes?.volume_MB,
+    ...disksOf({ faults: [], comparedFaults: faultKindsOf(system, study), nodeSettings: design.nodes }),
     release,
     driver: CLIENT,
     load: {

@@ -5,7 +5,7 @@ import { UserError } from '../../src/common/errors.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
 import type { ClientSettings } from '../model/client-settings.js';
-import { type NodeSettings, nodeSettingsSchema, nodeVariantsOf } from '../model/node-settings.js';
+import { type NodeSettings, nodeVariantsOf, withAllVoting } from '../model/node-settings.js';
 import type { Combination } from '../model/planned-run.js';
 import type { StudyClient } from './design.js';
 import type { ClientLists, StudyFile } from './study-schema.js';
@@ -72,26 +72,29 @@ function nodeChoices(
     const isDefault = nodes === undefined || nodeCounts.every((count) => count === nodes);
     return [{ value: isDefault ? undefined : withAllVoting({ count: nodes }), names: [], labels: [] }];
   }
-  const listed = Object.keys(nodes).filter((name) => [nodes[name]].flat().length > 1);
   // clusters of several sizes would otherwise all have three voters
   const doAllVote = Array.isArray(nodes['count']) && nodes['voters'] === undefined;
   return nodeVariantsOf(nodes).map(({ nodes: settings, nameParts }) => {
     const { count = 3, voters = 3 } = settings;
     if (voters > count)
       throw new UserError(`nodes.voters: expected at most nodes.count (${count}), received ${voters}`);
-    const named = Object.entries(settings).filter(([name]) => listed.includes(name));
-    const labels = named.map(([name, value]) => nodeSettingLabel(name, value));
+    const labels = nodeLabels(nodes, settings, doAllVote);
     return { value: doAllVote ? withAllVoting(settings) : settings, names: nameParts, labels };
   });
 }
 
-function withAllVoting(settings: NodeSettings): NodeSettings {
-  const result = nodeSettingsSchema.safeParse({ ...settings, voters: settings.count });
-  if (result.success) return result.data;
-  throw new UserError(
-    'nodes: expected 3, 5, 7 or 9 for a built-in database, ' +
-      `and for a driver the number that it lists, received ${settings.count}`,
-  );
+/** Names the values that `chosen` has of the settings that `stated` lists. */
+export function nodeLabels(
+  stated: Record<string, unknown>,
+  chosen: NodeSettings,
+  doAllVote = false,
+): string[] {
+  const listed = Object.keys(stated).filter((name) => [stated[name]].flat().length > 1);
+  const named = Object.entries(chosen).filter(([name]) => listed.includes(name));
+  const labels = named.map(([name, value]) => nodeSettingLabel(name, value));
+  const { count = 3, voters = 3 } = chosen;
+  const namesOnlyCount = listed.includes('count') && !listed.includes('voters');
+  return namesOnlyCount && !doAllVote && voters < count ? [...labels, `${voters} voters`] : labels;
 }
 
 /** Such as `5 nodes` or `network latency 50 ms`. */

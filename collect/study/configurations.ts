@@ -32,6 +32,8 @@ export interface Study {
   hasShortCpuPeriod?: boolean;
   /** Whether the cluster is confined to two CPUs only while hogs run. Default: false. */
   confinesHogRuns?: boolean;
+  /** Whether its nodes lack the disks that its faults need, as they did up to 0.7.0. Default: false. */
+  lacksFaultDisks?: boolean;
   /** What a command must ask for to continue the study, if no study file describes it. */
   resumedBy?: Pick<Study, 'design' | 'faults'> & { ignores: readonly ('cpus' | 'seconds')[] };
   /** If the file has lists: a study for each combination of their values. These are measured, `trials` times. */
@@ -115,6 +117,12 @@ export function configurationsOf(
     .filter((configuration) => isMeasurable(configuration, study));
   if (countClusters(configurations) <= maxClusters) return configurations;
   return configurations.map(moveCurveToBaselineCluster);
+}
+
+/** The fault types that a system gets. All of its clusters have the disks that any of these needs. */
+export function faultKindsOf(system: System, study: StudyScope): FaultKind[] {
+  if (study.lacksFaultDisks) return [];
+  return configurationsOf(system, study).flatMap(({ fault }) => fault?.kind ?? []);
 }
 
 /** The baseline, the other points of the curve, and the control. */

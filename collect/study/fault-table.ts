@@ -4,7 +4,9 @@ import { UserError, unknownName } from '../../src/common/errors.js';
 import { kindLabelled } from '../../src/vocabulary/fault-labels.js';
 import { FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
 import { displayName, SEVERITY_LIMITS } from '../../src/vocabulary/severity-units.js';
+import { MECHANICS } from '../faults/index.js';
 import type { System } from '../model/system.js';
+import { parseBitRate } from '../reading/normalize-input.js';
 
 /** `node` is the first node of a system without a leader. */
 export type Role = 'leader' | 'follower' | 'node';
@@ -48,6 +50,7 @@ const ENTRIES = {
   'network-loss': { defaultLevel: { amount: 5 } },
   'network-rate': { defaultLevel: { amount: 100_000 } },
   'disk-throttle': { defaultLevel: { amount: 100_000 } },
+  'disk-delay': { defaultLevel: { amount: 10 } },
   'disk-slow': { defaultLevel: { amount: 20 } },
   crash: { onlyOn: 'follower' },
   pause: { onlyOn: 'follower' },
@@ -67,14 +70,20 @@ export function parseFaultLevel(text: string): FaultLevel {
   const { unit } = FAULTS[kind];
   if (level === undefined) return { kind, ...defaultLevel };
   if (!unit) throw new UserError(`${text}: ${kind} has no level, so write ${kind}`);
-  const bare = level.toLowerCase().endsWith(unit.toLowerCase()) ? level.slice(0, -unit.length) : level;
-  const value = Number(fractionOf || unit === 'percent' ? bare.replace(/%$/, '') : bare);
+  const value = parseAmount(fractionOf || unit === 'percent' ? level.replace(/%$/, '') : level, unit);
   const isPercentage = fractionOf !== undefined && level.endsWith('%');
   const { min = 0, max, isInteger = false } = isPercentage ? { max: 100 } : SEVERITY_LIMITS[unit];
   if (value > 0 && value >= min && value <= max && (!isInteger || Number.isInteger(value)))
     return isPercentage ? { kind, share: value / 100 } : { kind, amount: value };
   throw new UserError(
     `${text}: expected a positive number of ${displayName(unit)} from ${SEVERITY_LIMITS[unit].min ?? 0} to ${SEVERITY_LIMITS[unit].max}, without another unit${fractionOf ? ', or a percentage of fault-free usage such as 50%' : ''}`,
+  );
+}
+
+function parseAmount(text: string, unit: string): number {
+  const bitRate = unit === 'bytes_per_s' ? parseBitRate(text) : undefined;
+  return (
+    bitRate ?? Number(text.toLowerCase().endsWith(unit.toLowerCase()) ? text.slice(0, -unit.length) : text)
   );
 }
 
@@ -99,7 +108,7 @@ export function onRoles(levels: readonly FaultLevel[], { can }: System): StudyFa
   const faults = [...levels, ...zeroLevels].flatMap(({ target, ...level }) => {
     const onlyOn = target ?? STUDY_FAULTS[level.kind].onlyOn;
     // the evidence of a network fault is measured between two nodes
-    const needsPeers = (role: Role) => role === 'follower' || level.kind.startsWith('network');
+    const needsPeers = (role: Role) => role === 'follower' || MECHANICS[level.kind].needs.includes('network');
     return (onlyOn ? [onlyOn] : (['leader', 'follower'] as const))
       .filter((role) => can('peers') || !needsPeers(role))
       .map((role): StudyFault => ({ ...level, role: can('leader') ? role : 'node' }));

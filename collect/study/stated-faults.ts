@@ -24,7 +24,7 @@ export function levelsOf(stated: StatedFault): FaultLevel[] {
   if (targets.includes('leader') && levels.some((level) => STUDY_FAULTS[level.kind].onlyOn === 'follower'))
     throw new UserError(
       `${kind} on the leader causes an outage, and no steady rate: choose the target follower. ` +
-        'The field crash measures a leader crash, and npm run collect other outages',
+        'The field crash measures a leader crash, and a scenario other outages',
     );
   return levels.flatMap((level) => targets.map((target) => ({ ...level, target })));
 }

@@ -5,7 +5,7 @@ import { parseFaultLevel, STUDY_FAULTS } from './fault-table.js';
 import { levelsOf } from './stated-faults.js';
 import type { StudyFile } from './study-schema.js';
 
-const USE_SCENARIO = 'Write a scenario for npm run collect, such as collect/scenarios';
+const USE_SCENARIO = 'To make the file a scenario, give it a workload, as in collect/scenarios';
 const OPEN_LOOP_FIELDS = ['arrivals', 'rate', 'spacing'];
 const TIMING_FIELDS = ['inject_at', 'lift_at', 'for', 'flaps'];
 
@@ -14,7 +14,7 @@ export function findScenarioQuestions(fields: { client?: unknown; faults?: unkno
   const problems: string[] = [];
   const openLoopField = OPEN_LOOP_FIELDS.find((name) => name in Object(fields.client));
   if (openLoopField)
-    problems.push(`client.${openLoopField}: a study runs only closed loops. ${USE_SCENARIO}/crash.yml`);
+    problems.push(`client.${openLoopField}: a study runs only closed loops. ${USE_SCENARIO}/capacity.yml`);
 
   const faults: unknown[] = [fields.faults].flat();
   const isSeveral = (fault: unknown) => Array.isArray(fault) || /\+ *[a-z]/.test(String(fault));
@@ -25,7 +25,7 @@ export function findScenarioQuestions(fields: { client?: unknown; faults?: unkno
   const timingField = TIMING_FIELDS.find((name) => faults.some((fault) => name in Object(fault)));
   if (timingField)
     problems.push(
-      `faults: a study holds each fault for a whole run, so it has no ${timingField}. ${USE_SCENARIO}/crash.yml`,
+      `faults: a study holds each fault for a whole run, so it has no ${timingField}. ${USE_SCENARIO}/network-delay.yml`,
     );
   return problems;
 }

@@ -17,7 +17,7 @@ export function readStudyFile(path: string): StudyFile {
 /** @throws UserError with the field, the expected and the received value */
 export function parseStudyFile(text: string, path: string): StudyFile {
   const fields = parseFields(text, path);
-  const wrongFileReason = whyOtherTypeOfFile(Object(fields), path);
+  const wrongFileReason = whyOtherTypeOfFile(Object(fields));
   if (wrongFileReason) throw invalidStudyError(path, [wrongFileReason]);
   const questions = findScenarioQuestions(Object(fields));
   if (questions.length > 0) throw invalidStudyError(path, questions);
@@ -61,12 +61,8 @@ function withShortFormsExpanded(stated: Record<string, unknown>): unknown {
   return fields;
 }
 
-function whyOtherTypeOfFile(
-  fields: { question?: unknown; services?: unknown },
-  path: string,
-): string | undefined {
+function whyOtherTypeOfFile(fields: { services?: unknown }): string | undefined {
   if (Object.keys(fields).length === 0) return 'it has no fields. collect/study.yml is an example';
-  if (fields.question) return `it is a scenario. To run it, type: npm run collect -- ${path}`;
   if (fields.services)
     return 'it is a Compose file. Give the TypeScript driver that names it: see docs/stacks.md';
   return undefined;

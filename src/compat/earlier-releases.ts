@@ -21,7 +21,10 @@ const oneOf =
 
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
-  '0.7.0': { columns: { performance: ['source'] } },
+  '0.7.0': {
+    columns: { runs: ['file_system'], performance: ['source'] },
+    values: { 'evidence.metric': oneOf('flushes_delayed', 'flush_time') },
+  },
   '0.6.0': {
     tables: ['stated_outages'],
     columns: { performance: ['label'], performance_summary: ['label', 'baseline_mean'] },

@@ -26,6 +26,7 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
   const trials = runs.rows.length;
   const countWith = (text: string) => runs.rows.filter(({ note }) => note?.includes(text)).length;
   const replaced = countWith(NOTES.leaderReplaced);
+  const noFlush = countWith(NOTES.noFlush);
   const belowLimit = countWith(NOTES.belowLimit);
   return joinWithCommas(
     formatSystemFailures(runs),
@@ -33,6 +34,7 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
     runs.notes.includes(NOTES.injector) && 'includes injector',
     countWith(NOTES.cpusShared) > 0 && 'CPUs full: set nodes.cpus',
     runs.notes.includes(NOTES.machineShared) && 'nodes share a machine',
+    noFlush > 0 && `no flush${noFlush < trials ? ` in ${noFlush} of ${trials}` : ''}`,
     belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,
   );
 }

@@ -60,7 +60,7 @@ test('a label has the fault, its severity, and the settings that differ', () => 
   const set = (count: number) => delay(10, { node_settings: JSON.stringify({ count }) });
   assert.deepEqual(named([set(5), set(5)]), ['Network delay, 10 ms', 'Network delay, 10 ms']);
   assert.deepEqual(named([set(5), set(3)]), [
-    'Network delay, 10 ms, 5 nodes',
+    'Network delay, 10 ms, 5 nodes (3 voters)',
     'Network delay, 10 ms, 3 nodes',
   ]);
 });

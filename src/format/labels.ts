@@ -20,6 +20,7 @@ import {
 } from '../vocabulary/databases.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
+import { formatNodeCount } from '../vocabulary/voters.js';
 import { OWN_WORKLOAD, RUN_WORKLOADS, SLICED_WORKLOAD } from '../vocabulary/workloads.js';
 import { capitalize, faultLabel, joinWithCommas, number, uncapitalize } from './phrases.js';
 
@@ -32,7 +33,8 @@ const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
   operation_timeout_s: (value) => (value === 'none' ? 'no deadline' : `deadline ${value} s`),
   tcp_user_timeout_s: (value) => `TCP_USER_TIMEOUT ${value} s`,
   'nodes.busy_timeout_ms': (value) => `busy timeout ${value} ms`,
-  'nodes.count': (value) => `${value} nodes`,
+  'nodes.count': (value) => value,
+  'nodes.election_timeout_ms': (value) => `election timeout ${value} ms`,
   'nodes.cpus': (value) => `${value} CPU per node`,
   'nodes.network_latency_ms': (value) => `latency ${value} ms`,
   'nodes.snapshot_threshold': (value) => `threshold ${value}`,
@@ -92,6 +94,7 @@ export function settingLabels(all: readonly Settings[], ignored: readonly string
 
 function settingsOf({ client_settings, node_settings, arrivals, workers, campaign }: Settings) {
   const nodes: Record<string, unknown> = JSON.parse(node_settings ?? '{}');
+  if (nodes['count']) nodes['count'] = formatNodeCount(nodes);
   const clients = Object.entries({
     operation_timeout_s: 'none',
     ...JSON.parse(client_settings ?? '{}'),

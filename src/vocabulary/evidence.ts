@@ -55,6 +55,8 @@ const METRICS = {
     about: 'median time that the node’s process spent on a write to its log, with the stall',
     unit: 'ms',
   },
+  flushes_delayed: { about: 'flushes of the node’s disk that were delayed', unit: 'flushes' },
+  flush_time: { about: 'mean time of those flushes', unit: 'ms', isOnlyTold: true },
   writes_refused: { about: 'test writes that the node’s file system refused', unit: 'writes' },
   unsynced_bytes: {
     about: 'unsynced test bytes that survived the power cut (a real cut loses them)',

@@ -253,12 +253,19 @@ const FAULT_ENTRIES = {
     worse: 'less',
     evidence: ['write_rate'],
   },
+  'disk-delay': {
+    label: 'Disk delay',
+    done: 'with disk flushes delayed by %s',
+    about: 'each flush of the node’s disk takes a given time longer',
+    unit: 'ms',
+    evidence: ['flushes_delayed', 'flush_time'],
+  },
   'disk-slow': {
     label: 'Process stall at disk writes',
     formerLabel: 'Slow disk',
     done: 'stalled at each disk write, %s',
     about:
-      'the node’s process stalls for a given time at each write of its log, so reads wait too; for a slow device, use disk-throttle',
+      'the node’s process stalls for a given time at each write of its log, so reads wait too; for a slow device, use disk-delay',
     unit: 'ms',
     usesCpu: true,
     zeroLevelSeverity: 0.001,

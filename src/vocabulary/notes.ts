@@ -1,6 +1,7 @@
 /** What the column `note` of `performance` can tell. */
 export const NOTES = {
   belowLimit: 'the node never reached this limit',
+  noFlush: 'the node never flushed its disk',
   idle: 'no writes, so the follower had nothing to replicate',
   leaderReplaced: 'the leader was replaced',
   outage: 'includes the outage, so it depends on the length of the run',

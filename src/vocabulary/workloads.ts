@@ -65,10 +65,10 @@ export const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 export const FILLING_WORKLOAD = 'write100-then-read';
 
 /** The workload of a load tool's file, of a history, and of a stack that brings its load. */
-export const OWN_WORKLOAD = 'own';
+export const OWN_WORKLOAD = 'own' as const;
 
 /** The workload of the runs that `reproduce` lets take turns. */
-export const SLICED_WORKLOAD = 'slices';
+export const SLICED_WORKLOAD = 'slices' as const;
 
 /** No scenario can choose these. */
 const OTHER_WORKLOADS = {

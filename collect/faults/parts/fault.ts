@@ -14,6 +14,14 @@ export interface Fault {
   readonly liftWaitsForEvidence?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
   readonly needsClientWorkload?: boolean;
+  /** Whether the node's process must be running. That holds anyway for a fault with `endsProcess`. Default: false. */
+  readonly needsProcess?: boolean;
+  /** Whether it acts on the node's process, so that a restart of the node would end it too early. Default: false. */
+  readonly endsAtRestart?: boolean;
+  /** Whether it holds packets back. The kernel may refuse a second such fault on one node. Default: false. */
+  readonly queuesPackets?: boolean;
+  /** Whether it can move leadership to another node. That holds anyway for a fault with `unavailable`. Default: false. */
+  readonly movesLeader?: boolean;
   /** What the system must be able to do. Default: nothing. */
   readonly requires?: readonly Ability[];
   prepare(context: FaultContext): Promise<Injection>;

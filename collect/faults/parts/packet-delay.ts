@@ -54,6 +54,7 @@ const NETEM_PROBE =
 export function delayFault(options: DelayOptions): Fault {
   return {
     needs: ['network', options.scope === 'all-links' ? 'delay' : 'packet-queue'],
+    queuesPackets: true,
     async prepare({ cluster, severity }) {
       const { running, run, forgetStaleShells, close } = await openShells(cluster);
       const usesNetem = options.scope === 'all-links' && /netem/.test(await run(running[0]!, NETEM_PROBE));

@@ -41,7 +41,7 @@ export async function composeCluster(
   let disks: NodeDisks | undefined;
   const reset = async () => {
     await down();
-    if (hasDisks) disks = await makeDockerDisks(place, prefix, names, spec.volumeMB ?? undefined);
+    if (hasDisks) disks = await makeDockerDisks(place, prefix, names, spec);
   };
   if (hasDisks) await reset();
   const volumes = new Map(hasDisks ? names.map((name) => [name, `${prefix}${name}`]) : []);

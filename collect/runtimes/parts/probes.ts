@@ -1,6 +1,6 @@
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
-import { DISK_PROBE } from '../../disks/docker-disks.js';
+import { DISK_PROBE, FUSE_PROBE } from '../../disks/docker-disks.js';
 import type { Engine } from '../../docker/api.js';
 import type { Capability } from '../../model/runtime.js';
 import { lastLines } from './compose-cluster.js';
@@ -50,4 +50,9 @@ const PROBES: Partial<Record<Capability, { command: string; failure: string; opt
   },
   volumes: LOOP_PROBE,
   power: LOOP_PROBE,
+  fuse: {
+    ...FUSE_PROBE,
+    failure:
+      'containers of this Docker engine cannot put a loop device on FUSE (if /dev/fuse is missing, run modprobe fuse as root)',
+  },
 };

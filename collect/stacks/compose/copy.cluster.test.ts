@@ -145,7 +145,7 @@ beforeAll(async () => {
   copy = await startCopy(compose, {
     ...options,
     holderImage: imageName('network-tools', 'trixie'),
-    nodeDisks: { target: '/data', sizeMiB: 64 },
+    nodeDisks: { target: '/data', volumeMB: 64 },
     nodeSysctls: { 'net.ipv4.tcp_retries2': '5' },
     clientSysctls: { 'net.ipv4.tcp_retries2': '6' },
   });

@@ -5,7 +5,7 @@ import { makeDockerDisks } from '../../disks/docker-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
 import type { CpuQuota } from '../../model/cpu-budget.js';
-import type { Disks } from '../../model/disks.js';
+import type { DiskSpec, Disks } from '../../model/disks.js';
 import { secretVariables } from './build.js';
 import { withCpuBudget } from './cpu-budget.js';
 import type { DiskPlan } from './disk-plan.js';
@@ -28,8 +28,8 @@ export interface CopyOptions {
   readonly label: string;
   /** An image of Debian: the copy needs its Perl, bash and tar. */
   readonly holderImage: string;
-  /** Gives each node a disk of this size, in place of its data folder at `target`. */
-  readonly nodeDisks?: { readonly target: string; readonly sizeMiB: number } | undefined;
+  /** Gives each node a disk, in place of its data folder at `target`. */
+  readonly nodeDisks?: (DiskSpec & { readonly target: string }) | undefined;
   /** Set for a power cut. */
   readonly diskPlan?: DiskPlan | undefined;
   /** The CPU budget of each node. Default: the nodes keep the limits of the Compose file. */
@@ -91,8 +91,9 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   const folder = makeScratch(campaign, image);
   const copyOf = await copyMounts(place, plan, folder);
   const { nodes, readyWithinS, load } = stack.description;
-  const { target = '', sizeMiB } = options.nodeDisks ?? {};
-  const nodeDisks = sizeMiB ? await makeDockerDisks(place, `${project}-`, nodes, sizeMiB) : undefined;
+  const { target = '' } = options.nodeDisks ?? {};
+  const nodeDisks =
+    options.nodeDisks && (await makeDockerDisks(place, `${project}-`, nodes, options.nodeDisks));
   const disks = new Map<string, Disk>();
   for (const [node, { source: volume }] of nodeDisks?.volumes ?? []) {
     disks.set(node, { volume, target });

@@ -17,7 +17,7 @@ export const reproduce: DefineCommand = (program) => {
     )
     .argument(
       '[system...]',
-      `a study file (.yml), the TypeScript driver of your system, or a built-in database: ${Object.keys(DATABASES).join(', ')}; default: dqlite`,
+      `a study or a scenario (.yml), the TypeScript driver of your system, or a built-in database: ${Object.keys(DATABASES).join(', ')}; default: dqlite`,
     )
     .option(
       '--trials <n>',
@@ -42,6 +42,11 @@ export const reproduce: DefineCommand = (program) => {
         (text) => (Number(text) >= MIN_RUN_S && Number(text) <= 3600 ? Number(text) : undefined),
         `a number from ${MIN_RUN_S} to 3600`,
       ),
+    )
+    .option(
+      '--duration <s>',
+      'seconds per run of a scenario, unless it asks for other runs; default: 30',
+      positiveInteger,
     )
     .option(
       '--out <dir>',
@@ -82,6 +87,7 @@ export const reproduce: DefineCommand = (program) => {
 A study file states the systems, nodes, workload and faults; options override it. The default is collect/study.yml, which you can copy.
 The leader and a follower get the same faults, and a healthy
 control shows the noise. Reads are interleaved in short slices. Each run of writes, and each crash of the leader, has a new cluster to itself.
+A scenario scripts faults in time. It gets a baseline and a control for each of its loads and node settings.
 --full and --today make whole runs of everything, and only work with dqlite.
 
 If you stop the command, type it again to continue. With a larger --trials, it adds trials to those that it has.`,
@@ -89,17 +95,16 @@ If you stop the command, type it again to continue. With a larger --trials, it a
     .action(async (systems: string[], options: ReproduceOptions & { dryRun?: true }) => {
       const { dryRun, reproduce, sayPhase } = await import('../../workflows/reproduce/reproduce.js');
       if (options.dryRun) return print(await dryRun(systems, options));
-      const { datasetFolder, figuresFolder, figures, notices, summary } = await reproduce(systems, options);
+      const { datasetFolder, figuresFolder, figures, mainFigure, notices, summary } = await reproduce(
+        systems,
+        options,
+      );
       for (const notice of notices) say(`\n${notice}`);
       sayPhase('summary');
       print(summary);
-      const isDrawn = (name: string) =>
-        figures.some((one) => one.figure.name === name && one.missing === undefined);
-      const ofSweep = figures.flatMap(({ figure }) => (figure.isMain ? figure.name : []));
-      const first = [...ofSweep, 'overview', 'baseline', 'timeline'].find(isDrawn);
       say(`All numbers: npm run summary -- --data ${datasetFolder}`);
       print(
-        `figures are in ${figuresFolder}\n${first ? `Main figure: ${figuresFolder}/${first}.png\n` : ''}`,
+        `figures are in ${figuresFolder}\n${mainFigure ? `Main figure: ${figuresFolder}/${mainFigure}.png\n` : ''}`,
       );
       reportBroken(figures);
     });

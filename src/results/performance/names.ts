@@ -12,6 +12,7 @@ import {
   withStoredZeroLevel,
 } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
+import { formatNodeCount } from '../../vocabulary/voters.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
 import { combinationNames } from '../derived/systems.js';
@@ -161,7 +162,7 @@ export function sourceNames(
 /** What a reader sees in place of parts of `setting`, as in `{ 'seed=2026': 'session 1', 'machine=vm': 'machine A' }`. */
 export type PlaceNames = Readonly<Record<string, string>>;
 
-/** Returns a function that names the session and the machine of a configuration. Those without trials come last, and so rename no others. */
+/** Returns a function that names the session, the machine and the number of nodes of a configuration. Those without trials come last, and so rename no others. */
 export function placeNames(
   all: readonly MeasuredConfiguration[],
 ): (configuration: MeasuredConfiguration) => PlaceNames {
@@ -177,7 +178,9 @@ export function placeNames(
   return (configuration) => {
     const [seed, machine] = [seedOf(configuration), configuration.machine];
     const index = machines.indexOf(machine);
+    const nodes = JSON.parse(configuration.node_settings ?? '{}');
     return {
+      ...(nodes.count && { [`nodes.count=${nodes.count}`]: formatNodeCount(nodes) }),
       ...(seed && { [`seed=${seed}`]: `session ${seeds.indexOf(seed) + 1}` }),
       ...(index >= 0 && { [`machine=${machine}`]: `machine ${LETTERS[index] ?? index + 1}` }),
     };

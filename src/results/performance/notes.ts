@@ -22,6 +22,7 @@ export function hasOutage(
 export function notesOfRun(run: Trial, row: Measured, series?: SeriesSummary): string[] {
   return [
     isBelowLimit(run) && NOTES.belowLimit,
+    run.fault === 'disk-delay' && run.fault_confirmed === false && NOTES.noFlush,
     run.target_role === 'follower' && onlyReads(run) && NOTES.idle,
     hasOutage(run) && NOTES.outage,
     !hasOutage(run) && (row.late ?? 0) > MAX_LATE && NOTES.late,

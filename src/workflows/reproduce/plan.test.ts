@@ -136,10 +136,10 @@ test.for([
   ['cpus: 64', /cpus: expected at most the 4 of this machine/],
   ['faults: [cpu-limt]', /faults: unknown fault.*did you mean cpu-limit/],
   ['systems: [postgres]\nnodes: 5', /nodes: 5 does not work with PostgreSQL/],
-  ['systems: [etcd]\nfaults: [disk-slow]', /disk-slow only works with dqlite/],
+  ['systems: [etcd]\nfaults: [disk-slow]', /disk-slow only works with dqlite.*use disk-delay/],
   ['systems: [etcd]\nclient: { returning: true }', /returning only works with dqlite/],
   ['# nothing yet', /it has no fields/],
-  ['question: Why?', /it is a scenario.*npm run collect/],
+  ['question: Why?', /is not a scenario:\s+workload: expected/],
 ] as const)('%s is refused', async ([text, message]) => {
   await assert.rejects(campaignOf(text), message);
 });

@@ -3,6 +3,7 @@
 import { dirname, parse } from 'node:path';
 import type { Campaign } from '../../../collect/campaign/campaign.js';
 import { systemOf } from '../../../collect/model/system.js';
+import { experimentTypeOf } from '../../../collect/reading/file-type.js';
 import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP } from '../../../collect/reading/read-scenario.js';
 import type { Study } from '../../../collect/study/configurations.js';
 import {
@@ -15,8 +16,10 @@ import {
 import { readStudyFile } from '../../../collect/study/study-file.js';
 import type { StudyFile } from '../../../collect/study/study-schema.js';
 import { UserError } from '../../common/errors.js';
+import { readText } from '../../common/read-text.js';
 import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
 import type { Plan } from '../measure.js';
+import { planScenario } from './scenario.js';
 import {
   isOnlyDqlite,
   limitsOfStacks,
@@ -43,12 +46,14 @@ export interface PlanOptions extends Omit<StudyOptions, 'systems'> {
   runtime?: StartingRuntime;
   /** The path of a hosts file. */
   hosts?: string;
+  /** The length of a scenario's runs, in seconds. */
+  duration?: number;
 }
 
 export type CampaignPlan = Omit<Plan, 'name' | 'seed'>;
 
 /** A stopped or finished campaign that is already in the output folder. */
-export type ExistingCampaign = Pick<Campaign, 'study'> & { folder: string };
+export type ExistingCampaign = Pick<Campaign, 'study'> & { folder: string; blocks?: number };
 
 export interface ReproductionPlan extends Selection {
   /** The name of the campaign and its folders. */
@@ -58,6 +63,8 @@ export interface ReproductionPlan extends Selection {
   /** Undefined if any runtime will do. */
   readonly runtime: StartingRuntime | undefined;
   readonly notes: readonly string[];
+  /** The figure to look at first, if the plan tells. */
+  readonly mainFigure?: string | undefined;
   /**
    * Plans the campaign, once the machines are set up.
    * @param possible what the machines can run
@@ -76,7 +83,7 @@ interface StudyRequest {
 }
 
 /**
- * @param args a study file, and systems that replace its own
+ * @param args a study or a scenario, and systems that replace its own
  * @param cpus the machine's CPUs, those of different physical cores first
  */
 export async function planReproduction(
@@ -85,13 +92,24 @@ export async function planReproduction(
   cpus: readonly number[],
 ): Promise<ReproductionPlan> {
   const [path, secondPath] = args.filter((arg) => /\.ya?ml$/i.test(arg));
-  if (secondPath) throw new UserError(`expected one study file, received ${path} and ${secondPath}`);
+  if (secondPath) throw new UserError(`expected one study or scenario, received ${path} and ${secondPath}`);
   const systemArgs = args.filter((arg) => arg !== path);
+  const isScenario = path !== undefined && experimentTypeOf(readText(path)) === 'scenario';
+  if (options.duration && !isScenario)
+    throw new UserError(
+      '--duration is for a scenario file. For a study, use --write-seconds, or read_seconds in its file',
+    );
   if (options.full || options.today) {
     const systems = await readStudySystems(systemArgs, '.');
     return planFixedScenarios(systems, options, path);
   }
-  return planStudy(path, systemArgs, options, cpus);
+  if (!isScenario) return planStudy(path, systemArgs, options, cpus);
+  const systems = await readStudySystems(systemArgs, '.');
+  return {
+    ...planScenario(path, systems, options),
+    name: nameFromFile(path),
+    runtime: chooseRuntime(systems, options),
+  };
 }
 
 async function planStudy(
@@ -152,7 +170,7 @@ function planResumption(
 
 /** The number of trials and the length of write runs keep their values, unless the user states them again. */
 function resumedStudy(stored: Study, { file, options, resolved, environment }: StudyRequest): Study {
-  const trials = options.trials ?? file?.trials ?? stored.trials;
+  const trials = options.trials ?? Math.max(file?.trials ?? 0, stored.trials);
   const writeSeconds = file ? resolved.write_seconds : (options.writeSeconds ?? stored.seconds.write);
   return toStudy({ ...resolved, trials, write_seconds: writeSeconds }, environment);
 }

@@ -76,7 +76,7 @@ test.for([
   ['nodes: { count: [5] }', { dqlite: { count: 5, voters: 5 } }],
   [
     'nodes: { count: [3, 5], voters: 3 }',
-    { 'dqlite, 3 nodes': { count: 3, voters: 3 }, 'dqlite, 5 nodes': { count: 5, voters: 3 } },
+    { 'dqlite, 3 nodes': { count: 3, voters: 3 }, 'dqlite, 5 nodes, 3 voters': { count: 5, voters: 3 } },
   ],
   ['nodes: { snapshot_threshold: [512] }', { dqlite: { snapshot_threshold: 512 } }],
 ] as const)('%s sets the nodes of the baseline, the faults and the crash', async ([text, expected]) => {
@@ -189,6 +189,6 @@ test.for([
   'faults: [{ kind: cpu-limit, inject_at: 5 }]',
 ])('%s points to a scenario', async (text) => {
   const message = await campaignOf(text).then(String, (error) => error.message);
-  const [, example = 'none'] = /npm run collect, such as (\S+)/.exec(message) ?? [];
+  const [, example = 'none'] = /give it a workload, as in (\S+)/.exec(message) ?? [];
   assert.ok(existsSync(packagePath(example)), message);
 });

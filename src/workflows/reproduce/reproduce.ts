@@ -33,6 +33,8 @@ export interface Reproduction {
   readonly datasetFolder: string;
   readonly figuresFolder: string;
   readonly figures: readonly FigureOutcome[];
+  /** The name of the figure to look at first. */
+  readonly mainFigure: string | undefined;
   /** What differs from the default on this machine, and why. */
   readonly notices: readonly string[];
   readonly summary: string;
@@ -59,7 +61,7 @@ interface PreparedCampaign {
  * Sets the machine up, runs a campaign, and makes a dataset, figures and a summary. With the workload of
  * 2022, the summary also has the results of 2022. Unless `fresh` is set, a stopped campaign is resumed, and a
  * finished one is reused.
- * @param args a study file, drivers and names of built-in databases. Default: collect/study.yml
+ * @param args a study or a scenario, drivers and names of built-in databases. Default: collect/study.yml
  */
 export async function reproduce(args: readonly string[], options: ReproduceOptions): Promise<Reproduction> {
   const { plan, draft } = await planAndCheck(args, options);
@@ -81,7 +83,30 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
   const figures = await drawDataset(folders.dataset, folders.figures);
   const summary = await withDataset(folders.dataset, summarise);
   const notices = [setup.notice, swapNotice].filter((notice) => notice !== '');
-  return { datasetFolder: folders.dataset, figuresFolder: folders.figures, figures, notices, summary };
+  const mainFigure = mainFigureAmong(figures, plan.mainFigure);
+  return {
+    datasetFolder: folders.dataset,
+    figuresFolder: folders.figures,
+    figures,
+    mainFigure,
+    notices,
+    summary,
+  };
+}
+
+function mainFigureAmong(
+  figures: readonly FigureOutcome[],
+  preferred: string | undefined,
+): string | undefined {
+  const drawn = figures.filter(({ missing }) => missing === undefined).map(({ figure }) => figure);
+  const candidates = [
+    preferred,
+    drawn.find(({ isMain }) => isMain)?.name,
+    'overview',
+    'baseline',
+    'timeline',
+  ];
+  return candidates.find((candidate) => drawn.some(({ name }) => name === candidate));
 }
 
 /** Returns what `reproduce` would measure, as text. Starts and installs nothing. */
@@ -155,7 +180,7 @@ async function findCampaignToResume(
         'choose another --out, or add --fresh',
     );
   warnAboutBias(stored);
-  return { study: stored.study, folder: folders.campaign };
+  return { study: stored.study, folder: folders.campaign, blocks: stored.runs.at(-1)?.block };
 }
 
 export function warnAboutBias({ study }: Campaign): void {
@@ -164,6 +189,10 @@ export function warnAboutBias({ study }: Campaign): void {
     say(
       'NOTE: this study was begun with its writes in slices, ' +
         'which biases them. For the present method, add --fresh',
+    );
+  if (study.lacksFaultDisks)
+    say(
+      'NOTE: this study was begun without the disks that disk-slow needs, so that fault stalls little or nothing. To measure it, add --fresh',
     );
   if (study.confinesHogRuns && contendedCores())
     say(

@@ -1,6 +1,7 @@
 import { scenariosRunnableBy, withTrialRuntime } from '../../../collect/campaign/create-campaign.js';
 import { MECHANICS } from '../../../collect/faults/index.js';
 import type { MachineFacts, Runtime } from '../../../collect/model/runtime.js';
+import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { whyNoSwap } from '../../../collect/runtimes/parts/swap.js';
 import { UserError } from '../../common/errors.js';
 import { Interrupted } from '../../common/interrupt.js';
@@ -98,15 +99,17 @@ interface SwapSetup {
 /** Without swap, a memory limit would kill the node. So this machine gets a swap file. Where there can be none, the limits are left out. */
 export async function addSwapIfNeeded(setup: Selection & Pick<Setup, 'remoteMachines'>): Promise<SwapSetup> {
   const { scenarios, faults, remoteMachines } = setup;
-  const needsSwap = (name: string) => name.includes('memory');
+  const needsSwap = (kind: FaultKind) => MECHANICS[kind].needs.includes('memory-limit');
+  const limitsMemory = (scenario: string) =>
+    loadScenario(scenario).faults.some(({ kind }) => needsSwap(kind));
   const leaveOut = (reason: string): SwapSetup => ({
     possible: {
-      scenarios: scenarios.filter((name) => !needsSwap(name)),
+      scenarios: scenarios.filter((name) => !limitsMemory(name)),
       faults: faults.filter((name) => !needsSwap(name)),
     },
     swapNotice: `NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(reason)}`,
   });
-  if (![...scenarios, ...faults].some(needsSwap)) return { possible: setup };
+  if (!scenarios.some(limitsMemory) && !faults.some(needsSwap)) return { possible: setup };
   if (remoteMachines.length > 0) {
     const reason = whyNoSwap(remoteMachines);
     return reason ? leaveOut(reason) : { possible: setup };

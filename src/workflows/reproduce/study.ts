@@ -95,18 +95,24 @@ export function otherStudyError(folder: string, field: string): UserError {
 
 /** @param possible what the machines can run */
 export function studyPlan(systems: Systems, study: Study, possible: Selection) {
-  const { releases, files, builds } = systems;
   const without = selectionOf(study).faults.filter((fault) => !possible.faults.includes(fault));
   return {
     study: { ...study, without, combinations: study.combinations?.map((part) => ({ ...part, without })) },
     scenarios: possible.scenarios,
+    ...systemsPlan(systems),
+    trials: 1,
+    durationS: 1, // the scenarios and the systems say how long a whole run must be
+  };
+}
+
+export function systemsPlan(systems: Systems) {
+  const { releases, files, builds } = systems;
+  return {
     // the runtime chooses dqlite's release
     ...(!isOnlyDqlite(systems) && releases.length > 0 && { releases }),
     stack: files,
     builds,
     hitFirstNode: true,
-    trials: 1,
-    durationS: 1, // the scenarios and the systems say how long a whole run must be
   };
 }
 

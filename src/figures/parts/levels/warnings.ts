@@ -11,6 +11,7 @@ export const WARNINGS = {
   failedRuns: { label: 'Runs failed', shape: 'M-1,-1L1,1M-1,1L1,-1' },
   unbounded: { label: 'Too many requests failed', shape: 'triangle-up' },
   belowLimit: { label: 'Limit not reached', shape: 'triangle-down' },
+  noFlush: { label: 'No flush to delay', shape: 'triangle-right' },
   unconfirmed: { label: 'Fault not confirmed', shape: 'diamond' },
   missing: { label: 'Not measured', shape: 'M-1,0L1,0' },
   outside: { label: 'Beyond the axis', shape: 'square' },
@@ -31,6 +32,7 @@ export function warningsOf(
   if (countExcluded(mean, 'system') > 0) warnings.push('failedRuns');
   if (statistic && isUnbounded(mean, statistic)) warnings.push('unbounded');
   if (hasNote(NOTES.belowLimit)) warnings.push('belowLimit');
+  if (hasNote(NOTES.noFlush)) warnings.push('noFlush');
   if (!isMeasured(mean) && countExcluded(mean, 'unconfirmed') > 0) warnings.push('unconfirmed');
   return warnings;
 }
