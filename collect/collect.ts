@@ -18,7 +18,7 @@ import { createCampaign } from './campaign/create-campaign.js';
 import { needsOverlay } from './campaign/machines.js';
 import type { CollectOptions } from './campaign/options.js';
 import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
-import { requireSameRuns, whyNotResumable } from './campaign/resume.js';
+import { changeTrials, requireSameRuns, whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
 import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
 import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
@@ -137,14 +137,7 @@ async function openCampaign(options: CollectOptions) {
     requireSameRuns(resumed, planned, folder);
     resumed.runs = planned.runs;
   }
-  if (resumed?.study && options.study && options.study.trials !== resumed.study.trials) {
-    if (options.study.trials < resumed.study.trials)
-      say(
-        `Note: nothing after trial ${options.study.trials} is measured. Finished runs of later trials stay in the dataset`,
-      );
-    resumed.study.trials = options.study.trials;
-    resumed.study.file &&= options.study.file;
-  }
+  if (resumed?.study && options.study) changeTrials(resumed.study, options.study);
   return { campaign, stacks, isComposeChecked };
 }
 

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../../src/common/counted.js';
 import { UserError } from '../../src/common/errors.js';
+import { say } from '../../src/common/say.js';
 import { partName } from '../planning/part.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { type Campaign, systemsOf } from './campaign.js';
@@ -50,4 +51,15 @@ export function requireSameRuns(begun: Campaign, planned: Campaign, folder: stri
     throw new UserError(
       `the campaign in ${folder} was begun with another file or --duration. Repeat them to continue it, choose another --out, or add --fresh`,
     );
+}
+
+type StudyTrials = Pick<NonNullable<Campaign['study']>, 'trials' | 'file'>;
+
+/** Gives a study that is resumed the number of trials that is asked for now. */
+export function changeTrials(begun: StudyTrials, { trials, file }: StudyTrials): void {
+  if (trials === begun.trials) return;
+  if (trials < begun.trials)
+    say(`Note: nothing after trial ${trials} is measured. Finished runs of later trials stay in the dataset`);
+  begun.trials = trials;
+  begun.file &&= file;
 }

@@ -1,13 +1,14 @@
 import { capitalize } from '../../common/capitalize.js';
 import { cached, type Queryable } from '../../results/core/query.js';
-import { conditionsByRun, slicedRuns } from '../../results/runs/conditions.js';
+import { conditionsByRun } from '../../results/runs/conditions.js';
 import { allRuns } from '../../results/runs/run.js';
 import { describeMachines } from './machines.js';
+import { withOnlyKind } from './only-kind.js';
 import { placesLegend } from './places.js';
 import { systemSentence } from './systems.js';
 import { cpuPeriodClause, durationSentence } from './times.js';
 import { listAll, NOT_RECORDED, type Run } from './values.js';
-import { withOnlyKind, workloadSentence } from './workloads.js';
+import { workloadSentence } from './workloads.js';
 
 /** The setup of some runs, or else of the whole dataset, in three to five sentences. */
 export async function setupParagraph(data: Queryable, runIds?: readonly string[]): Promise<string> {
@@ -27,21 +28,11 @@ async function describeRuns(data: Queryable, runs: readonly Run[]): Promise<stri
   const sentences = [
     systemSentence(runs),
     machineSentence(machines),
-    withOnlyKind(workloadSentence(runs), await slicedKinds(data, runs)),
+    await withOnlyKind(data, runs, workloadSentence(runs)),
     await durationSentence(data, runs),
     detailSentence(machines, await cpuPeriodClause(data, runs), await placesLegend(data, runs)),
   ];
   return sentences.filter(Boolean).join(' ');
-}
-
-async function slicedKinds(data: Queryable, runs: readonly Run[]): Promise<string[]> {
-  const campaigns = new Set(runs.map(({ campaign }) => campaign));
-  const runIds = new Set(
-    (await allRuns(data)).flatMap((run) => (campaigns.has(run.campaign) ? run.run_id : [])),
-  );
-  return [
-    ...new Set((await slicedRuns(data)).flatMap(({ run_id, kind }) => (runIds.has(run_id) ? kind : []))),
-  ];
 }
 
 type Facts = Readonly<Record<string, string>>;

@@ -4,6 +4,7 @@ import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
 import { allRuns } from '../../results/runs/run.js';
 import { formatVersion } from '../labels.js';
+import { setupTable } from '../tables/setup.js';
 import { describeMachines } from './machines.js';
 import { setupParagraph } from './paragraph.js';
 import { describeSystems, systemSentence } from './systems.js';
@@ -82,6 +83,16 @@ test('the setup has no slices for unbroken writes, and the default period for a 
     /Each run lasted \d+ s\. CPU limits had a period of 100 ms/,
   );
 });
+
+test.for([
+  ['severity', 'only writes; 10,000 keys'],
+  ['study', 'reads and writes measured separately; 10,000 keys'],
+] as const)('the paragraph and the table of shipped/%s say “%s”', ([name, expected]) =>
+  withDataset(packagePath('data/shipped', name), async (data) => {
+    assert.ok((await setupParagraph(data)).includes(expected));
+    assert.ok(JSON.stringify(await setupTable.rows(data)).includes(expected));
+  }),
+);
 
 test('five nodes of dqlite have three voters, unless the run chose more', () => {
   assert.match(systemSentence([runWith({ node_settings: '{"count":5}' })]), /5.nodes \(voters: 3\)/);

@@ -24,12 +24,7 @@ const OPERATION_NAMES: Record<string, string> = {
 };
 
 const MAX_LISTED_FAULTS = 3;
-const SEPARATELY = 'reads and writes measured separately';
-
-/** Corrects the description of a study that has only one operation type, which only its slices tell. */
-export function withOnlyKind(text: string, [kind, otherKind]: readonly string[]): string {
-  return kind && !otherKind ? text.replaceAll(SEPARATELY, `only ${kind}s`) : text;
-}
+export const MEASURED_SEPARATELY = 'reads and writes measured separately';
 
 /** The distinct workloads of all campaigns, beginning with the one that has the most runs. */
 function distinctWorkloads(runs: readonly Run[], describe: (runs: readonly Run[]) => string) {
@@ -130,7 +125,7 @@ function requestsOf(run: Run): string {
 }
 
 function mixOf({ workload }: Run, { mix }: ClientSettings): string {
-  if (workload === SLICED_WORKLOAD && !mix) return SEPARATELY;
+  if (workload === SLICED_WORKLOAD && !mix) return MEASURED_SEPARATELY;
   const description = RUN_WORKLOADS[workload];
   const defaultMix = 'mix' in description ? description.mix : {};
   const weights: Record<string, number> = typeof mix === 'string' ? MIXES[mix] : (mix ?? defaultMix);

@@ -9,6 +9,7 @@ import { isStack } from '../../vocabulary/databases.js';
 import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../../vocabulary/flags.js';
 import { NOT_MEASURED } from '../measures.js';
 import { describeMachines } from '../setup/machines.js';
+import { withOnlyKind } from '../setup/only-kind.js';
 import { placesLegend } from '../setup/places.js';
 import { describeSystems } from '../setup/systems.js';
 import { listNumbers, listValues, NOT_RECORDED } from '../setup/values.js';
@@ -46,6 +47,9 @@ export const setupTable: FindingsTable = {
     // nobody watched the machine of an imported run
     const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
     const legend = await placesLegend(data, runs);
+    const workloads = describeWorkloads(runs);
+    for (const [item, text] of Object.entries(workloads))
+      workloads[item] = await withOnlyKind(data, runs, text);
     return Object.entries({
       Runs: runs.length,
       'Incomplete runs': count(({ status }) => status !== 'complete'),
@@ -64,7 +68,7 @@ export const setupTable: FindingsTable = {
       Dates: distinct(({ started_at }) => started_at?.slice(0, 10) ?? null),
       Campaign: distinct((run) => run.campaign),
       ...describeSystems(runs),
-      ...describeWorkloads(runs),
+      ...workloads,
       Trials: listValues(runs, ({ campaign }) => trialsByCampaign.get(campaign)),
       'Run length':
         new Set(lengths).size > MAX_LENGTHS

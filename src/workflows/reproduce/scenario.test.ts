@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { campaignPaths, readCampaign, writeCampaign } from '../../../collect/campaign/campaign.js';
 import { plannedColumns } from '../../../collect/campaign/planned-columns.js';
-import { requireSameRuns } from '../../../collect/campaign/resume.js';
+import { changeTrials, requireSameRuns } from '../../../collect/campaign/resume.js';
 import { faultsOfStudy } from '../../../collect/campaign/study-columns.js';
 import { describeCampaign } from '../../../collect/campaign/study-preview.js';
 import { planCampaign } from '../../../collect/planning/plan.js';
@@ -133,6 +133,14 @@ test('a begun scenario continues with more or fewer trials, but not with another
   for (const trials of [1, 2, 5]) requireSameRuns(begun, await campaignOf(SLOW_PERIOD, { trials }), folder);
   const changed = await campaignOf(SLOW_PERIOD.replace('for: 8', 'for: 9'), { trials: 2 });
   assert.throws(() => requireSameRuns(begun, changed, folder), /begun with another file/);
+});
+
+test.for([2, 5])('a study that was begun with 3 trials continues with %i', async (trials) => {
+  const { study: begun } = await campaignOf('kind: read', { trials: 3 });
+  const { study: asked } = await campaignOf('kind: read', { trials });
+  assert.ok(begun && asked);
+  changeTrials(begun, asked);
+  assert.deepEqual(begun, asked);
 });
 
 test.for([
