@@ -10,8 +10,8 @@ export function flushesOf(keeper: Shell, folder: string): Flushes {
   return {
     delay: async (ms) => void (await keeper.run(`echo ${Math.round(1000 * ms)} >${control}`)),
     async read() {
-      const [count = 0, totalNs = 0] = (await keeper.run(`cat ${control}`)).split(' ').map(Number);
-      return { count, totalMs: totalNs / 1e6 };
+      const [begun = 0, ended = 0, totalNs = 0] = (await keeper.run(`cat ${control}`)).split(' ').map(Number);
+      return { begun, ended, totalMs: totalNs / 1e6 };
     },
   };
 }

@@ -68,6 +68,17 @@ test('fdatasync takes 0, 10 and 100 ms longer in the target, and in no other nod
     assert.ok(await pollUntil(() => injection.hasEnded(target), PATIENCE));
     assert.deepEqual(await delayed(10), []);
   }
+
+  // a flush that outlasts the fault confirms it too, and those of earlier faults do not count
+  const hanging = await diskDelay.prepare({ cluster, severity: 5000 } as unknown as FaultContext);
+  await hanging.inject(target);
+  const flushing = fdatasyncMs(campaign, target.name);
+  const isConfirmed = async () => (await hanging.measure(target)).some(confirmsFault);
+  assert.ok(await pollUntil(isConfirmed, PATIENCE));
+  const [begun, time] = await hanging.measure(target);
+  await hanging.lift(target);
+  await flushing;
+  assert.ok(begun && begun.during < 16 && !time, JSON.stringify([begun, time]));
 });
 
 test('a command that is killed during the fault leaves no container, volume, loop device or process', async (context) => {

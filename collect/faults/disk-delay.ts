@@ -13,7 +13,7 @@ export default {
       if (!flushes) throw new Error(`the disk of ${node.name} cannot delay its flushes`);
       return flushes;
     };
-    let atInjection = { count: 0, totalMs: 0 };
+    let atInjection = { begun: 0, ended: 0, totalMs: 0 };
     return {
       async inject(node) {
         atInjection = await flushesOf(node).read();
@@ -21,18 +21,19 @@ export default {
       },
       async measure(node): Promise<Measurement[]> {
         const now = await flushesOf(node).read();
-        const count = now.count - atInjection.count;
+        const begun = now.begun - atInjection.begun;
+        const ended = now.ended - atInjection.ended;
         const common = { node: node.name, before: null };
-        const delayed = { ...common, metric: 'flushes_delayed', during: count, threshold: 1 } as const;
-        if (count === 0) return [delayed];
-        const meanMs = (now.totalMs - atInjection.totalMs) / count;
+        const delayed = { ...common, metric: 'flushes_delayed', during: begun, threshold: 1 } as const;
+        if (ended === 0) return [delayed];
+        const meanMs = (now.totalMs - atInjection.totalMs) / ended;
         return [delayed, { ...common, metric: 'flush_time', during: meanMs, threshold: severity }];
       },
       lift: (node) => flushesOf(node).delay(0),
       async hasEnded(node) {
-        const { count } = await flushesOf(node).read();
+        const { begun, ended } = await flushesOf(node).read();
         await sleep(severity);
-        return (await flushesOf(node).read()).count === count;
+        return begun === ended && (await flushesOf(node).read()).begun === begun;
       },
     };
   },

@@ -5,8 +5,8 @@
  *     delay-flushes IMAGE FOLDER    mounts FOLDER, and goes on in the background
  *
  *     FOLDER/disk       has the content of IMAGE
- *     FOLDER/control    write the delay to it, in microseconds. Read from it how many flushes were delayed so far, and the
- *                       nanoseconds that those took together
+ *     FOLDER/control    write the delay to it, in microseconds. Read from it how many delayed flushes have begun, how many
+ *                       have ended, and the nanoseconds that those took together
  */
 #define _GNU_SOURCE
 #define FUSE_USE_VERSION 31
@@ -21,7 +21,7 @@
 #include <unistd.h>
 
 static int image;
-static atomic_llong delay_us, delayed_flushes, delayed_ns;
+static atomic_llong delay_us, begun_flushes, ended_flushes, delayed_ns;
 
 static int is_disk(const char *path) { return strcmp(path, "/disk") == 0; }
 
@@ -48,7 +48,7 @@ static int on_open(const char *path, struct fuse_file_info *file) {
 static int on_read(const char *path, char *bytes, size_t size, off_t offset, struct fuse_file_info *file) {
   if (is_disk(path)) return result_of(pread(image, bytes, size, offset));
   if (offset > 0) return 0;
-  snprintf(bytes, size, "%lld %lld\n", delayed_flushes, delayed_ns);
+  snprintf(bytes, size, "%lld %lld %lld\n", begun_flushes, ended_flushes, delayed_ns);
   return strlen(bytes);
 }
 
@@ -65,10 +65,11 @@ static int on_fallocate(const char *path, int mode, off_t offset, off_t length, 
 static int on_fsync(const char *path, int is_data_only, struct fuse_file_info *file) {
   long long start_ns = now_ns(), us = delay_us;
   if (us == 0) return result_of(fdatasync(image));
+  begun_flushes++;
   nanosleep(&(struct timespec){.tv_sec = us / 1000000, .tv_nsec = us % 1000000 * 1000}, NULL);
   int result = result_of(fdatasync(image));
   delayed_ns += now_ns() - start_ns;
-  delayed_flushes++;
+  ended_flushes++;
   return result;
 }
 

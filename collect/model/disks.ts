@@ -14,8 +14,8 @@ export interface DiskSpec {
 export interface Flushes {
   /** Makes each flush take this much longer from now on. */
   delay(ms: number): Promise<void>;
-  /** Returns how many flushes were delayed so far, and the time that those took together. */
-  read(): Promise<{ count: number; totalMs: number }>;
+  /** Returns how many delayed flushes have begun so far, how many have ended, and the time that those took together. */
+  read(): Promise<{ begun: number; ended: number; totalMs: number }>;
 }
 
 /** So many test bytes are written to each file system with a sync, and as many without. A true cut keeps only the former. */

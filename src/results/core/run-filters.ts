@@ -10,11 +10,11 @@ import {
 } from '../../vocabulary/workloads.js';
 import { cached, MissingData, type Queryable } from './query.js';
 
-/**
- * SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do those whose fault is only stated.
- * A disk delay is unconfirmed only if the node never flushed, which is a result, and gets a note.
- */
-export const CONFIRMED = `(fault IN ('${NO_FAULT}', '${CONTROL_FAULT}', 'disk-delay') OR fault_confirmed OR ((source = 'imported' OR runtime = 'attached') AND fault_confirmed IS NULL))`;
+/** If its flushes could be counted, a disk delay is unconfirmed only because the node made none. That is a result, and gets a note. */
+const HAD_NO_FLUSH = "(fault = 'disk-delay' AND coalesce(status_reason, '') NOT LIKE 'no evidence%')";
+
+/** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do those whose fault is only stated. */
+export const CONFIRMED = `(fault IN ('${NO_FAULT}', '${CONTROL_FAULT}') OR fault_confirmed OR ${HAD_NO_FLUSH} OR ((source = 'imported' OR runtime = 'attached') AND fault_confirmed IS NULL))`;
 
 type Stated = Pick<Row<'runs'>, 'source' | 'fault' | 'inject_at_s' | 'runtime' | 'fault_confirmed'>;
 
