@@ -138,6 +138,7 @@ function studyIn(
   ];
   const campaign = { name: 'test', seed: 5, runtime: 'compose', runs };
   const jobs: unknown[] = [];
+  const specs: ClusterSpec[] = [];
   const crashedJobs: unknown[] = [];
   const notes: string[] = [];
   const events: string[] = [];
@@ -146,6 +147,7 @@ function studyIn(
     allowsJobs: () => allowsJobs,
     removeLeftovers: async () => [],
     async up(spec: ClusterSpec) {
+      specs.push(spec);
       const number = jobs.push(spec.job);
       if (number === failingCluster) throw new UserError('no room');
       events.push('up');
@@ -190,6 +192,7 @@ function studyIn(
   };
   return {
     jobs,
+    specs,
     crashedJobs,
     notes,
     events,
@@ -207,6 +210,20 @@ test('a lasting fault has a cluster of its own', async (context) => {
   await run(1);
   assert.equal(jobs.length, 2);
 });
+
+test.for([
+  ['disk-delay', true, true],
+  ['disk-slow', true, false],
+  ['cpu-limit', false, false],
+] as const)(
+  'the first cluster of a study of %s has the disks for it',
+  async ([kind, ...expected], context) => {
+    const { run, specs } = studyIn(temporaryFolder(context), { failingCluster: 1 });
+    const settings = [withoutFault(9), withFault({ kind, role: 'node', amount: 10 })];
+    await assert.rejects(run(1, { settings }), /no room/);
+    assert.deepEqual([Boolean(specs[0]?.volumeMB), specs[0]?.delaysFlushes], expected);
+  },
+);
 
 test('a finished trial is not run again', async (context) => {
   const { run, jobs } = studyIn(temporaryFolder(context));

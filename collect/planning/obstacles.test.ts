@@ -68,6 +68,12 @@ test('a stack takes the faults that need only containers, and more if its file s
   for (const name of SCENARIOS_LOST_LEADER) assert.equal(refused(loadScenario(name)), '');
 });
 
+test('a scenario may state the number of nodes that a stack has', () => {
+  const nodes = ['a', 'b', 'c', 'd'];
+  assert.equal(refused(scenarioOf({ nodes: 4 }), { nodes }), '');
+  assert.notEqual(refused(scenarioOf({ nodes: 5 }), { nodes }), '');
+});
+
 test('a stack takes the settings that do not belong to dqlite or the Go client', () => {
   const client = {
     rate: '30%',

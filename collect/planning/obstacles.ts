@@ -123,7 +123,7 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
   if (ability === 'traced-writes')
     return `${feature} only works with dqlite, not with ${label}: for a slow disk, use disk-delay`;
   if (['count', 'voters'].includes(feature) && systemOf(run).can('more-voters'))
-    return `all nodes of ${label} are voters: write nodes: ${run.nodeSettings?.count ?? run.nodeSettings?.voters}, or give count and voters the same value`;
+    return `all nodes of ${label} are voters: give their number, which may be 3, 5, 7 or 9, as in nodes: 5`;
   if (ability === 'patroni')
     return `${feature} only works with the built-in PostgreSQL, not with ${label}: ${leaveOut}`;
   const nameNode = `name a node in the scenario (target: ${nodes[0]})`;

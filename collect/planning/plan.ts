@@ -139,9 +139,11 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   );
   const longestS = Math.max(...planned.map(({ durationS }) => durationS));
   const faultPlans = scenario.omitsFaults ? [{ durationS: longestS, faults: [], nameParts: [] }] : planned;
-  const nodeVariants = nodeVariantsOf(scenario.nodes).map((variant) =>
-    scenario.doAllVote ? { ...variant, nodes: withAllVoting(variant.nodes) } : variant,
-  );
+  const nodeVariants = nodeVariantsOf(scenario.nodes).map((variant) => {
+    if (!scenario.doAllVote) return variant;
+    const isDriversCount = variant.nodes.count === stack?.nodes.length;
+    return { ...variant, nodes: isDriversCount ? {} : withAllVoting(variant.nodes) };
+  });
   const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, system));
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;

@@ -69,7 +69,9 @@ test('each load and node setting has its own, and a list of nodes means voters',
 test('a count alone keeps three voters, and the plan says so', async () => {
   const text = `${SLOW_PERIOD}nodes: { count: 5 }`;
   assert.match(describeCampaign(await campaignOf(text), 8e9), /; 5 nodes \(3 voters\)\n/);
-  await assert.rejects(campaignOf(text, {}, ['etcd']), /all nodes of etcd are voters: write nodes: 5/);
+  await assert.rejects(campaignOf(text, {}, ['etcd']), /all nodes of etcd are voters: .* nodes: 5/);
+  const withNewcomers = `${SLOW_PERIOD}nodes: { count: 5, voters: 5, newcomers: 2 }`;
+  assert.match(describeCampaign(await campaignOf(withNewcomers), 8e9), /; 5 nodes \(3 voters\)\n/);
 });
 
 test.for([
@@ -81,6 +83,14 @@ test.for([
   const scenario = `${CLOSED}fault: { kind: ${kind}, target: leader, severity: 10, inject_at: 5 }`;
   for (const text of [study, scenario])
     assert.deepEqual([...new Set((await rowsOf(text)).map((row) => row.file_system))], [expected]);
+});
+
+test('the capacity for a disk delay is measured on the same disks', async () => {
+  const rows = await rowsOf(
+    'workload: registers\nworkers: 8\nclient: { rate: 50% }\nfault: { kind: disk-delay, target: leader, severity: 10, inject_at: 5 }',
+  );
+  assert.equal(rows.length, 4);
+  for (const row of rows) assert.equal(row.file_system, 'ext4-on-fuse', row.scenario);
 });
 
 test('in a campaign, only a disk delay changes the disks of the runs that are compared with it', () => {
