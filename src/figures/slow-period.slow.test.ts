@@ -1,12 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { packagePath } from '../common/paths.js';
 import { performanceText } from '../format/tables/performance-text.js';
+import { withDataset } from '../open/dataset.js';
+import { impacts } from '../results/derived/impacts.js';
 import { configurationSummaries } from '../results/performance/summaries.js';
+import { typicalConfigurations } from '../results/runs/timeline-choice.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { captionOf, specOf } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { summarise } from '../workflows/reproduce/summary.js';
 import timeline from './timeline.js';
 
 const DELAY = {
@@ -51,29 +56,74 @@ test('summary and \\figvalue have the mean throughput before, during and after a
   );
   const text = await performanceText(data);
   assert.match(text, /before +during +after\n.*20 ms, leader +2 +120 ± \S+ +60.0 ± \S+ +120 ±/);
-  assert.match(text, /Total throughput.*20 ms, leader +requests +2 +60.0 ± \S+ +50\s?%/s);
+  assert.match(text, /Total throughput.*20 ms, leader[^\n]* requests +2 +60.0 ± \S+ +50\s?%[^\n]* 60\n/s);
+});
+
+const step = (target: string, severity: number, inject_at_s: number) => ({
+  kind: DELAY.fault,
+  target,
+  severity,
+  severity_unit: 'ms',
+  inject_at_s,
+  lift_at_s: inject_at_s + 5,
+});
+
+const inSteps = (secondTarget: string): MadeUpLoad => ({
+  events: eventsOf([5, 10], [10, 15]),
+  run: {
+    ...DELAY,
+    severity: null,
+    faults: JSON.stringify([step('leader', 2, 5), step(secondTarget, 50, 10)]),
+  },
 });
 
 test('without an outage, a timeline leads with the rates, and names each step', async () => {
-  const step = (severity: number, inject_at_s: number) => ({
-    kind: DELAY.fault,
-    target: 'same',
-    severity,
-    severity_unit: 'ms',
-    inject_at_s,
-    lift_at_s: inject_at_s + 5,
-  });
-  const faults = JSON.stringify([{ ...step(2, 5), target: 'leader' }, step(50, 10)]);
-  const data = await openDatasetOfLoads(afterFile, {
-    steps: { events: eventsOf([5, 10], [10, 15]), run: { ...DELAY, severity: null, faults } },
-  });
+  const data = await openDatasetOfLoads(afterFile, { steps: inSteps('same') });
   assertTells(
     await captionOf(data, 'timeline', 'long'),
     ': 100/s before, 100/s at 2 ms, 100/s at 50 ms, 100/s after, no outage',
   );
   const spec = JSON.stringify(await specOf(data, 'timeline')).replace(/\s/g, ' ');
   for (const level of ['"2 ms"', '"50 ms"']) assert.ok(spec.includes(level), level);
-  assert.match(await performanceText(data), /step 1: 2 ms +1 +\S* *100.*\nstep 2: 50 ms/);
+});
+
+test('each step has its own rate and its target, and reproduce prints an outage under a slow fault', async () => {
+  const failing = { fromS: 10, toS: 15, only: 'write' } as const;
+  const data = await openDatasetOfLoads(afterFile, { steps: { ...inSteps('follower'), failing } });
+  const text = await summarise(data);
+  assert.match(text, /step 1: 2 ms on the leader +1 +\S* *100.*\nstep 2: 50 ms on a follower +1 +\S* *50/);
+  assert.match(text, /^Outages.*Network delay[^\n]* 5\.0.s/s);
+});
+
+test('rates say so if only some trials have a stored timeline', () =>
+  withDataset(packagePath('data/slow-follower'), async (data) => {
+    assert.match(
+      await captionOf(data, 'timeline', 'long'),
+      /after \(in 1.trial\), no outage over 1.s \(mean of 24/,
+    );
+    const keys = Object.keys(timeline.numbers?.(await timeline.query(data, {}))?.values ?? {});
+    assert.ok(keys.length > 0 && keys.every((key) => key.endsWith('-in-some-trials')));
+    assert.match(await performanceText(data), /Trials are left out if their timeline is not stored/);
+  }));
+
+test('a total uses the trials that have a throughput, and a timeline one row of a fault with several lengths', () =>
+  withDataset(packagePath('data/lengths'), async (data) => {
+    assert.match(await performanceText(data), /Total throughput.*200 ms[^\n]* requests +1 +39\.3 /s);
+    assert.equal(typicalConfigurations(await impacts(data)).length, 1);
+  }));
+
+test('a label names the setting of a combination once', async () => {
+  const withNodes = (count: number): MadeUpLoad => ({
+    events: eventsOf([5, 15]),
+    run: {
+      ...DELAY,
+      severity: 20,
+      database_label: `dqlite, ${count} nodes`,
+      node_settings: JSON.stringify({ count, voters: count }),
+    },
+  });
+  const data = await openDatasetOfLoads(afterFile, { three: withNodes(3), five: withNodes(5) });
+  assert.match(await summarise(data), /Network delay, 20 ms, leader, dqlite, 5 nodes +1 /);
 });
 
 test('a node that made no flush under a disk delay counts, with a note', async () => {
@@ -82,4 +132,11 @@ test('a node that made no flush under a disk delay counts, with a note', async (
   const [reads] = await configurationSummaries(data);
   assert.equal(Math.round(reads?.means.throughput_per_s?.value ?? 0), 50);
   assert.ok(reads?.notes.includes('the node never flushed its disk'));
+});
+
+test('a disk delay whose flushes could not be counted is left out', async () => {
+  const status_reason = 'no evidence of disk-delay: the keeper has ended';
+  const run = { ...DELAY, fault: 'disk-delay', severity: 10, fault_confirmed: false, status_reason } as const;
+  const data = await openDatasetOfLoads(afterFile, { blind: { events: eventsOf([5, 15]), run } });
+  assert.deepEqual(await data.query('FROM performance'), []);
 });

@@ -88,7 +88,9 @@ export function settingLabels(all: readonly Settings[], ignored: readonly string
       .map((text, _, texts) => (texts.some((other) => text === `client’s ${other}`) ? 'client’s too' : text));
     const nodes = nodesOf(one);
     const software = hasMixedReleases && !isStack(one) ? `${clientOf(one)}${nodes && ` on ${nodes}`}` : nodes;
-    return nodesFirst ? joinWithCommas(software, ...words) : joinWithCommas(...words, software);
+    // the label of a combination, such as `etcd, 5 nodes`, has its settings already
+    const further = words.filter((text) => !software.split(', ').includes(text.replace(/ \(.*/, '')));
+    return nodesFirst ? joinWithCommas(software, ...further) : joinWithCommas(...further, software);
   };
 }
 

@@ -4,6 +4,7 @@ import { number } from '../common/quantities.js';
 import { orEmpty, type Queryable } from '../results/core/query.js';
 import { impacts } from '../results/derived/impacts.js';
 import {
+  hasPhases,
   meanRate,
   PHASES,
   type PhaseRates,
@@ -12,13 +13,22 @@ import {
 } from '../results/runs/phase-rates.js';
 import { faultAndRoleLabel, faultLabels } from './labels.js';
 import { plusMinus } from './mean.js';
-import { faultLabel, joinWithCommas, levelLabel } from './phrases.js';
+import { faultLabel, joinWithCommas, levelLabel, onRole } from './phrases.js';
 import type { CaptionedTable } from './tables/formats.js';
 
-/** The level of each step, with its fault if the steps differ in that too. */
+const MISSING_TRIALS =
+  'Trials are left out if their timeline is not stored, or if they have no whole second before or during the fault.';
+
+/** The level of each step, with its fault and its target if the steps differ in those too. */
 export function stepLabels(steps: readonly PlannedStep[]): string[] {
   const hasOneKind = new Set(steps.map(({ kind }) => kind)).size === 1;
-  return steps.map((step) => (hasOneKind ? levelLabel : faultLabel)({ ...step, fault: step.kind }));
+  const hasOneTarget = new Set(steps.map(({ target }) => target)).size === 1;
+  return steps.map((step) => {
+    const fault = { ...step, fault: step.kind };
+    const label = (hasOneKind && levelLabel(fault)) || faultLabel(fault);
+    if (hasOneTarget) return label;
+    return `${label} ${step.node ? `on ${step.node}` : onRole(step.target.replace('another-', ''))}`;
+  });
 }
 
 /** Returns `101/s before, 27/s during, 158/s after`, with the means of the trials. Steps stand in place of `during`. */
@@ -60,5 +70,8 @@ export async function phaseTable(data: Queryable): Promise<CaptionedTable> {
   });
   const caption =
     'Requests per second before, during and after the fault, in the whole seconds of each phase: mean of n trials ± 95% confidence interval.';
-  return { name: 'phases', caption, rows, notes: [] };
+  const lacksTrials = all.some(({ trials }) =>
+    trials.some((run) => hasPhases(run) && !byRun.has(run.run_id)),
+  );
+  return { name: 'phases', caption, rows, notes: lacksTrials ? [MISSING_TRIALS] : [] };
 }

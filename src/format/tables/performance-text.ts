@@ -77,7 +77,7 @@ export function throughputTable(
 
 export function totalTable(all: readonly ConfigurationSummary[]): CaptionedTable {
   const caption = `Total throughput of reads and writes, absolute and relative to the baseline: ${METHOD}.`;
-  return { ...throughputTable(totalsOf(all)), name: 'total-throughput', caption, notes: [] };
+  return { ...throughputTable(totalsOf(all)), name: 'total-throughput', caption };
 }
 
 function latencyTable(all: readonly ConfigurationSummary[]): CaptionedTable {

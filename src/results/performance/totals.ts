@@ -14,7 +14,8 @@ export function totalsOf(all: readonly ConfigurationSummary[]): ConfigurationSum
     const writes = all.find(({ kind, setting }) => kind === 'write' && setting === reads.setting);
     const rows = writes && sumRows(reads.rows, writes.rows);
     if (!rows) return [];
-    const total = { ...averageTrials({ ...reads, kind: 'request', rows }), notes: [] };
+    const notes = reads.notes.filter((note) => writes.notes.includes(note));
+    const total = { ...averageTrials({ ...reads, kind: 'request', rows }), notes };
     const baselineRows = sumRows(reads.baselineRows, writes.baselineRows);
     return reads.baseline && baselineRows ? relativeTo(total, reads.baseline, baselineRows) : total;
   });
@@ -24,8 +25,9 @@ export function totalsOf(all: readonly ConfigurationSummary[]): ConfigurationSum
 function sumRows(reads: readonly MeasuredRow[], writes: readonly MeasuredRow[]): MeasuredRow[] | undefined {
   const sums = reads.flatMap((read) => {
     const write = writes.find(({ run_id, seconds }) => run_id === read.run_id && seconds === read.seconds);
-    if (read.throughput_per_s === null || write?.throughput_per_s == null) return [];
-    const throughput_per_s = read.throughput_per_s + write.throughput_per_s;
+    if (!write) return [];
+    const [readRate, writeRate] = [read.throughput_per_s, write.throughput_per_s];
+    const throughput_per_s = readRate === null || writeRate === null ? null : readRate + writeRate;
     const failed_per_s = (read.failed_per_s ?? 0) + (write.failed_per_s ?? 0);
     return { ...read, throughput_per_s, failed_per_s, mean_ms: null, p50_ms: null, p99_ms: null };
   });

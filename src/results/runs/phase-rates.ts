@@ -20,6 +20,8 @@ export interface PhaseRates extends Partial<Record<(typeof PHASES)[number], numb
 /** An entry of the column `faults`. */
 export interface PlannedStep {
   kind: string;
+  target: string;
+  node?: string | undefined;
   severity: number | null;
   severity_unit: string | null;
   inject_at_s: number;
@@ -31,18 +33,22 @@ type StoredBin = Record<'time_s' | 'width_s' | 'ok', number>;
 /** An injection takes a moment, so a phase has the bins that lie within it but for this part of their width. */
 const TOLERANCE = 0.1;
 
-/** Has the runs whose fault began under load. The workload of 2022 is left out, because it changes by itself. */
+/** Whether the fault began under load. The workload of 2022 is left out, because it changes by itself. */
+export function hasPhases(run: Pick<Row<'runs'>, 'source' | 'inject_at_s' | 'workload'>): boolean {
+  return run.source === 'measured' && (run.inject_at_s ?? 0) > 0 && run.workload !== FILLING_WORKLOAD;
+}
+
 export const phaseRatesByRun = cached(async (data): Promise<ReadonlyMap<string, PhaseRates>> => {
   const bins = await data.query<StoredBin & { run_id: string }>(
     `SELECT run_id, time_s, width_s, ok::DOUBLE AS ok FROM timelines
-     WHERE run_id IN (SELECT run_id FROM runs WHERE source = 'measured' AND inject_at_s > 0 AND workload <> '${FILLING_WORKLOAD}')`,
+     WHERE run_id IN (SELECT run_id FROM runs WHERE source = 'measured' AND inject_at_s > 0)`,
   );
   const binsByRun = groupBy(bins, ({ run_id }) => run_id);
   const marks = await marksByRun(data);
   const rates = new Map<string, PhaseRates>();
   for (const run of await allRuns(data)) {
     const ownBins = binsByRun.get(run.run_id);
-    if (!ownBins) continue;
+    if (!ownBins || !hasPhases(run)) continue;
     const ofRun = ratesOf(run, ownBins, faultPeriods(run, marks.get(run.run_id) ?? []));
     if (ofRun.before !== undefined && ofRun.during !== undefined) rates.set(run.run_id, ofRun);
   }
@@ -71,6 +77,11 @@ function ratesOf(run: Row<'runs'>, bins: readonly StoredBin[], periods: readonly
 /** The faults of a run in their order, if they differ and each ends before the next begins. Otherwise empty. */
 export function stepsOf({ faults }: Pick<Row<'runs'>, 'faults'>): PlannedStep[] {
   const planned: PlannedStep[] = JSON.parse(faults ?? '[]');
+  for (const [index, step] of planned.entries()) {
+    const previous = planned[index - 1];
+    if (previous && step.target === 'same')
+      planned[index] = { ...step, target: previous.target, node: previous.node };
+  }
   const steps = planned.toSorted((a, b) => a.inject_at_s - b.inject_at_s);
   const differ = new Set(steps.map(({ kind, severity }) => `${kind} ${severity}`)).size > 1;
   const overlap = steps

@@ -76,7 +76,8 @@ export function typicalConfigurations(all: readonly Impact[]): Impact[] {
     [faultKey(candidate), isOwnLoad(candidate) && candidate.scenario].join(),
   );
   // the only fault of an experiment has room for its levels, if it ends and so has a recovery to show
-  const levelCount = byFault.size === 1 && ranked.every(({ lifted }) => lifted) ? MAX_FAULTS : 1;
+  const differInLevel = byFault.size === 1 && new Set(ranked.map(levelKey)).size === ranked.length;
+  const levelCount = differInLevel && ranked.every(({ lifted }) => lifted) ? MAX_FAULTS : 1;
   return [...byFault.values()].flatMap((levels) => levels.slice(0, levelCount)).slice(0, MAX_FAULTS);
 }
 

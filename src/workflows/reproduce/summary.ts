@@ -31,7 +31,7 @@ export async function summarise(data: Dataset): Promise<string> {
   const isStudy = all.some(({ workload }) => workload === SLICED_WORKLOAD);
   const phases = isStudy ? [] : [await phaseTable(data)];
   const tables = [
-    await outageTable(data, hasOutage),
+    await outageTable(data, (impact) => hasOutage(impact) || impact.runs.some((run) => run.disruption_s)),
     ...phases,
     throughput,
     totalTable(shown),

@@ -22,7 +22,9 @@ export function withPhaseNumbers(
   const values = { ...ofSeries?.values };
   const tableRows = rows.flatMap((row) => {
     const trials = [...row.phaseRates.values()];
-    const suffix = hasFailedRuns(excluded?.excludedFrom(row.configuration) ?? []) ? SOME_TRIALS : '';
+    const lacksTrials = trials.length < row.configuration.trials.length;
+    const hasFailures = hasFailedRuns(excluded?.excludedFrom(row.configuration) ?? []);
+    const suffix = lacksTrials || hasFailures ? SOME_TRIALS : '';
     const quote = (name: string, rateOf: (rates: PhaseRates) => number | undefined): string => {
       const mean = meanRate(trials, rateOf);
       if (!mean) return '–';

@@ -1,5 +1,6 @@
 // What `timeline` and `leader-or-follower` say about a timeline.
 
+import { counted } from '../../../common/counted.js';
 import { formatSomeLost } from '../../../format/impact.js';
 import {
   asOutage,
@@ -129,7 +130,10 @@ function seriesTrialOutcome(series: SeriesResult, runId: string): string {
 /** Like `outcomeOf`. Where no trial had an outage, the cost of the fault is in the rates, which then come first. */
 export function meanOutcome({ configuration, phaseRates }: TimelineRow): string {
   const hasOutage = configuration.runs.some(({ disruption_s }) => disruption_s);
-  return joinWithCommas(!hasOutage && formatPhaseRates([...phaseRates.values()]), outcomeOf(configuration));
+  const rates = !hasOutage && formatPhaseRates([...phaseRates.values()]);
+  const scope =
+    phaseRates.size < configuration.trials.length ? ` (in ${counted(phaseRates.size, 'trial')})` : '';
+  return joinWithCommas(rates && rates + scope, outcomeOf(configuration));
 }
 
 /** What a reader needs to understand the numbers in the picture. */
