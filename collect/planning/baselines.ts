@@ -1,7 +1,7 @@
 import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
 import { nodeVariantsOf } from '../model/node-settings.js';
 import type { Scenario } from '../reading/scenario.js';
-import { nodeLabels } from '../study/combinations.js';
+import { nodeLabels } from './node-labels.js';
 
 /**
  * Adds a baseline and a control, which have the scenario's loads, nodes, disks and length. As in a study, each combination of node

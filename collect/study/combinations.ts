@@ -7,6 +7,7 @@ import { MIXES } from '../../src/vocabulary/workloads.js';
 import type { ClientSettings } from '../model/client-settings.js';
 import { type NodeSettings, nodeVariantsOf, withAllVoting } from '../model/node-settings.js';
 import type { Combination } from '../model/planned-run.js';
+import { nodeLabels } from '../planning/node-labels.js';
 import type { StudyClient } from './design.js';
 import type { ClientLists, StudyFile } from './study-schema.js';
 
@@ -81,28 +82,6 @@ function nodeChoices(
     const labels = nodeLabels(nodes, settings, doAllVote);
     return { value: doAllVote ? withAllVoting(settings) : settings, names: nameParts, labels };
   });
-}
-
-/** Names the values that `chosen` has of the settings that `stated` lists. */
-export function nodeLabels(
-  stated: Record<string, unknown>,
-  chosen: NodeSettings,
-  doAllVote = false,
-): string[] {
-  const listed = Object.keys(stated).filter((name) => [stated[name]].flat().length > 1);
-  const named = Object.entries(chosen).filter(([name]) => listed.includes(name));
-  const labels = named.map(([name, value]) => nodeSettingLabel(name, value));
-  const { count = 3, voters = 3 } = chosen;
-  const namesOnlyCount = listed.includes('count') && !listed.includes('voters');
-  return namesOnlyCount && !doAllVote && voters < count ? [...labels, `${voters} voters`] : labels;
-}
-
-/** Such as `5 nodes` or `network latency 50 ms`. */
-function nodeSettingLabel(name: string, value: unknown): string {
-  const noun = { count: 'nodes', voters: 'voters', standbys: 'standbys', cpus: 'CPU per node' }[name];
-  if (noun) return `${value} ${noun}`;
-  const [, words = name, unit = ''] = /^(.*)_(ms|MB)$/.exec(name) ?? [];
-  return `${words.replaceAll('_', ' ')} ${value} ${unit}`.trim();
 }
 
 function mixChoices({ mix }: ClientLists): Choice<Pick<StudyClient, 'mix'>>[] {

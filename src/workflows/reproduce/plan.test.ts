@@ -12,7 +12,8 @@ import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { draftCampaign } from '../measure.js';
-import { type PlanOptions, planReproduction } from './plan.js';
+import { planReproduction } from './plan.js';
+import type { PlanOptions } from './plan-types.js';
 
 /** Two physical cores, whose hyperthreads are 1 and 3. */
 const CPUS = [0, 2, 1, 3];

@@ -1,7 +1,6 @@
 // Turns the arguments and options of `reproduce` into a plan. Nothing else reads them.
 
 import { dirname, parse } from 'node:path';
-import type { Campaign } from '../../../collect/campaign/campaign.js';
 import { systemOf } from '../../../collect/model/system.js';
 import { experimentTypeOf } from '../../../collect/reading/file-type.js';
 import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP } from '../../../collect/reading/read-scenario.js';
@@ -10,7 +9,6 @@ import {
   type ResolvedStudy,
   resolveStudy,
   type StudyEnvironment,
-  type StudyOptions,
   toStudy,
 } from '../../../collect/study/resolve.js';
 import { readStudyFile } from '../../../collect/study/study-file.js';
@@ -18,7 +16,7 @@ import type { StudyFile } from '../../../collect/study/study-schema.js';
 import { UserError } from '../../common/errors.js';
 import { readText } from '../../common/read-text.js';
 import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
-import type { Plan } from '../measure.js';
+import type { CampaignPlan, ExistingCampaign, PlanOptions, ReproductionPlan } from './plan-types.js';
 import { planScenario } from './scenario.js';
 import {
   isOnlyDqlite,
@@ -38,40 +36,6 @@ import {
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
 const FULL = { durationS: 60, trials: 3 };
 const SHORT = { durationS: 10, trials: 1 };
-
-export interface PlanOptions extends Omit<StudyOptions, 'systems'> {
-  full?: boolean;
-  /** Whether to replace the workload of 2022 with reads and writes on a fixed schedule (open loop). */
-  today?: boolean;
-  runtime?: StartingRuntime;
-  /** The path of a hosts file. */
-  hosts?: string;
-  /** The length of a scenario's runs, in seconds. */
-  duration?: number;
-}
-
-export type CampaignPlan = Omit<Plan, 'name' | 'seed'>;
-
-/** A stopped or finished campaign that is already in the output folder. */
-export type ExistingCampaign = Pick<Campaign, 'study'> & { folder: string; blocks?: number };
-
-export interface ReproductionPlan extends Selection {
-  /** The name of the campaign and its folders. */
-  readonly name: string;
-  readonly title?: string | undefined;
-  readonly systems: Systems;
-  /** Undefined if any runtime will do. */
-  readonly runtime: StartingRuntime | undefined;
-  readonly notes: readonly string[];
-  /** The figure to look at first, if the plan tells. */
-  readonly mainFigure?: string | undefined;
-  /**
-   * Plans the campaign, once the machines are set up.
-   * @param possible what the machines can run
-   * @throws UserError if the existing campaign has a different study
-   */
-  campaign(possible: Selection, existing?: ExistingCampaign): CampaignPlan;
-}
 
 /** The study that the user asks for, with the inputs that it was resolved from. */
 interface StudyRequest {

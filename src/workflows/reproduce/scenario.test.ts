@@ -13,7 +13,8 @@ import { nodeArguments } from '../../../collect/runtimes/parts/node-arguments.js
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { draftCampaign } from '../measure.js';
-import { type PlanOptions, planReproduction } from './plan.js';
+import { planReproduction } from './plan.js';
+import type { PlanOptions } from './plan-types.js';
 
 const folder = temporaryFolder(afterFile);
 const path = join(folder, 'mine.yml');

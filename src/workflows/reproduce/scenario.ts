@@ -5,7 +5,7 @@ import { isLeaderLoss, planFaults } from '../../../collect/planning/plan-faults.
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import type { Scenario } from '../../../collect/reading/scenario.js';
 import { UserError } from '../../common/errors.js';
-import type { PlanOptions, ReproductionPlan } from './plan.js';
+import type { PlanOptions, ReproductionPlan } from './plan-types.js';
 import { type Systems, systemsPlan } from './study.js';
 
 /** As in `collect`. */

@@ -11,7 +11,7 @@ import { setUp } from '../../setup/setup.js';
 import { borrowSwap } from '../../setup/swap.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME, RUNTIMES, type StartingRuntime } from '../../vocabulary/runtimes.js';
-import type { ReproductionPlan } from './plan.js';
+import type { ReproductionPlan } from './plan-types.js';
 import type { Selection } from './study.js';
 
 /** How the campaign can run, and what of it. */

@@ -14,7 +14,8 @@ import { packagePath } from '../../common/paths.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { recording } from '../../tools/testing/run-cli.js';
-import { type PlanOptions, planReproduction } from './plan.js';
+import { planReproduction } from './plan.js';
+import type { PlanOptions } from './plan-types.js';
 import { warnAboutBias } from './reproduce.js';
 
 /** The study in campaign.json as each version stored it, and the runs with which 0.6.0 continues it: ID, cluster, and slices of reads and writes. */

@@ -2,12 +2,12 @@ import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
 import { systemLabels } from '../../format/labels.js';
 import { outageTable } from '../../format/outage-table.js';
-import { phaseTable } from '../../format/phase-rates.js';
 import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
 import { formatRatio } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import { byRoleAndFault } from '../../format/tables/performance.js';
 import { failureTable, throughputTable, totalTable } from '../../format/tables/performance-text.js';
+import { phaseTable } from '../../format/tables/phases.js';
 import { repeats2022 } from '../../results/core/run-filters.js';
 import {
   matchesFaultAndRole,

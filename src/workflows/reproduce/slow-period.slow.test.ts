@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { packagePath } from '../common/paths.js';
-import { performanceText } from '../format/tables/performance-text.js';
-import { withDataset } from '../open/dataset.js';
-import { impacts } from '../results/derived/impacts.js';
-import { configurationSummaries } from '../results/performance/summaries.js';
-import { typicalConfigurations } from '../results/runs/timeline-choice.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { assertTells } from '../tools/testing/facts.js';
-import { captionOf, specOf } from '../tools/testing/five-plots.js';
-import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
-import { summarise } from '../workflows/reproduce/summary.js';
-import timeline from './timeline.js';
+import { packagePath } from '../../common/paths.js';
+import timeline from '../../figures/timeline.js';
+import { performanceText } from '../../format/tables/performance-text.js';
+import { withDataset } from '../../open/dataset.js';
+import { impacts } from '../../results/derived/impacts.js';
+import { configurationSummaries } from '../../results/performance/summaries.js';
+import { typicalConfigurations } from '../../results/runs/timeline-choice.js';
+import { afterFile } from '../../tools/testing/after-file.js';
+import { assertTells } from '../../tools/testing/facts.js';
+import { captionOf, specOf } from '../../tools/testing/five-plots.js';
+import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
+import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { summarise } from './summary.js';
 
 const DELAY = {
   fault_confirmed: true,
