@@ -7,7 +7,7 @@ import { textLayoutOf } from '../tools/testing/text-boxes.js';
 for (const [figure, named] of [
   ['figures/baseline', ['16 workers', 'Throughput (reads/s)', 'Mean latency (ms)']],
   ['figures/leader-throughput', ['No fault', 'Throughput (reads/s)', 'Throughput (writes/s)']],
-  ['figures/published', ['Published in 2022', 'Here', 'Relative read throughput']],
+  ['figures/published', ['Published in 2022 (4 cores)', 'Here (2 cores)', 'Relative read throughput']],
   ['figures/load-curve', ['Reads', 'Writes', 'Workers']],
   ['figures/evidence', ['node with the fault', 'nodes without a fault']],
 ] as const)
