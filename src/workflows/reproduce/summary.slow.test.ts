@@ -18,7 +18,8 @@ test('the summary of a reproduction has each fault beside 2022’s ratio', async
   assert.match(summary, /^Memory limit, 6 MB, leader.* 68% at 30 MB/m);
   assert.match(summary, /follower.*(?:\n .*)? (\[\d\])[\s\S]*^\1 the node never reached/m);
   // these runs end about a second after the first response
-  assert.match(summary, /^Crash, leader.* not recovered in 3 of 3 trials/m);
+  assert.match(summary, /^Crash, leader.* not recovered in 3 of 3 .*\n +trials/m);
+  assert.match(summary, /^Network delay, 100 ms, leader .* writes slow for 6\.5.s/m);
 });
 
 test('the summary of a study fits 100 columns, and has 2022 only beside reads', async () => {
