@@ -77,7 +77,9 @@ test('fdatasync takes 0, 10 and 100 ms longer in the target, and in no other nod
   assert.ok(await pollUntil(isConfirmed, PATIENCE));
   const [begun, time] = await hanging.measure(target);
   await hanging.lift(target);
+  const hasEndedAtOnce = await hanging.hasEnded(target);
   await flushing;
+  assert.ok(!hasEndedAtOnce && (await pollUntil(() => hanging.hasEnded(target), PATIENCE)));
   assert.ok(begun && begun.during < 16 && !time, JSON.stringify([begun, time]));
 });
 

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Node } from '../model/node.js';
 import type { Fault, Measurement } from './parts/fault.js';
 
@@ -32,8 +31,7 @@ export default {
       lift: (node) => flushesOf(node).delay(0),
       async hasEnded(node) {
         const { begun, ended } = await flushesOf(node).read();
-        await sleep(severity);
-        return begun === ended && (await flushesOf(node).read()).begun === begun;
+        return begun === ended;
       },
     };
   },

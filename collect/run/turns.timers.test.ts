@@ -377,6 +377,7 @@ function assertNothingInForce({ cluster }: ScriptedRuntime): void {
   for (const node of cluster.nodes) {
     const { name, isVoter, running, frozen, cpuLimit, memoryLimit, diskLimit, network, isTraced } = node;
     assert.ok(isVoter || name === NEWCOMER, name);
+    assert.equal(node.volume.flushes.delayMs, 0, name);
     if (name === cluster.driver.node.name) continue;
     const left = { running, frozen, cpuLimit, memoryLimit, diskLimit, network, traced: isTraced };
     const free = { running: true, frozen: false, cpuLimit: null, memoryLimit: null, diskLimit: null };
