@@ -28,7 +28,7 @@ export interface ReproductionPlan extends Selection {
   /** Undefined if any runtime will do. */
   readonly runtime: StartingRuntime | undefined;
   readonly notes: readonly string[];
-  /** The figure to look at first, if the plan tells. */
+  /** The figure to look at first. Undefined leaves the choice to the data. */
   readonly mainFigure?: string | undefined;
   /**
    * Plans the campaign, once the machines are set up.
