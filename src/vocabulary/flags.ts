@@ -33,15 +33,24 @@ const MAX_OTHER_CPU_FRACTION_WITH_TOOL = 0.5;
 /** The host's CPU time is sampled at each tick, and a study's CPU limit has a period as short. That is off by up to 7 points either way. */
 const MAX_OTHER_CPU_FRACTION_WITH_SHORT_PERIOD = 0.12;
 
+/** The server behind disks on FUSE looks like another program. It used up to 7% of two cores, even without a delay. */
+const MAX_OTHER_CPU_FRACTION_WITH_FUSE = 0.12;
+
+/** The limit for other programs, unless a run's fault has one of its own. */
+export function usualCpuLimit({ file_system }: { file_system?: string | null }): number {
+  return file_system === 'ext4-on-fuse' ? MAX_OTHER_CPU_FRACTION_WITH_FUSE : MAX_OTHER_CPU_FRACTION;
+}
+
 /** Whether other programs used too much CPU during a run. */
 export function isDisturbed(run: {
   fault: string;
   other_cpu_fraction: number | null;
   workload?: string;
   target_role?: string;
+  file_system?: string | null;
 }): boolean {
   if (run.workload === SLICED_WORKLOAD && run.fault === 'cpu-limit' && run.target_role !== 'follower')
     return (run.other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION_WITH_SHORT_PERIOD;
-  const limit = usesCpu(run.fault) ? MAX_OTHER_CPU_FRACTION_WITH_TOOL : MAX_OTHER_CPU_FRACTION;
+  const limit = usesCpu(run.fault) ? MAX_OTHER_CPU_FRACTION_WITH_TOOL : usualCpuLimit(run);
   return (run.other_cpu_fraction ?? 0) > limit;
 }
