@@ -18,6 +18,8 @@ export interface PaperOptions extends FigureOptions, Style {
   figure?: string;
   data?: string;
   query?: string;
+  /** Of a saved plot. */
+  caption?: string;
 }
 
 export interface Paper {
@@ -45,6 +47,7 @@ const OPTIONS = z
     figure: z.string(),
     data: z.string(),
     query: z.string(),
+    caption: z.string(),
     width: z.string(`expected ${STYLE_OPTIONS.width.expected}`),
   })
   .partial();
@@ -87,6 +90,8 @@ function readYaml(file: string): unknown {
 
 export const isFigureFile = (figure: string) => /\.[cm]?[jt]s$/.test(figure);
 
+export const isSavedPlot = (figure: string): boolean => /\.json$/i.test(figure);
+
 const beside = (file: string, path: string) => (isAbsolute(path) ? path : join(dirname(file), path));
 
 /** An option may be spelt as on the command line, `font-size`, or as in a notebook, `fontSize`. */
@@ -98,9 +103,9 @@ async function readOptions(file: string, name: string, entry: z.output<typeof EN
   const options: PaperOptions = validateJson(Object.fromEntries(pairs), file, OPTIONS, [name]);
   if (options.query && isQueryFile(options.query)) options.query = beside(file, options.query);
   return locateErrors(file, name, () => {
-    checkOptions(options, ['figure', 'data', 'query']);
-    const { figure, data, font, palette } = options;
-    if (figure && isFigureFile(figure)) options.figure = beside(file, figure);
+    checkOptions(options, ['figure', 'data', 'query', 'caption']);
+    const { data, font, palette } = options;
+    locateFigure(file, options);
     if (data) options.data = dataPath(file, data);
     if (font)
       options.font = (typeof font === 'string' ? font.split(/, */) : font).map((path) => beside(file, path));
@@ -109,6 +114,17 @@ async function readOptions(file: string, name: string, entry: z.output<typeof EN
     if (typeof options.palette === 'string') recordInputs(options.palette);
     return options;
   });
+}
+
+/** Resolves `figure` if it names a file. */
+function locateFigure(file: string, options: PaperOptions): void {
+  const { figure = '', caption } = options;
+  if (isFigureFile(figure) || isSavedPlot(figure)) options.figure = beside(file, figure);
+  if (isSavedPlot(figure)) recordInputs(options.figure);
+  else if (caption !== undefined)
+    throw new UserError(
+      'caption is for a saved plot, such as { figure: cdf.vl.json }. Other figures write their own',
+    );
 }
 
 /** A shipped dataset, such as `data/faults`, need not be beside the file. */

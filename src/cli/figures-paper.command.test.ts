@@ -3,6 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
+import { smallestFontPx, svgSize } from '../figures/render/svg.js';
+import { openDataset } from '../notebook/data/data.js';
+import { plot } from '../notebook/plot/plot.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { runCli } from '../tools/testing/run-cli.js';
@@ -99,4 +102,52 @@ defaults: { figure: leader-throughput, data: both, labels: { No fault: Healthy }
 figures:
   first: { database: b }`);
   assert.match(read('figs/first.svg'), /Healthy.*>20%/s);
+});
+
+test('a plot from a notebook gets the paper’s width, font size and theme, and its caption', async (t) => {
+  const { folder, draw, read } = paperIn(t);
+  const rows = [1, 2].flatMap((x) => ['a', 'b'].map((kind) => ({ x, y: x * x, kind })));
+  const save = (title: string) =>
+    plot(rows, { mark: 'line', x: 'x', y: 'y', color: 'kind', facet: 'kind', title }).save(
+      join(folder, 'own.vl.json'),
+      { width: 'full' },
+    );
+  const paper = `out: figs
+defaults: { width: 90mm, font-size: 9, theme: grey }
+figures: { growth: { figure: own.vl.json, caption: "Up 100% & more." } }`;
+  await save('First');
+  const { exitCode, all } = await draw(paper);
+  assert.equal(exitCode, 0, all);
+  const svg = read('figs/growth.svg');
+  const scale = svgSize(svg)[0] / Number(/viewBox="0 0 ([\d.]+)/.exec(svg)?.[1]);
+  assert.equal(Math.round((svgSize(svg)[0] * 25.4) / 96), 90);
+  assert.equal(Math.round(0.75 * scale * smallestFontPx(svg)), 9);
+  assert.doesNotMatch(svg, /#0b5c94/);
+  assertTells(read('figs/captions.tex'), 'Up 100\\% \\& more.');
+  assert.doesNotMatch(read('figs/captions.tex'), /\\dqfigput\{setup\}\{/);
+
+  assert.doesNotMatch(
+    read('figs/growth.vl.json'),
+    new RegExp(`"width": ${JSON.parse(read('own.vl.json')).spec.width}\\b`),
+  );
+
+  await save('Second');
+  await draw(paper);
+  assertTells(read('figs/growth.svg'), 'Second');
+  assertTells((await draw('figures: { a: { figure: own.vl.json } }')).all, 'needs a caption');
+  assertTells(
+    (await draw('figures: { a: { figure: own.vl.json, caption: A, kind: read } }')).all,
+    'kind cannot change',
+  );
+  assertTells((await draw('figures: { baseline: { caption: A } }')).all, 'caption is for a saved plot');
+});
+
+test('a saved figure is refused at a width that would shrink its letters', async (t) => {
+  const { folder, draw } = paperIn(t);
+  const data = await openDataset(packagePath('data/shipped/example'));
+  t.onTestFinished(() => data.close());
+  await data.figure('leader-latency').save(join(folder, 'wide.vl.json'), { width: 'full' });
+  const paperAt = (width: string) => `figures: { a: { figure: wide.vl.json, caption: A, width: ${width} } }`;
+  assert.match((await draw(paperAt('column'))).all, /letters would have 3\.\d pt/);
+  assert.equal((await draw(paperAt('full'))).exitCode, 0);
 });

@@ -10,10 +10,12 @@ import { checkFigures } from '../figures/output/check.js';
 import { refuseUnused } from '../figures/output/check-choices.js';
 import type { DrawOptions } from '../figures/output/draw.js';
 import { type FigureJob, renderFigures } from '../figures/output/figures.js';
+import { requireFontSize, savedPlot } from '../figures/output/saved-plot.js';
 import { added } from '../figures/parts/added.js';
 import type { Offer } from '../figures/parts/choices.js';
 import { choicesIn } from '../figures/parts/choices.js';
-import type { Figure } from '../figures/parts/figure.js';
+import type { Figure, Queryable } from '../figures/parts/figure.js';
+import { STYLE_OPTIONS } from '../figures/parts/options.js';
 import { commonOffer } from '../figures/parts/text/remaining-labels.js';
 import { readStyle } from '../notebook/display/style.js';
 import { databasesOf } from '../results/core/one-database.js';
@@ -21,17 +23,26 @@ import { changesWarning } from '../sharing/verify/checksums.js';
 import { ONLY_QUERY } from './data-or-log.js';
 import { type DataPool, dataPool } from './figure-data.js';
 import { captionsWarning, describeOutcome, describeUnchanged, refuseDifferences } from './figure-outcomes.js';
-import { isFigureFile, locateErrors, type PaperOptions, readPaper } from './figures-paper-file.js';
+import {
+  isFigureFile,
+  isSavedPlot,
+  locateErrors,
+  type PaperOptions,
+  readPaper,
+} from './figures-paper-file.js';
 import { readOwnFigures } from './own-figures.js';
 import { print, printAside } from './terminal.js';
 
 interface PaperFigure {
   figure: Figure;
-  dataset: Dataset;
+  /** A saved plot has none. */
+  dataset?: Dataset;
   options: DrawOptions;
   key: string | undefined;
   offers: Offer[];
 }
+
+const NO_DATA: Queryable = { query: async () => [] };
 
 export async function drawPaper(file: string, options: { out?: string; check?: true }): Promise<void> {
   const paper = await readPaper(file);
@@ -47,7 +58,7 @@ export async function drawPaper(file: string, options: { out?: string; check?: t
       entries.flatMap(({ offers }) => offers),
     ),
   );
-  for (const folder of new Set(entries.map(({ dataset }) => dataset.folder)))
+  for (const folder of new Set(entries.flatMap(({ dataset }) => dataset?.folder ?? [])))
     printAside((await changesWarning(folder)) ?? '');
 
   const entryOf = (figure: Figure) => entries.find((entry) => entry.figure === figure)!;
@@ -57,7 +68,7 @@ export async function drawPaper(file: string, options: { out?: string; check?: t
     out: options.out ?? paper.out,
     chosen: entries.map(({ figure }) => figure),
     hasAllFigures: true,
-    open: async (figure) => entryOf(figure).dataset,
+    open: async (figure) => entryOf(figure).dataset ?? NO_DATA,
     optionsOf: (figure) => entryOf(figure).options,
     cacheKeyOf: (figure) => entryOf(figure).key,
   };
@@ -84,8 +95,10 @@ async function prepareEntry(
     figure: wanted = name,
     data: _data,
     query: _query,
+    caption: _caption,
     ...given
   } = { ...defaults, ...own, labels: { ...defaults.labels, ...own.labels } };
+  if (isSavedPlot(wanted)) return prepareSavedPlot(name, wanted, own, given);
   // a figure's own data replaces a default query, and the other way round
   const { query, data = query && ONLY_QUERY } = (own.data ?? own.query) ? own : defaults;
   const source = await pool.choose({
@@ -119,6 +132,36 @@ async function prepareEntry(
   };
 }
 
+/** A saved plot takes only the style of the paper. Its data and texts were chosen where it was made. */
+async function prepareSavedPlot(
+  name: string,
+  file: string,
+  own: PaperOptions,
+  given: PaperOptions,
+): Promise<PaperFigure> {
+  requireFile(file);
+  const unused = Object.keys(own).find(
+    (option) => !['figure', 'caption', ...Object.keys(STYLE_OPTIONS)].includes(option),
+  );
+  if (unused)
+    throw new UserError(
+      `the option ${unused} cannot change a saved plot: change it where it is made, and save it again`,
+    );
+  if (!own.caption?.trim())
+    throw new UserError(
+      `a saved plot needs a caption\nExpected: { figure: ${basename(file)}, caption: "What it shows." }`,
+    );
+  const figure = savedPlot(name, file, own.caption.trim());
+  const options = await readStyle(given);
+  await requireFontSize(figure.spec({}), options);
+  return { figure, options, key: undefined, offers: [] };
+}
+
+function requireFile(path: string): void {
+  if (!existsSync(path))
+    throw new UserError(`there is no file ${path}\nExpected: a path that begins at the paper's file`);
+}
+
 async function figureByName(name: string, dataset: Dataset): Promise<Figure> {
   const known = figures.some((one) => one.name === name) ? figures : await figuresOf(dataset);
   const found = known.find((one) => one.name === name);
@@ -128,8 +171,7 @@ async function figureByName(name: string, dataset: Dataset): Promise<Figure> {
 }
 
 async function figureInFile(path: string): Promise<Figure> {
-  if (!existsSync(path))
-    throw new UserError(`there is no file ${path}\nExpected: a path that begins at the paper's file`);
+  requireFile(path);
   const { userFigures } = await readOwnFigures([path]);
   const [figure, second] = userFigures;
   if (figure && !second) return figure;

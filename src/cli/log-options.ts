@@ -19,7 +19,7 @@ export function logOptions(): readonly Option[] {
     )
     .option(
       '--columns <role=name,...>',
-      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. For a table with a row for each run: throughput, mean, p50, p99, workers, fault, role, severity, database, and parameters=A+B or ignore=A+B for extra columns. For a time series: time, and throughput, count or cumulative (A+B for several series). Units: s, ms, us, ns. Without a header, columns are 1, 2, …. The name none leaves a role without a column',
+      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. For a table with a row for each run: throughput, mean, p50, p90, p95, p99, p999, workers, fault, role, severity, database, and parameters=A+B or ignore=A+B for extra columns. For a time series: time, and throughput, count or cumulative (A+B for several series). Units: s, ms, us, ns. Without a header, columns are 1, 2, …. The name none leaves a role without a column',
     )
     .option(
       '--values <meaning=value,...>',

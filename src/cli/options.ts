@@ -119,6 +119,11 @@ export const NETWORK = [
   ),
 ] as const;
 
+export const KEEP_REQUESTS_OPTION = [
+  '--keep-requests',
+  'store each request of a study in the table slice_requests; default: only totals and quantiles',
+] as const;
+
 export const LICENSE_OPTION = [
   '--license <licence>',
   'set the licence of the data: a name such as CC-BY-4.0 or CC0-1.0, a web address, your own terms in quotes, or none. New data has none',

@@ -1,4 +1,6 @@
+/** A percentile, such as `p99`, keeps its small letter. */
 export function capitalize(text: string): string {
+  if (/^p[\d.]+ .*latency/.test(text)) return text;
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 

@@ -18,6 +18,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
     TABLES.sources,
     TABLES.run_totals,
     TABLES.slices,
+    TABLES.slice_requests,
     TABLES.series,
     TABLES.stated_outages,
   ])

@@ -22,8 +22,17 @@ const oneOf =
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
   '0.7.0': {
-    columns: { runs: ['file_system'], performance: ['source'] },
-    values: { 'evidence.metric': oneOf('flushes_delayed', 'flush_time') },
+    tables: ['slice_requests'],
+    columns: {
+      runs: ['file_system'],
+      performance: ['source', 'p90_ms', 'p95_ms', 'p999_ms'],
+      run_totals: ['p90_ms', 'p95_ms', 'p999_ms'],
+      service_levels: ['p90', 'p95', 'p999'].flatMap((name) => [`${name}_due_ms`, `${name}_sent_ms`]),
+    },
+    values: {
+      'evidence.metric': oneOf('flushes_delayed', 'flush_time'),
+      'performance_summary.metric': oneOf('p90_ms', 'p95_ms', 'p999_ms'),
+    },
   },
   '0.6.0': {
     tables: ['stated_outages'],

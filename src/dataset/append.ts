@@ -22,7 +22,7 @@ export async function createTable(
 
 export async function appendRows(
   duck: Duck,
-  { columns }: WithColumns,
+  { columns }: { readonly columns: readonly Pick<Column, 'name'>[] },
   name: string,
   rows: readonly object[],
 ): Promise<void> {

@@ -33,6 +33,7 @@ export interface DatasetMetadata extends Partial<Licensing> {
   provenance?: unknown;
   studies?: readonly StudyEntry[];
   queries?: readonly string[];
+  sources?: readonly Cited[] | undefined;
 }
 
 export const README_FILE = 'README.md';
@@ -52,12 +53,26 @@ const studySchema = z.object({
 
 export type StudyEntry = z.infer<typeof studySchema>;
 
+const contributorsSchema = z.array(z.looseObject({ title: z.string(), path: z.string().optional() }));
+
+/** What it takes to cite a dataset. `path` is the address of its publication. */
+const citedSchema = z.looseObject({
+  title: z.string(),
+  name: z.string().optional(),
+  version: z.string().optional(),
+  created: z.string().optional(),
+  path: z.string().optional(),
+  contributors: contributorsSchema.optional(),
+});
+
+export type Cited = z.infer<typeof citedSchema>;
+
 const packageSchema = z.looseObject({
   name: z.string(),
   title: z.string(),
   description: z.string().default(''),
   created: z.string(),
-  contributors: z.array(z.looseObject({ title: z.string(), path: z.string().optional() })).default([]),
+  contributors: contributorsSchema.default([]),
   licenses: licencesSchema,
   licensedParts: z.array(z.looseObject({ title: z.string(), licenses: licencesSchema })).optional(),
   version: z.string().default(FIRST_VERSION),
@@ -73,6 +88,8 @@ const packageSchema = z.looseObject({
   studies: z.array(studySchema).optional(),
   /** The SQL with which runs were imported. It is only a record, and is never run. */
   queries: z.array(z.string()).optional(),
+  /** The datasets that this is a subset of. Other tools may write sources without a title, which are ignored. */
+  sources: z.array(citedSchema).optional().catch(undefined),
   resources: z.array(
     z.looseObject({
       name: z.string(),
@@ -125,15 +142,19 @@ export async function readDataPackage(folder: string): Promise<DataPackage> {
 
 /** Names a dataset after its folder. This is for datasets of unnamed campaigns, which would all be called `campaign` or `imported`. */
 function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
-  // `normalize` splits é into e and an accent, and `replace` removes the accent
-  const unaccented = folder.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-  const name = unaccented.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
   const title = titleInFolder(dataPackage.title, folder);
-  return { ...dataPackage, name: name || dataPackage.name, title };
+  return { ...dataPackage, name: slugOf(folder) || dataPackage.name, title };
+}
+
+/** Returns a text as the name of a dataset. Empty if it has no Latin letters or digits. */
+export function slugOf(text: string): string {
+  // `normalize` splits é into e and an accent, and `replace` removes the accent
+  const unaccented = text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+  return unaccented.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
 }
 
 /** These are left out if they are empty, because the standard refuses empty lists. */
-const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts', 'studies', 'queries'];
+const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts', 'studies', 'queries', 'sources'];
 
 export function dataPackageText(content: object): string {
   const entries = Object.entries(content).filter(

@@ -36,11 +36,12 @@ export function describeRuns(
   };
 }
 
-/** Returns the description of a dataset in which some runs have only totals. Empty for any other dataset. */
+/** Returns the description of a dataset in which some runs have only totals. Empty for any other dataset. The counts are of runs. */
 export function descriptionWithTotals(
   runs: readonly Row<'runs'>[],
   totals: readonly Pick<Row<'runs'>, 'run_id'>[],
   seriesCount: number,
+  sliceRequestCount: number,
 ): Partial<DatasetMetadata> {
   if (totals.length === 0) return {};
   const ids = new Set(totals.map(({ run_id }) => run_id));
@@ -48,7 +49,11 @@ export function descriptionWithTotals(
   const cluster = describeCluster(runs.filter(({ run_id }) => ids.has(run_id)));
   const ofSeries =
     seriesCount > 0 ? ` Throughput over time is stored for ${counted(seriesCount, 'run')}.` : '';
-  const ofTotals = `The totals of ${counted(ids.size, 'run')} on ${cluster}, without their single requests.${ofSeries}`;
+  const requests =
+    sliceRequestCount > 0
+      ? `with the single requests of ${sliceRequestCount}`
+      : 'without their single requests';
+  const ofTotals = `The totals of ${counted(ids.size, 'run')} on ${cluster}, ${requests}.${ofSeries}`;
   return { description: others.length > 0 ? `${describeRuns(others).description} ${ofTotals}` : ofTotals };
 }
 

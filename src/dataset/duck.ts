@@ -27,6 +27,7 @@ export const IN_BUILTIN_SCHEMA = [
   'overrun_windows',
   'corrected_windows',
   'stated_outages',
+  'slice_requests',
 ];
 
 /** Opens an in-memory DuckDB. It neither downloads nor loads extensions. `using duck = …` closes it at the end of the block. */

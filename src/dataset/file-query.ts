@@ -68,9 +68,9 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
 }
 
 /** Keeps DuckDB's message, which shows the position. */
-export function throwQueryError(cause: Error): never {
+export function throwQueryError(cause: Error, advice = ''): never {
   const message = cause.message.replace(/^Failed to extract statements: /, '').replace(/\n+/g, '\n');
-  const hint = message.startsWith('Permission Error') ? "\nWrite each path as one text in 'quotes'" : '';
+  const hint = message.startsWith('Permission Error') ? "\nWrite each path as one text in 'quotes'" : advice;
   throw new UserError(`the query failed: ${message}${hint}`, { cause });
 }
 

@@ -12,6 +12,7 @@ import { readDataPackage } from './datapackage.js';
 import { settingsForDatasets } from './define-tables.js';
 import { type Duck, IN_BUILTIN_SCHEMA, openDuck } from './duck.js';
 import { QueryQueue } from './query-queue.js';
+import { withTableParameters } from './table-parameter.js';
 
 /**
  * A query parameter. The object type stands for DuckDB's value classes, because importing those would make
@@ -183,8 +184,16 @@ export async function queryRows<R extends object>(duck: Duck, query: ColumnQuery
   return toRows<R>(await streamColumns(duck, query));
 }
 
-async function streamColumns({ connection }: Duck, query: ColumnQuery): ReturnType<typeof readColumns> {
-  const { sql, parameters = {}, maxRows = Infinity, missingNumber = null } = query;
+function streamColumns(duck: Duck, query: ColumnQuery): ReturnType<typeof readColumns> {
+  return withTableParameters(duck, query.parameters ?? {}, (values) => streamWithValues(duck, query, values));
+}
+
+async function streamWithValues(
+  { connection }: Duck,
+  query: ColumnQuery,
+  parameters: object,
+): ReturnType<typeof readColumns> {
+  const { sql, maxRows = Infinity, missingNumber = null } = query;
   const values = parameters as Record<string, DuckDBValue>;
   const result = await connection.stream(sql, values);
   const output = await readColumns(result, maxRows, missingNumber);

@@ -7,7 +7,6 @@ import { capitalize, formatFault, labelOnRole, onRole, onTargets, targetOf } fro
 import { bySystem } from '../results/derived/systems.js';
 import { ROLES, type Role, roleOf } from '../results/performance/order.js';
 import { isMeasured } from '../results/performance/summaries.js';
-import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { formatFormerFault, typedName } from '../vocabulary/fault-labels.js';
 import { CHOICE_NAMES, type Offer, relabel } from './parts/choices.js';
 import { everyFault, type Faults, faultsOf } from './parts/faults/choice.js';
@@ -21,7 +20,7 @@ import { contentWidth, stackSpec } from './parts/layout/layout.js';
 import { hasSeveralSeverityCurves, severityLevels } from './parts/severity/figure.js';
 import { type RolePlot, roleCurves, roleStrips } from './parts/severity/role-curves.js';
 import { withSeverityCurve } from './parts/severity/rows.js';
-import { type Quantity, THROUGHPUT } from './parts/statistic.js';
+import { latenciesBeside, type Quantity, THROUGHPUT } from './parts/statistic.js';
 import { captionsFrom } from './parts/text/captions.js';
 
 type Definition = FaultSelection & Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'>;
@@ -97,7 +96,12 @@ function roleOffer(plot: RolePlot, role: Role): Offer {
 }
 
 function roleCsv({ means, outages, statistic, openLoops }: RolePlot & WithOpenLoops): Record<string, string> {
-  return meansCsv(means, statistic === THROUGHPUT ? ['served'] : LATENCY_STATISTICS, outages, openLoops);
+  return meansCsv(
+    means,
+    statistic === THROUGHPUT ? ['served'] : latenciesBeside(statistic),
+    outages,
+    openLoops,
+  );
 }
 
 /** Defines a throughput figure and a latency figure, which both show all faults on the role. */

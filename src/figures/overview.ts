@@ -146,7 +146,7 @@ function caption(selection: Selection): CaptionParts {
       new Set(summaries.map(levelKey)).size > 1 &&
       summaries.some((summary) => !faults.means.includes(summary)),
   );
-  const quantities = capitalize(statistics.map(formatStatistic).join(' and ')).replace('P99', 'p99');
+  const quantities = capitalize(statistics.map(formatStatistic).join(' and '));
   const reference = faults.means.some(({ baseline }) => baseline) ? 'relative to no fault' : 'with a fault';
   const subject = `${quantities} ${reference}${omitsLevels ? ', at each fault’s most harmful level' : ''}.`;
   const parts = faultCaption(faults, statistics, subject, '');

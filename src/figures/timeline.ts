@@ -17,6 +17,7 @@ import {
   singleRuns,
   typicalConfigurations,
 } from '../results/runs/timeline-choice.js';
+import { latencyColumn } from '../vocabulary/percentiles.js';
 import { type Choices, choicesIn, type Names, type Offer, relabel } from './parts/choices.js';
 import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
@@ -87,7 +88,7 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
   const usual = run ? available : [...typicalConfigurations(others), ...series];
   // faults or a range that match nothing here may be meant for another figure. `offer` refuses them if not
   const chosen = named.length > 0 ? named : usual;
-  const seriesChoice = { kind, statistic: statistic && (`${statistic}_ms` as const) };
+  const seriesChoice = { kind, statistic: statistic && latencyColumn(statistic) };
   const inRange = await timelineOf(data, chosen, xRange, seriesChoice);
   const timeline =
     inRange.rows.length > 0 ? inRange : await timelineOf(data, chosen, undefined, seriesChoice);
@@ -137,7 +138,8 @@ function offer(plot: TimelinePlot): Offer {
   const options: (keyof Choices)[] = ['faults', 'labels', 'withoutTitle', 'withoutNotes'];
   if (plot.range === xRange) options.push('xRange');
   if (series.some((shown) => shown.kind === kind)) options.push('kind');
-  if (series.some((shown) => shown.statistic === `${statistic}_ms`)) options.push('statistic');
+  if (statistic && series.some((shown) => shown.statistic === latencyColumn(statistic)))
+    options.push('statistic');
   return {
     options,
     faults: [...drawn, ...plot.leftOut].map(allNames),

@@ -15,6 +15,7 @@ import {
 } from '../vocabulary/fault-labels.js';
 import { CONTROL_FAULT, faultDescription, NO_FAULT, severityWords } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
+import { eachPercentile } from '../vocabulary/percentiles.js';
 import { BOUND_SIGN, rounded, SECONDS } from './units.js';
 
 export { capitalize, formatFault, formatFaultVariant, number, severityWords, uncapitalize };
@@ -134,8 +135,7 @@ export function formatRoleAndFault(target: FaultOnRole): string {
 
 export const LATENCY_LABELS = {
   mean_ms: 'mean latency',
-  p50_ms: 'median latency',
-  p99_ms: '99th percentile',
+  ...eachPercentile(({ percent }) => (percent === 50 ? 'median latency' : `${percent}th percentile`)),
 } as const;
 
 /** Returns a load in words: `1 worker` or `60 % of the capacity`. */

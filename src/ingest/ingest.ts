@@ -45,6 +45,8 @@ export interface IngestOptions extends DiscoveryOptions {
   out: string;
   /** Keeps only one sample of a node's resources in so many seconds. Default: all samples. */
   sampleEvery?: number;
+  /** Stores the requests of a study's runs in the table `slice_requests`. Default: only their totals. */
+  keepRequests?: boolean;
   /** The title of the dataset. Default: a title with the names of the systems and campaigns. */
   title?: string;
   /** The people who made the dataset. A text is "Name" or "Name <ORCID iD or https address>". */
@@ -161,7 +163,12 @@ async function readMeasurements({
 }: Ingestion): Promise<Measurements> {
   const requests = await readRequests(duck, runs, folder, options.signal);
   const seriesNotes = await completeSeriesRuns(duck, runs, folder);
-  const { slices, quantiles, sources: sliceSources } = await readSlices(duck, runs, options.signal);
+  const requestsFolder = options.keepRequests ? folder : undefined;
+  const {
+    slices,
+    quantiles,
+    sources: sliceSources,
+  } = await readSlices(duck, runs, options.signal, requestsFolder);
   numberTrials(runs);
   // Reading the requests may have revealed more problems, such as a truncated file.
   markIncomplete(runs, options.partial);
@@ -211,7 +218,7 @@ async function writeResults(
 /** Writes the study files and `datapackage.json`, and copies the user's files from the previous dataset. */
 async function writeMetadata(
   ingestion: Ingestion,
-  { sources, totals }: Measurements,
+  { sources, totals, slices }: Measurements,
   { title, contributors, licenses }: Metadata,
 ): Promise<void> {
   const { runs, studyFiles, folder, notes, query } = ingestion;
@@ -220,10 +227,11 @@ async function writeMetadata(
   if (previousLicence.note) notes.push({ about: out, note: previousLicence.note });
 
   const seriesCount = runs.filter((run) => run.series).length;
+  const withRequests = new Set(ingestion.options.keepRequests ? slices.map(({ run_id }) => run_id) : []);
   const withOutage = rowsOf(runs.filter((run) => run.outage));
   const description = {
     ...describeRuns(rowsOf(runs), { title, contributors }),
-    ...descriptionWithTotals(rowsOf(runs), [...totals, ...withOutage], seriesCount),
+    ...descriptionWithTotals(rowsOf(runs), [...totals, ...withOutage], seriesCount, withRequests.size),
     licenses,
     ...previousLicence.kept,
     queries: query && [query.text],

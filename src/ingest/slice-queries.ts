@@ -14,6 +14,7 @@ import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
 import { bigint, type Row, TABLES } from '../dataset/schema.js';
 import { readCsvSql } from '../dataset/views.js';
 import { latencies as LATENCIES, STORED_SHARES } from '../results/latencies.js';
+import { eachPercentile, type PercentileColumn } from '../vocabulary/percentiles.js';
 import { attemptsCsvSql } from './attempts.js';
 import type { RunToIngest } from './run.js';
 import type { Total } from './totals/run.js';
@@ -21,6 +22,9 @@ import type { Total } from './totals/run.js';
 const CAPTURED_SLICES = {
   columns: [...TABLES.slices.columns, ...SLICE_COLUMNS.map((name) => bigint(name, ''))],
 };
+
+/** The start is part of the key of `slices`, so the two rows of a mixed slice differ by 1 ns. */
+const SLICE_KEY = `start_ns + (is_mixed AND kind = 'write')::INTEGER`;
 
 /**
  * A request that timed out has no end time, so it gets that of its slice.
@@ -43,7 +47,9 @@ export async function loadSlicedRun(
           outcome, reason, final
         FROM ${attemptsCsvSql([attemptsPath])}
       )
-      SELECT request.kind, start_ns, end_ns, from_ns, to_ns, attempts,
+      SELECT request.kind, start_ns, end_ns, from_ns, to_ns, attempts, number, outcome,
+        captured_slices.kind = 'mixed' AS is_mixed,
+        (done_ns - due_ns) / 1e6 AS latency_ms,
         outcome = 'ok' AS is_ok,
         due_ns + ${clockOffsetNs} AS due,
         due >= from_ns AS is_counted,
@@ -92,8 +98,7 @@ export function querySlices(duck: Duck, workers: number): Promise<Row<'slices'>[
         kind = 'mixed' AS is_mixed
       FROM captured_slices
     ), joined AS (
-      -- The start is part of the table's key, so the two rows of a mixed slice differ by 1 ns.
-      SELECT * REPLACE (start_ns + (is_mixed AND kind = 'write')::INTEGER AS start_ns)
+      SELECT * REPLACE (${SLICE_KEY} AS start_ns)
       FROM (FROM by_kind LEFT JOIN overhangs USING (start_ns) LEFT JOIN outcomes USING (start_ns, kind))
     )
     SELECT run_id, ${capturedColumns.join(', ')},
@@ -110,7 +115,7 @@ function overhangSql(boundary: 'from_ns' | 'to_ns'): string {
 }
 
 /** Statistics of the counted requests of one operation type. */
-export interface LatencyStatistics extends Pick<Total, 'kind' | 'mean_ms' | 'p50_ms' | 'p99_ms'> {
+export interface LatencyStatistics extends Pick<Total, 'kind' | 'mean_ms' | PercentileColumn> {
   /** The sum of the latencies of all requests. */
   busy_s: number;
   /** The fraction of the latency that passed before a request was sent. */
@@ -120,6 +125,7 @@ export interface LatencyStatistics extends Pick<Total, 'kind' | 'mean_ms' | 'p50
 }
 
 export function queryLatencies(duck: Duck): Promise<LatencyStatistics[]> {
+  const percentiles = eachPercentile(({ fraction }, column) => `${quantileMsSql(fraction)} AS ${column}`);
   const sql = `
     WITH counted_time AS (
       SELECT start_ns,
@@ -133,8 +139,7 @@ export function queryLatencies(duck: Duck): Promise<LatencyStatistics[]> {
     )
     SELECT kind,
       sum(done - due) FILTER (is_ok) / count(*) FILTER (is_ok) / 1e6 AS mean_ms,
-      ${quantileMsSql(0.5)} AS p50_ms,
-      ${quantileMsSql(0.99)} AS p99_ms,
+      ${Object.values(percentiles).join(', ')},
       sum(done - due) / 1e9 AS busy_s,
       sum(sent - due) FILTER (is_ok) / sum(done - due) FILTER (is_ok) AS queued_fraction,
       2 * count(*) FILTER (is_ok AND progress >= 0.75)
@@ -160,6 +165,15 @@ export function queryQuantiles(duck: Duck, runId: string): Promise<object[]> {
       ${LATENCIES.version} AS definition
     FROM sliced_requests WHERE is_counted AND is_ok GROUP BY kind`;
   return runSql(duck, sql);
+}
+
+/** Adds the run's counted requests to a table with the columns of `slice_requests`. */
+export async function keepRequests(duck: Duck, runId: string, table: string): Promise<void> {
+  await duck.connection.run(`
+    INSERT INTO ${table} BY NAME
+    SELECT ${literal(runId)} AS run_id, number, ${SLICE_KEY} AS start_ns, kind,
+      greatest(due - sliced_requests.start_ns, 0) / 1e9 AS due_s, latency_ms, outcome
+    FROM sliced_requests WHERE is_counted`);
 }
 
 export async function countAttempts(duck: Duck): Promise<number> {

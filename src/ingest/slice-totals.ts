@@ -4,6 +4,7 @@ import type { Row } from '../dataset/schema.js';
 import { databaseDescription, isBuiltIn } from '../vocabulary/databases.js';
 import { isDisturbed } from '../vocabulary/flags.js';
 import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
+import { eachPercentile } from '../vocabulary/percentiles.js';
 import type { RunToIngest } from './run.js';
 import { competesForCpus } from './shared-cpus.js';
 import type { LatencyStatistics } from './slice-queries.js';
@@ -52,8 +53,7 @@ export function sumSlices(sliced: SlicedRun): Total[] {
     const { latency, seconds, ok, failed } = sums;
     return {
       mean_ms: latency?.mean_ms ?? null,
-      p50_ms: latency?.p50_ms ?? null,
-      p99_ms: latency?.p99_ms ?? null,
+      ...eachPercentile((_, column) => latency?.[column] ?? null),
       kind: operationType,
       seconds,
       throughput_per_s: seconds > 0 ? ok / seconds : 0,

@@ -1,12 +1,14 @@
 // Reads the interleaved runs of a study. Such a run consists of short slices, which alternate with those of
-// other runs. The dataset gets its slices and their totals. Its requests stay in the capture, because every
-// result over time would mistake the gaps between the slices for outages.
+// other runs. The dataset gets its slices and their totals. Its requests get a table of their own, if any,
+// because every result over time would mistake the gaps between the slices for outages.
 
 import { join } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { checksum } from '../common/checksum.js';
-import type { Duck } from '../dataset/duck.js';
-import type { Row } from '../dataset/schema.js';
+import { createTable } from '../dataset/append.js';
+import { type Duck, SAME_BYTES, withSettings } from '../dataset/duck.js';
+import { type Row, TABLES } from '../dataset/schema.js';
+import { writeTable } from '../dataset/write-table.js';
 import { isDisturbed } from '../vocabulary/flags.js';
 import { ATTEMPTS_FILE, readClientFile, STACK_PROGRAM } from './attempts.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
@@ -14,6 +16,7 @@ import {
   countAttempts,
   countWholeSlices,
   hasTooFewCountedRequests,
+  keepRequests,
   loadSlicedRun,
   queryLatencies,
   queryQuantiles,
@@ -28,20 +31,32 @@ export interface SliceRows {
   quantiles: object[];
 }
 
-/** Returns the rows of all complete interleaved runs, and sets the `totals` of each such run. */
+const KEPT_REQUESTS = 'kept_requests';
+
+/**
+ * Returns the rows of all complete interleaved runs, and sets the `totals` of each such run.
+ * @param requestsFolder the dataset into which `slice_requests` is written, if the user wants that table
+ */
 export async function readSlices(
   duck: Duck,
   runs: readonly RunToIngest[],
   signal?: AbortSignal,
+  requestsFolder?: string,
 ): Promise<SliceRows> {
   const rows: SliceRows = { slices: [], sources: [], quantiles: [] };
+  if (requestsFolder) await createTable(duck, TABLES.slice_requests, KEPT_REQUESTS);
   for (const run of runs.filter(hasUsableSlices)) {
     signal?.throwIfAborted();
     const { slices, sources, quantiles } = await readSlicedRun(duck, run);
     rows.slices.push(...slices);
     rows.sources.push(...sources);
     rows.quantiles.push(...quantiles);
+    if (requestsFolder) await keepRequests(duck, run.row.run_id, KEPT_REQUESTS);
   }
+  if (requestsFolder && rows.slices.length > 0)
+    await withSettings(duck, SAME_BYTES, () =>
+      writeTable(duck, TABLES.slice_requests, requestsFolder, KEPT_REQUESTS),
+    );
   return rows;
 }
 

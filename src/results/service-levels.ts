@@ -1,4 +1,5 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
+import { FURTHER_COLUMNS, PERCENTILE_FACTS, type Percentile, stemOf } from '../vocabulary/percentiles.js';
 import type { Digest } from './core/digest.js';
 import { FAULT_ENDS, WINDOW } from './core/fault-ends.js';
 import type { Queryable } from './core/query.js';
@@ -6,12 +7,16 @@ import { amount, count, kind, result } from './core/result.js';
 import { COUNTS_AS_TRIAL, SETUP_COLUMNS } from './core/run-filters.js';
 import { measureWindows, type PlannedWindow } from './core/windows.js';
 
-const percentile = <const N extends string>(name: N, percent: number, since: string) =>
+const STARTS = { due: 'when requests were due', sent: 'when requests were first sent' };
+
+const percentile = <Name extends Percentile, Start extends keyof typeof STARTS>(name: Name, start: Start) =>
   amount(
-    name,
+    `${stemOf(name)}_${start}_ms?`,
     'ms',
-    `${percent}th percentile of latency, from ${since}. Requests that did not succeed count as the slowest; null if the percentile falls on one of them`,
+    `${name.slice(1)}th percentile of latency, from ${STARTS[start]}. Requests that did not succeed count as the slowest; null if the percentile falls on one of them`,
   );
+
+const FURTHER_PERCENTILES = FURTHER_COLUMNS.map((column) => PERCENTILE_FACTS[column].name);
 
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
@@ -47,10 +52,12 @@ const COLUMNS = [
   count('within_100ms?', 'Requests due in the window that succeeded within 100 ms of when they were due'),
   count('within_1s?', 'Requests due in the window that succeeded within 1 s of when they were due'),
   amount('mean_ms?', 'ms', 'Mean latency of the successes in the window; null if none, or not recorded'),
-  percentile('p50_due_ms?', 50, 'when requests were due'),
-  percentile('p99_due_ms?', 99, 'when requests were due'),
-  percentile('p50_sent_ms?', 50, 'when requests were first sent'),
-  percentile('p99_sent_ms?', 99, 'when requests were first sent'),
+  percentile('p50', 'due'),
+  percentile('p99', 'due'),
+  percentile('p50', 'sent'),
+  percentile('p99', 'sent'),
+  ...FURTHER_PERCENTILES.map((name) => percentile(name, 'due')),
+  ...FURTHER_PERCENTILES.map((name) => percentile(name, 'sent')),
 ] as const;
 
 const WINDOWS: Digest<PlannedWindow> = {

@@ -26,7 +26,7 @@ type CsvRow = Record<string, string>;
 const PARTIAL_IMPACT_VERSION = 3;
 
 /** Without a row of `evidence`, `runs` still tells whether the fault was confirmed. Without one of `service_levels`, a trial is not measured. */
-const ROWS_MAY_BE_LEFT_OUT = ['evidence', 'service_levels'];
+const ROWS_MAY_BE_LEFT_OUT = ['evidence', 'service_levels', 'performance_summary'];
 
 /** The runs of load tools keep their totals without these. */
 const SERIES_TABLES = ['series', 'series_summary'];
@@ -46,7 +46,7 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
     if (run)
       throw new UserError(`${release} cannot read time series, such as the run ${run.run_id}: ${advice}`);
   }
-  if (unknownTables.some((name) => name !== 'series'))
+  if (unknownTables.some((name) => name !== 'series' && name !== 'slice_requests'))
     throw new UserError(`${release} cannot read runs that have only totals or slices: ${advice}`);
   for (const { name, path } of resources.filter(({ name }) => name === 'runs' || name === 'events'))
     for (const row of parseRows(await readFile(join(folder, path), 'utf8'))) {
@@ -67,6 +67,15 @@ export async function convertFor(release: EarlierRelease, copy: string): Promise
     say(
       `note: left out for ${release}: the throughput over time (series and series_summary). The runs keep their totals`,
     );
+  if (
+    unknownTo(release).table('slice_requests') &&
+    content.resources.some(({ name }) => name === 'slice_requests')
+  ) {
+    leftOut.push('slice_requests');
+    say(
+      `note: left out for ${release}: the requests of the study (slice_requests). The runs keep their totals`,
+    );
+  }
   const resources: Resource[] = [];
   for (const resource of content.resources) {
     if (leftOut.includes(resource.name)) await rm(join(copy, resource.path));

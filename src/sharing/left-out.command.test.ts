@@ -82,7 +82,13 @@ test('a dataset without some of its operations is sound, and its description men
   await subset(small, rest, { run: ['large-1'] });
   await subset(small, join(folder, 'others'), { run: ['baseline-1', 'crash-1'] });
   await merge([rest, join(folder, 'others')], again);
-  assert.deepEqual(contentsByFileName(again), contentsByFileName(small));
+  const tablesOf = (data: string) => ({ ...contentsByFileName(data), 'datapackage.json': undefined });
+  assert.deepEqual(tablesOf(again), tablesOf(small));
+  // only a subset has a parent, and a name of its own
+  const ofParent = { name: (await readDataPackage(data)).name };
+  const { sources, ...ofSmall } = await readDataPackage(small);
+  assert.equal(sources?.length, 1);
+  assert.deepEqual(await readDataPackage(again), { ...ofSmall, ...ofParent });
 
   replaceInFile(join(small, 'results/errors.csv'), /^(large-1,read,ok,none,none,)7/m, '$19');
   await renewPackage(small);

@@ -19,6 +19,7 @@ export type Plan = Omit<
 > & {
   /** Of the dataset. Default: one with the names of its systems. */
   title?: string | undefined;
+  keepRequests?: boolean | undefined;
 };
 
 export interface Folders {
@@ -44,7 +45,12 @@ export async function measure(plan: Plan, folders: Folders, claim: Claim) {
     makeRoom: claim.makeRoom,
   });
   return {
-    report: await ingest({ paths: [captures], out: folders.dataset, title: plan.title }),
+    report: await ingest({
+      paths: [captures],
+      out: folders.dataset,
+      title: plan.title,
+      keepRequests: plan.keepRequests,
+    }),
     hasOnlyFailed,
   };
 }

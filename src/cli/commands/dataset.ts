@@ -135,6 +135,10 @@ export const dataset: DefineCommand = (program) => {
     .option('--run <ids>', 'copy only these runs, separated by commas', parseCommaList)
     .option('--scenario <names>', 'copy only runs of these scenarios, separated by commas', parseCommaList)
     .option(
+      '--where <condition>',
+      `copy only runs that meet an SQL condition on runs or performance, such as "kind = 'write'"`,
+    )
+    .option(
       '--status <names>',
       'copy only runs with these statuses: complete, partial or failed',
       parseCommaList,
@@ -150,14 +154,18 @@ export const dataset: DefineCommand = (program) => {
       parseCommaList,
     )
     .option(...FORCE_OPTION)
-    .action(async (dir: string, { out, ...options }: SubsetOptions & { out: string }) => {
-      const { subset } = await import('../../sharing/rewrite/subset.js');
-      const { droppedBaselinesWarning } = await import('../../sharing/rewrite/dropped-baselines.js');
-      const source = datasetToRead(dir);
-      const warning = await droppedBaselinesWarning(source, options);
-      print(`${out}: ${counted(await subset(source, out, options), 'run')}\n`);
-      printAside(warning);
-    });
+    .action(
+      async (dir: string, { out, where, ...options }: SubsetOptions & { out: string; where?: string }) => {
+        const { subset } = await import('../../sharing/rewrite/subset.js');
+        const { droppedBaselinesWarning } = await import('../../sharing/rewrite/dropped-baselines.js');
+        const { runsWhere } = await import('../../sharing/rewrite/where.js');
+        const source = datasetToRead(dir);
+        if (where !== undefined) options.matching = await runsWhere(source, where);
+        const warning = await droppedBaselinesWarning(source, options);
+        print(`${out}: ${counted(await subset(source, out, options), 'run')}\n`);
+        printAside(warning);
+      },
+    );
 
   commandOnDataset('upgrade', 'upgrade data/theirs')
     .description('convert an older dataset to the current format, and recompute its results')

@@ -1,7 +1,7 @@
 import type { IngestOptions } from '../../ingest/ingest.js';
 import { examples } from '../examples.js';
 import { addLogOptions } from '../log-options.js';
-import { type DefineCommand, LICENSE_OPTION, seconds } from '../options.js';
+import { type DefineCommand, KEEP_REQUESTS_OPTION, LICENSE_OPTION, seconds } from '../options.js';
 import { print } from '../terminal.js';
 
 export const ingest: DefineCommand = (program) => {
@@ -17,6 +17,7 @@ export const ingest: DefineCommand = (program) => {
     .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
   addLogOptions(command)
     .option('--partial', 'include incomplete runs, marked as partial')
+    .option(...KEEP_REQUESTS_OPTION)
     .option(
       '--sample-every <time>',
       'to save space, keep only one sample of a node’s CPU, memory and traffic in this time, such as 5s',

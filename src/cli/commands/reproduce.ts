@@ -6,7 +6,15 @@ import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import type { ReproduceOptions } from '../../workflows/reproduce/reproduce.js';
 import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
-import { choice, type DefineCommand, NETWORK, parseCommaList, parser, positiveInteger } from '../options.js';
+import {
+  choice,
+  type DefineCommand,
+  KEEP_REQUESTS_OPTION,
+  NETWORK,
+  parseCommaList,
+  parser,
+  positiveInteger,
+} from '../options.js';
 import { print } from '../terminal.js';
 
 export const reproduce: DefineCommand = (program) => {
@@ -63,6 +71,7 @@ export const reproduce: DefineCommand = (program) => {
       '--today',
       'replace the load of 2022 with half reads and half writes, sent on a fixed schedule (open loop)',
     )
+    .option(...KEEP_REQUESTS_OPTION)
     .option('--fresh', 'measure again, and move the results that this command made earlier aside')
     .addOption(
       choice(

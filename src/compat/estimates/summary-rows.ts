@@ -4,14 +4,14 @@ import type { EstimatedMetric, EstimateRow } from '../../results/derived/estimat
 import { estimateRow, round } from '../../results/derived/make-estimates.js';
 import { type ConfigurationSummary, countUnbounded } from '../../results/performance/summaries.js';
 import type { Metric } from '../../results/performance/table.js';
+import { eachPercentile } from '../../vocabulary/percentiles.js';
 
-/** The statistic behind each value of the column `measure`. Only the CSV of a figure has `p50_ms`. */
+/** The statistic behind each value of the column `measure`. Only the CSV of a figure has other percentiles than p99. */
 const STATISTICS = {
   served: 'throughput_per_s',
   answered: 'throughput_per_s',
   mean_ms: 'mean_ms',
-  p50_ms: 'p50_ms',
-  p99_ms: 'p99_ms',
+  ...eachPercentile((_, column) => column),
 } as const satisfies Record<string, Metric>;
 
 export type MeasureName = keyof typeof STATISTICS;

@@ -226,7 +226,7 @@ async function paperTextsOf(
   return {
     tabular: table && latexTabular(table),
     values: numbers?.values,
-    setup: data && relabel(await setupParagraph(data, numbers?.runIds)),
+    setup: data && !figure.hasOwnData ? relabel(await setupParagraph(data, numbers?.runIds)) : undefined,
   };
 }
 

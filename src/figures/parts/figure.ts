@@ -64,6 +64,8 @@ export interface Figure<Result = unknown> {
   isMain?: boolean;
   /** Whether its captions already name the database. @internal */
   hasFinalCaptions?: boolean;
+  /** Whether its spec came with its data, so that no dataset describes its setup. @internal */
+  hasOwnData?: boolean;
   /**
    * Queries the dataset. The other methods receive the result.
    * @throws MissingData if the dataset lacks the needed runs

@@ -2,6 +2,7 @@
 
 import { inspect } from 'node:util';
 import { UserError, unknownName } from '../../common/errors.js';
+import { PERCENTILES } from '../../vocabulary/percentiles.js';
 import { COLOUR_NAMES, type Palette, THEMES } from '../render/theme.js';
 import { parseFontSize, parseWidth, type Width } from '../render/width.js';
 import {
@@ -23,7 +24,7 @@ import {
 export const CHOICE_OPTIONS = {
   statistic: oneOf({
     help: 'the statistic of latency; a plot of levels then shows latency instead of throughput',
-    values: ['mean', 'p50', 'p99'],
+    values: ['mean', ...PERCENTILES],
     example: 'p99',
   }),
   kind: oneOf({

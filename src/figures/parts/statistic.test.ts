@@ -7,7 +7,7 @@ test('one load of the user is enough for a plot to prefer the mean latency', () 
   const preferred = (...workloads: string[]) =>
     statisticsFor(
       'latency',
-      workloads.map((workload) => ({ workload }) as ConfigurationSummary),
+      workloads.map((workload) => ({ workload, means: {} }) as ConfigurationSummary),
     )[0];
   assert.deepEqual([preferred('registers'), preferred('registers', 'own')], ['p99_ms', 'mean_ms']);
 });

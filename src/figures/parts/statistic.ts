@@ -12,6 +12,15 @@ import {
   isMeasured,
 } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
+import {
+  isFurtherPercentile,
+  isPercentile,
+  latencyColumn,
+  PERCENTILE_FACTS,
+  PERCENTILE_LABELS,
+  PERCENTILES,
+  USUAL_LATENCIES,
+} from '../../vocabulary/percentiles.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Choices, type Names, UnmetChoice } from './choices.js';
 
@@ -27,11 +36,13 @@ export function statisticsFor(
   { statistic }: Choices = {},
 ): readonly DrawnStatistic[] {
   if (measure === 'throughput') return [THROUGHPUT];
-  if (statistic) return [`${statistic}_ms`];
+  if (statistic) return [latencyColumn(statistic)];
   const prefersMean = means.some(
     (one) => repeats2022(one) || isOwnLoad(one) || one.workload === SLICED_WORKLOAD,
   );
-  return prefersMean ? LATENCY_STATISTICS : ['p99_ms', 'mean_ms', 'p50_ms'];
+  const usual = prefersMean ? USUAL_LATENCIES : (['p99_ms', 'mean_ms', 'p50_ms'] as const);
+  const hasUsual = means.some((summary) => usual.some((name) => summary.means[name]));
+  return hasUsual ? usual : [...usual, ...LATENCY_STATISTICS.filter(isFurtherPercentile)];
 }
 
 /** Whether a percentile falls on failed requests in some trial. The mean of the other trials would then flatter the setting. */
@@ -39,20 +50,26 @@ export const isUnbounded = (one: ConfigurationSummary, statistic: DrawnStatistic
   countUnbounded(one, statistic) > 0;
 
 /** How many requests failed if a percentile is unbounded. */
-export const formatFailedFraction = (statistic: DrawnStatistic): string =>
-  statistic === 'p50_ms' ? 'over half' : 'over 1%';
+export function formatFailedFraction(statistic: DrawnStatistic): string {
+  const { tailPercent } = PERCENTILE_FACTS[isPercentile(statistic) ? statistic : 'p99_ms'];
+  return tailPercent === 50 ? 'over half' : `over ${tailPercent}%`;
+}
+
+/** The latencies in the CSV file of a figure that draws this statistic. */
+export function latenciesBeside(drawn: DrawnStatistic): LatencyStatistic[] {
+  return LATENCY_STATISTICS.filter((name) => name === drawn || !isFurtherPercentile(name));
+}
 
 export const formatStatistic = (statistic: DrawnStatistic): string =>
   ({
     throughput_per_s: 'throughput',
     mean_ms: 'mean latency',
-    p50_ms: 'median latency',
-    p99_ms: 'p99 latency',
+    ...PERCENTILE_LABELS,
   })[statistic];
 
 /** The title of an axis, and then the names that earlier releases gave it, which `labels` still takes. */
 export function axisNames(statistic: DrawnStatistic, kind: string, isRelative = false): Names {
-  const name = capitalize(formatStatistic(statistic)).replace('P99', 'p99');
+  const name = capitalize(formatStatistic(statistic));
   if (statistic === THROUGHPUT)
     return isRelative ? ['Relative throughput', `${kind}s/s (%)`] : [`${name} (${kind}s/s)`, `${kind}s/s`];
   const former = LATENCY_LABELS[statistic];
@@ -74,13 +91,16 @@ export function requireMeasured(all: readonly ConfigurationSummary[], { kind, st
       `the data of this figure has no kind ${kind}. There are: ${kinds.join(', ')}${hint}`,
     );
   }
-  const known = (['mean', 'p50', 'p99'] as const).filter((name) =>
-    ofKind.some((one) => one.means[`${name}_ms`]),
+  const known = (['mean', ...PERCENTILES] as const).filter((name) =>
+    ofKind.some((one) => one.means[latencyColumn(name)]),
   );
-  if (statistic && !known.includes(statistic))
-    throw new UnmetChoice(
-      `the data of this figure has no statistic ${statistic}. There are: ${known.join(', ') || 'none of latency'}`,
-    );
+  if (!statistic || known.includes(statistic)) return;
+  const hint = isFurtherPercentile(latencyColumn(statistic))
+    ? '. If an earlier release stored the requests, "npm run dataset -- upgrade DIR" adds it'
+    : '';
+  throw new UnmetChoice(
+    `the data of this figure has no statistic ${statistic}. There are: ${known.join(', ') || 'none of latency'}${hint}`,
+  );
 }
 
 /** Returns `read throughput` or `mean write latency`. */

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { View } from 'vega';
 import type { Config } from 'vega-lite';
 import { UserError } from '../../common/errors.js';
@@ -5,7 +6,7 @@ import { assumeUtc } from '../../common/instants.js';
 import { viewToPdf, viewToPng } from './canvas.js';
 import { fixedLayoutOf } from './fixed-layout.js';
 import { type Fonts, glyphWarning } from './fonts.js';
-import { mapPlots, type Spec } from './spec.js';
+import { mapPlots, type Spec, withoutWidths } from './spec.js';
 import { smallestFontPx, svgSize } from './svg.js';
 import { MIN_FONT_PX, type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
 import { compileView, viewWidth } from './view.js';
@@ -129,14 +130,10 @@ export async function renderRaw(spec: Spec, options: RenderOptions = {}): Promis
 /** Draws a user's spec for a paper. The widths that it states only hold if `options` has neither a width nor a font size. */
 export function renderResized(spec: Spec, options: RenderOptions): Promise<Rendered> {
   if (fixedLayoutOf(spec)) return renderSpec(spec, { width: fixedLayoutOf(spec)?.width, ...options });
-  let statesWidth = false;
-  const flexible = mapPlots(spec, function withoutWidth(plot): object {
-    const { width, layer, ...rest } = plot as { width?: unknown; layer?: object[] };
-    statesWidth ||= width !== undefined;
-    return layer ? { ...rest, layer: layer.map(withoutWidth) } : rest;
-  });
+  const flexible = withoutWidths(spec);
+  const statesWidth = !isDeepStrictEqual(flexible, spec);
   const keepsSize = statesWidth && !options.width && !options.fontSize;
-  return keepsSize ? renderRaw(spec, options) : renderSpec(flexible as Spec, options);
+  return keepsSize ? renderRaw(spec, options) : renderSpec(flexible, options);
 }
 
 async function picturesOf(

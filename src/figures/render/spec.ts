@@ -11,3 +11,11 @@ export function mapPlots(spec: object, change: (plot: object) => object): object
   if ('spec' in spec) return { ...spec, spec: mapPlots(spec.spec as object, change) };
   return change(spec);
 }
+
+/** Removes the widths that the plots of a spec state, so that it can be fitted to another. */
+export function withoutWidths(spec: Spec): Spec {
+  return mapPlots(spec, function withoutWidth(plot): object {
+    const { width, layer, ...rest } = plot as { width?: unknown; layer?: object[] };
+    return layer ? { ...rest, layer: layer.map(withoutWidth) } : rest;
+  }) as Spec;
+}

@@ -11,9 +11,10 @@ import {
   configurationSummaries,
   isMeasured,
 } from '../../results/performance/summaries.js';
-import { LATENCY_STATISTICS, type Metric } from '../../results/performance/table.js';
+import type { LatencyStatistic, Metric } from '../../results/performance/table.js';
 import { totalsOf } from '../../results/performance/totals.js';
 import { allRuns } from '../../results/runs/run.js';
+import { PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { formatNoTrials } from '../failed-runs.js';
 import { configurationLabel } from '../labels.js';
@@ -22,7 +23,7 @@ import { outageTable, unmeasuredNotes } from '../outage-table.js';
 import { joinWithCommas } from '../phrases.js';
 import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
-import { byRoleAndFault, formatFailed, hasRatios } from './performance.js';
+import { byRoleAndFault, formatFailed, hasRatios, shownLatencies } from './performance.js';
 import { phaseTable } from './phases.js';
 import { seriesTables } from './series.js';
 import { statedOutagesSummary } from './stated-outages.js';
@@ -81,9 +82,11 @@ export function totalTable(all: readonly ConfigurationSummary[]): CaptionedTable
 }
 
 function latencyTable(all: readonly ConfigurationSummary[]): CaptionedTable {
-  const measured = havingAny(all, LATENCY_STATISTICS);
+  const latencies = shownLatencies(all);
+  const measured = havingAny(all, latencies);
+  const headingOf = (name: LatencyStatistic) => (name === 'mean_ms' ? 'mean' : PERCENTILE_FACTS[name].name);
   const cells = (mean: ConfigurationSummary) =>
-    Object.fromEntries(LATENCY_STATISTICS.map((name) => [name.replace('_ms', ''), meanCell(mean, name)]));
+    Object.fromEntries(latencies.map((name) => [headingOf(name), meanCell(mean, name)]));
   return { name: 'latency', caption: `Latency in ms: ${METHOD}.`, ...rowsWithNotes(measured, cells) };
 }
 

@@ -9,9 +9,14 @@ import {
   countUnbounded,
   isMeasured,
 } from '../../results/performance/summaries.js';
-import { LATENCY_STATISTICS, type Statistic } from '../../results/performance/table.js';
+import {
+  LATENCY_STATISTICS,
+  type LatencyStatistic,
+  type Statistic,
+} from '../../results/performance/table.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
+import { isFurtherPercentile } from '../../vocabulary/percentiles.js';
 import { formatNoTrials } from '../failed-runs.js';
 import { configurationLabel, faultLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
@@ -25,10 +30,11 @@ const LATENCY_NOTE =
 export const meansTable: FindingsTable = {
   title: 'Throughput and latency of each configuration',
   about: `Each value is the mean over the rows of a configuration in the table \`performance\`: while the fault lasted, and without the phase that fills the store. A baseline covers the same seconds as most of its faults. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
-  rows: async (data) =>
-    (await configurationSummaries(data))
-      .toSorted(byRoleAndFault)
-      .map((one) => ({ ...meanCells(one), note: noteCell(one) })),
+  rows: async (data) => {
+    const all = (await configurationSummaries(data)).toSorted(byRoleAndFault);
+    const latencies = shownLatencies(all);
+    return all.map((one) => ({ ...meanCells(one, latencies), note: noteCell(one) }));
+  },
 };
 
 export const ratiosTable: FindingsTable = {
@@ -37,7 +43,7 @@ export const ratiosTable: FindingsTable = {
   rows: async (data) => {
     const all = (await configurationSummaries(data)).filter(hasRatios).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);
-    const latencies = LATENCY_STATISTICS.filter(
+    const latencies = shownLatencies(all).filter(
       (name) => name !== 'p50_ms' || all.some(({ means }) => means.p50_ms && !means.mean_ms),
     );
     return all.map((one) => ({
@@ -57,7 +63,17 @@ export function hasRatios(one: ConfigurationSummary): boolean {
   return one.baseline !== null && !hasOutage(one);
 }
 
-function meanCells(one: ConfigurationSummary): FindingsRow {
+/** A further percentile gets a column if a configuration has it in place of p99, as with sysbench's p95. */
+export function shownLatencies(all: readonly ConfigurationSummary[]): LatencyStatistic[] {
+  const withoutP99 = all.filter(
+    (summary) => !summary.means.p99_ms && countUnbounded(summary, 'p99_ms') === 0,
+  );
+  return LATENCY_STATISTICS.filter(
+    (name) => !isFurtherPercentile(name) || withoutP99.some(({ means }) => means[name]),
+  );
+}
+
+function meanCells(one: ConfigurationSummary, latencies: readonly LatencyStatistic[]): FindingsRow {
   const cell = (name: Statistic) => {
     const mean = one.means[name];
     return formatFailed(one, name) ?? (mean ? number(mean.value) : NOT_MEASURED);
@@ -68,7 +84,7 @@ function meanCells(one: ConfigurationSummary): FindingsRow {
     trials: one.rows.length,
     'per second': cell('throughput_per_s'),
     'failed per second': cell('failed_per_s'),
-    ...Object.fromEntries(LATENCY_STATISTICS.map((name) => [`${LATENCY_LABELS[name]}, ms`, cell(name)])),
+    ...Object.fromEntries(latencies.map((name) => [`${LATENCY_LABELS[name]}, ms`, cell(name)])),
   };
 }
 

@@ -6,7 +6,7 @@ import { measuredSummaries } from '../../results/performance/summaries.js';
 import { conditionsByRun } from '../../results/runs/conditions.js';
 import { allRuns } from '../../results/runs/run.js';
 import { isStack } from '../../vocabulary/databases.js';
-import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../../vocabulary/flags.js';
+import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION, usualCpuLimit } from '../../vocabulary/flags.js';
 import { NOT_MEASURED } from '../measures.js';
 import { describeMachines } from '../setup/machines.js';
 import { withOnlyKind } from '../setup/only-kind.js';
@@ -57,7 +57,7 @@ export const setupTable: FindingsTable = {
         count((run) => run.fault_confirmed === false && run.status !== 'failed'),
       ),
       ...(runs.some(isStated) && { 'Fault as stated': count(isStated) }),
-      [`Disturbed: other programs used over ${100 * MAX_OTHER_CPU_FRACTION} % of the CPU`]: ifMeasured(
+      [`Disturbed: other programs used over ${cpuLimitsOf(runs)} % of the CPU`]: ifMeasured(
         count(isDisturbed),
       ),
       ...(measured.some((run) => isStack(run) && !isOwnLoad(run)) && {
@@ -84,4 +84,9 @@ export const setupTable: FindingsTable = {
 /** Whether other programs used so much of the CPU during a run that they may have slowed it. */
 export function isDisturbed(run: Pick<Row<'runs'>, 'run_flags'>): boolean {
   return hasFlag(run, 'other_cpu');
+}
+
+function cpuLimitsOf(runs: readonly { file_system?: string | null }[]): string {
+  const percents = new Set(runs.map((run) => 100 * usualCpuLimit(run)));
+  return [...percents].sort((a, b) => a - b).join(' or ') || String(100 * MAX_OTHER_CPU_FRACTION);
 }

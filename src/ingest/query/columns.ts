@@ -2,6 +2,7 @@
 
 import { closestName, UserError } from '../../common/errors.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
+import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { findColumn, plainName, unitIn } from '../logs/column-names.js';
 import { meaningOf } from '../series/headings.js';
 import { descriptionIn } from '../totals/headings.js';
@@ -29,8 +30,7 @@ export const MEASURES: Record<Shape, readonly string[]> = {
     'throughput_per_s',
     'failed_per_s',
     'mean_ms',
-    'p50_ms',
-    'p99_ms',
+    ...PERCENTILE_COLUMNS,
     'outage_s',
     'failover_s',
     'note',
@@ -66,7 +66,7 @@ const SHAPES: Record<Shape, { words: string; needs: readonly string[] }> = {
   series: { words: 'a time series (with time_s)', needs: ['throughput_per_s'] },
   runs: {
     words: 'a table of runs (without sent_s, due_s or time_s)',
-    needs: ['throughput_per_s', 'mean_ms', 'p50_ms', 'p99_ms', 'outage_s', 'failover_s'],
+    needs: ['throughput_per_s', 'mean_ms', ...PERCENTILE_COLUMNS, 'outage_s', 'failover_s'],
   },
 };
 

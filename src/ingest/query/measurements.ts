@@ -3,6 +3,7 @@
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { eachPercentile, PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { usualStep } from '../series/groups.js';
 import { intervalsOf, toMicroseconds } from '../series/intervals.js';
 import { at, differencesOf } from '../series/numbers.js';
@@ -23,9 +24,8 @@ function kindOf(row: QueryRow): TotalKind {
 }
 
 export function totalsOf(rows: readonly QueryRow[]): Measured {
-  const totals = rows
-    .map(totalOf)
-    .filter((total) => (total.throughput_per_s ?? total.mean_ms ?? total.p50_ms ?? total.p99_ms) !== null);
+  const metrics = ['throughput_per_s', 'mean_ms', ...PERCENTILE_COLUMNS] as const;
+  const totals = rows.map(totalOf).filter((total) => metrics.some((metric) => total[metric] !== null));
   const [outage_s = null, failover_s = null] = ['outage_s', 'failover_s'].map((name) => {
     const values = [...new Set(rows.flatMap((row) => numberOf(row, name) ?? []))];
     if (values.length > 1) throw wrongValue(name, 'one value for the reads and writes of a run', values);
@@ -42,8 +42,7 @@ function totalOf(row: QueryRow): Total {
     throughput_per_s: numberOf(row, 'throughput_per_s'),
     failed_per_s: numberOf(row, 'failed_per_s'),
     mean_ms: numberOf(row, 'mean_ms'),
-    p50_ms: numberOf(row, 'p50_ms'),
-    p99_ms: numberOf(row, 'p99_ms'),
+    ...eachPercentile((_, column) => numberOf(row, column)),
     note: textOf(row, 'note') || null,
   };
 }

@@ -3,6 +3,7 @@ import { type TestContext, test } from 'vitest';
 import { readRuns } from '../../tools/testing/logs.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
+import { eachPercentile } from '../../vocabulary/percentiles.js';
 import { discoverRuns, type IngestOptions } from '../ingest.js';
 
 async function runsOf(context: TestContext, query: string, options: Partial<IngestOptions> = {}) {
@@ -131,7 +132,8 @@ test.for([
 });
 
 test('each standard column of a run is kept', async (context) => {
-  const total = { seconds: 6, throughput_per_s: 900, failed_per_s: 5, mean_ms: 2, p50_ms: 1.1, p99_ms: 30 };
+  const percentiles = eachPercentile(({ percent }) => percent);
+  const total = { seconds: 6, throughput_per_s: 900, failed_per_s: 5, mean_ms: 1.1, ...percentiles };
   const columns = Object.entries({ ...total, outage_s: 4, failover_s: 3 }).map(
     ([name, value]) => `${value}::float as ${name}`,
   );

@@ -74,7 +74,7 @@ function latencyMeaning(heading: string): Meaning | undefined {
     ['mean_ms', 'mean', heading],
     ['p50_ms', 'p50', heading],
     ['p99_ms', 'p99', heading],
-    ['p95_ms', 'p99', heading.replace('95', '99')],
+    ['p95_ms', 'p95', heading],
     ['max_ms', 'mean', plainName(heading).replace(/max(imum)?/, 'mean')],
   ] as const;
   for (const [measure, name, spelling] of spellings) {

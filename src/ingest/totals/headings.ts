@@ -1,6 +1,7 @@
 // What the heading of a column in a table of totals means.
 
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { PERCENTILES, type Percentile, stemOf } from '../../vocabulary/percentiles.js';
 import { isSameName, plainName, unitIn } from '../logs/column-names.js';
 import type { Unit } from '../logs/layout.js';
 import { kindNamed, type TotalKind } from './run.js';
@@ -30,7 +31,7 @@ const DESCRIPTIONS = {
 
 export type Description = keyof typeof DESCRIPTIONS;
 
-export const LATENCIES = ['mean', 'p50', 'p99'] as const;
+const LATENCIES = ['mean' as const, ...PERCENTILES.map(stemOf)];
 /** `failed` is a rate. `count` and `errors` are numbers of requests. */
 const MEASURES = ['throughput', 'failed', 'count', 'errors', 'seconds', ...LATENCIES] as const;
 
@@ -119,10 +120,17 @@ export function measureIn(heading: string): MetricHeading | undefined {
     .replace(/^(p\d+)_(mean|avg)$|^(?:mean|avg)_(p\d+)$/, '$1$3');
   if (/^(mean|avg|average)(lat(ency)?)?$/.test(statistic) || (statistic === '' && LATENCY.test(stem)))
     return { name: 'mean', kind, unit };
-  if (/^(median|med|[pq]?_?50(th|p)?(_0+)?)$/.test(statistic) && name !== '50')
-    return { name: 'p50', kind, unit };
-  if (/^[pq]?_?99(th|p)?(_0+)?$/.test(statistic) && name !== '99') return { name: 'p99', kind, unit };
-  return undefined;
+  if (/^med(ian)?$/.test(statistic)) return { name: 'p50', kind, unit };
+  const percentile = PERCENTILES.find((known) => spellingsOf(known).test(statistic));
+  const isBareNumber = /^\d+$/.test(name);
+  return percentile && !isBareNumber ? { name: stemOf(percentile), kind, unit } : undefined;
+}
+
+/** Matches `p99`, `99th` and `q99_0`; or `p999`, `p99_9` and `99_90th`. */
+function spellingsOf(percentile: Percentile): RegExp {
+  const [integer, decimals] = percentile.slice(1).split('.');
+  const digits = decimals ? `${integer}(${decimals}|_${decimals}0*)` : integer;
+  return whole(`[pq]?_?${digits}(th|p)?(_0+)?`);
 }
 
 /** Whether a heading says “latency”, but not which statistic. A log of requests has such a column too. */
@@ -130,8 +138,9 @@ export function isPlainLatency(heading: string): boolean {
   return measureIn(heading)?.name === 'mean' && !/mean|avg|average/i.test(heading);
 }
 
+/** A further percentile, such as p95, does not make a table one of results. */
 export const isResult = (heading: string): boolean =>
-  ['throughput', ...LATENCIES].includes(measureIn(heading)?.name ?? '');
+  ['throughput', 'mean', 'p50', 'p99'].includes(measureIn(heading)?.name ?? '');
 
 /** The headings of an outage that was measured, by its column in `stated_outages`. */
 export const OUTAGE_HEADINGS = { outage_s: ['outage_s', 'disruption_s'], failover_s: ['failover_s'] };
@@ -143,7 +152,7 @@ const STATISTIC_OR_TIME = whole(
   'p\\d+|\\d+th|percentile|std|stdd?ev|sd|stderr|ci\\d*|variance|slowest|fastest|timestamp|date|datetime|started|finished',
 );
 
-/** Whether a heading names a statistic that is not stored, such as p95, or the time or number of a row. These are never parameters. */
+/** Whether a heading names a statistic that is not used, such as stddev, or the time or number of a row. These are never parameters. */
 export function isStatisticOrTime(heading: string): boolean {
   const name = wordsOf(heading);
   const isExtreme = /(^|_)(min|max)(_|$)/.test(name) && measureIn(name.replace(/min|max/, 'mean'));

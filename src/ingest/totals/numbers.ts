@@ -4,14 +4,15 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { numberIn } from '../../common/read-table.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { eachPercentile, stemOf, USUAL_LATENCIES } from '../../vocabulary/percentiles.js';
 import { plainName, unitIn } from '../logs/column-names.js';
 import { UNIT_NS } from '../logs/layout.js';
 import { isMissingNumber } from '../missing-values.js';
 import { UnclearFile } from '../unclear-file.js';
 import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
-import { LATENCIES, OUTAGE_HEADINGS } from './headings.js';
-import { NOT_MEASURED, type StatedOutage, type Total, type TotalKind } from './run.js';
+import { OUTAGE_HEADINGS } from './headings.js';
+import type { StatedOutage, Total, TotalKind } from './run.js';
 import { meansFailed } from './status.js';
 
 /** Reads a number of at least 0. `text` is the part of the cell that has it. */
@@ -78,13 +79,13 @@ export function totalsIn(
     const rateOf = (name: 'count' | 'errors') => (seconds ? scale(value(name), 1 / seconds) : null);
     const throughput_per_s = value('throughput') ?? rateOf('count');
     // scripts write a latency of 0 where nothing was answered
-    const [mean_ms = null, p50_ms = null, p99_ms = null] = LATENCIES.map((name) =>
-      throughput_per_s === 0 ? value(name) || null : value(name),
-    );
-    if ((throughput_per_s ?? mean_ms ?? p50_ms ?? p99_ms) === null) return [];
+    const latency = (name: MeasureColumn['name']) =>
+      throughput_per_s === 0 ? value(name) || null : value(name);
+    const latencies = { mean_ms: latency('mean'), ...eachPercentile(({ name }) => latency(stemOf(name))) };
+    if (throughput_per_s === null && USUAL_LATENCIES.every((name) => latencies[name] === null)) return [];
     const failed_per_s = value('failed') ?? (value('errors') === 0 ? 0 : rateOf('errors'));
     const note = failed_per_s === null && value('errors') ? 'some requests failed' : null;
-    return { ...NOT_MEASURED, kind, seconds, throughput_per_s, failed_per_s, mean_ms, p50_ms, p99_ms, note };
+    return { kind, seconds, throughput_per_s, failed_per_s, ...latencies, note };
   });
 }
 

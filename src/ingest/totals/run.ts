@@ -1,5 +1,6 @@
 import type { Row } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { NO_PERCENTILES, USUAL_LATENCIES } from '../../vocabulary/percentiles.js';
 import type { ColumnUse } from '../column-use.js';
 import type { Series } from '../series/run.js';
 import type { StatedRun } from '../stated-run.js';
@@ -51,8 +52,7 @@ export const NOT_MEASURED: Total = {
   throughput_per_s: null,
   failed_per_s: null,
   mean_ms: null,
-  p50_ms: null,
-  p99_ms: null,
+  ...NO_PERCENTILES,
   note: null,
 };
 
@@ -85,7 +85,7 @@ export function addsUp(totals: readonly Total[]): boolean {
 export function isSumRedundant(totals: readonly Total[]): boolean {
   const sum = totals.find(({ kind }) => kind === ANY_REQUEST);
   const parts = totals.filter((total) => total !== sum);
-  const metrics = ['throughput_per_s', 'mean_ms', 'p50_ms', 'p99_ms'] as const;
+  const metrics = ['throughput_per_s', ...USUAL_LATENCIES] as const;
   return (
     !sum ||
     (addsUp(totals) &&

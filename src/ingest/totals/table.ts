@@ -4,6 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { operationFailure } from '../../vocabulary/failures.js';
+import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { ColumnUse } from '../column-use.js';
 import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
@@ -31,6 +32,7 @@ import {
   withoutSum,
 } from './run.js';
 import { failedKindsIn, isMarkedFailed, isRun, withoutSumRows } from './run-rows.js';
+import { withoutUnclearPercentiles } from './unclear-percentiles.js';
 
 interface ReadRow {
   row: GridRow;
@@ -43,7 +45,7 @@ interface ReadRow {
 export function readTotalsTable(table: Table, told: Told): TableContent {
   const whole = pivoted(readGrid(table, told));
   const ofRuns = withoutSumRows(whole);
-  const found = withoutRivals(ofRuns, columnsOf(ofRuns, told));
+  const found = withoutRivals(ofRuns, withoutUnclearPercentiles(ofRuns, columnsOf(ofRuns, told)));
   const kept = { ...ofRuns, rows: ofRuns.rows.filter((row) => isRun(row, found)) };
   const { grid, filled } =
     table.source.format === 'csv' ? fillMergedCells(kept, found) : { grid: kept, filled: [] };
@@ -70,7 +72,9 @@ export function readTotalsTable(table: Table, told: Told): TableContent {
   const runs = runsOf(rows, columns);
   const overall = columns.described.kind
     ? []
-    : measures.filter(({ kind, name }) => kind === ANY_REQUEST && isResult(name));
+    : measures.filter(
+        ({ kind, name }) => kind === ANY_REQUEST && (isResult(name) || isPercentile(`${name}_ms`)),
+      );
   const dropsSum =
     !columns.described.setting &&
     !overall.some(({ isTold }) => isTold) &&

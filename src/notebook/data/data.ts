@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
-import type { Dataset, QueryParameters } from '../../dataset/open.js';
+import type { Dataset } from '../../dataset/open.js';
 import { EXAMPLE, findDataset, REFERENCE } from '../../dataset/places.js';
 import { type FigureName, figures, figuresOf } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
@@ -20,22 +20,25 @@ import {
 import type { Rows } from './declarations.js';
 import type { Frame } from './frame.js';
 import { openData } from './open-data.js';
+import type { NotebookParameters } from './parameters.js';
 import { notebookQueries } from './queries.js';
+import { markClosed } from './trial-lookup.js';
 
 /** The open datasets, so that stopping a cell can interrupt their queries. */
 export const openDatasets = new Set<Dataset>();
 
 export interface Data extends Omit<Dataset, 'frame'> {
   /**
-   * Runs an SQL query (in DuckDB’s dialect). In a notebook, the rows are typed.
+   * Runs an SQL query (in DuckDB’s dialect). In a notebook, the rows are typed. A frame or rows among
+   * the parameters are a table beside the dataset's.
    * @example await data.sql('select scenario, count(*) as runs from runs group by all order by all')
    */
-  sql<const S extends string>(text: S, parameters?: QueryParameters): Promise<Rows<S>[]>;
+  sql<const S extends string>(text: S, parameters?: NotebookParameters): Promise<Rows<S>[]>;
 
   /** Returns a danfojs DataFrame. `text` is a query, or the name of a table. Times in ns are strings. */
   frame<const S extends string, R extends object = Rows<S>>(
     text: S,
-    parameters?: QueryParameters,
+    parameters?: NotebookParameters,
   ): Promise<Frame<R>>;
 
   /** Returns the operation type and load with the most configurations, so a notebook suits any data. */
@@ -82,6 +85,7 @@ export async function openDataset(
     defaults: () => defaultsOf(dataset),
     close: () => {
       openDatasets.delete(dataset);
+      markClosed(dataset);
       dataset.close();
     },
     frame: frame as Data['frame'],

@@ -115,7 +115,7 @@ test('without its title and notes, a plot leaves them to the caption', async () 
 test.for<[string, object, RegExp]>([
   ['leader-latency', { kind: 'write' }, /There are: read.*data\/faults/],
   ['baseline', { kind: 'write' }, /There are: read/],
-  ['leader-latency', { statistic: 'p95' }, /mean, p50, p99/],
+  ['leader-latency', { statistic: 'p75' }, /mean, p50, p90, p95, p99, p99\.9/],
   ['leader-latency', { statistics: 'p99' }, /did you mean statistic\?/],
   ['leader-latency', { faults: ['memory-limit', 'flood'] }, /unknown fault: flood.*2.CPU.hogs/s],
   ['leader-latency', { faults: ['cpu-contention:7'] }, /cpu-contention:7.*2.CPU.hogs/s],

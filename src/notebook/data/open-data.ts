@@ -16,6 +16,7 @@ import {
   temporaryDataset,
 } from '../../ingest/temporary-dataset.js';
 import { openDataset } from '../../open/dataset.js';
+import { isInNotebook } from '../display/display.js';
 
 const OPTION_NAMES: readonly (keyof ResultsOptions)[] = [
   'query',
@@ -50,7 +51,9 @@ export async function openData(name: string | undefined, options: ResultsOptions
   const query = options.query && isQueryFile(options.query) ? resolveData(options.query) : options.query;
   const temporary = await temporaryDataset(path, { ...options, query, queryFolders: candidatePaths('.') });
   removeAtExit(temporary);
-  if (temporary.reading) console.warn(temporary.reading.trimEnd());
+  // Jupyter shows warnings in red, but a script's own output must stay clean
+  const printReading = isInNotebook() ? console.log : console.warn;
+  if (temporary.reading) printReading(temporary.reading.trimEnd());
   for (const note of temporary.notes)
     console.warn(`note: ${path ? note.replaceAll(path, basename(path)) : note}`);
   const dataset = await openDataset(temporary.folder, settings);

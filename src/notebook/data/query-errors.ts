@@ -1,8 +1,10 @@
 // Turns DuckDB's errors into short messages for a notebook.
 
 import { UserError, unknownName } from '../../common/errors.js';
+import { TableParameter } from '../../dataset/table-parameter.js';
 import { QUERY_TABLES } from '../../open/tables.js';
 import { nearestColumn } from './nearest-column.js';
+import { unknownTableHint } from './parameters.js';
 
 const SQL_COMMENT = /--.*/g;
 const PARAMETER_NAME = /(?<=\$)\w+/g;
@@ -29,8 +31,14 @@ function toUserError(cause: Error, sql: string, parameters: object): UserError {
     const message = 'the query is empty\nExpected: SQL, or the name of a table, such as runs';
     return new UserError(message, { cause });
   }
-  if (cause.message.includes('bind parameter index')) return unknownParameter(sql, Object.keys(parameters));
-  return new UserError(describeUnknownColumn(cause.message, sql) ?? withoutDetails(cause.message));
+  const valueNames = Object.entries(parameters).flatMap(([name, value]) =>
+    value instanceof TableParameter ? [] : name,
+  );
+  if (cause.message.includes('bind parameter index')) return unknownParameter(sql, valueNames);
+  return new UserError(
+    describeUnknownColumn(cause.message, sql) ??
+      withoutDetails(cause.message) + unknownTableHint(cause.message),
+  );
 }
 
 function unknownParameter(sql: string, passedNames: readonly string[]): UserError {

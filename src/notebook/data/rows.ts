@@ -18,6 +18,11 @@ interface Groups {
 /** A table for `show` and `plot`: the rows of a query, or a danfojs object. */
 export type TableLike = readonly object[] | DanfoTable | Groups;
 
+export type QueryResult = readonly object[] | DanfoTable;
+
+export const rowCountOf = (table: QueryResult): number =>
+  isFrame(table) ? table.index.length : table.length;
+
 /** The type of a row of a table. `0 extends 1 & T` is true only for the type `any`, which many results of danfojs have. */
 export type RowOfTable<T> = 0 extends 1 & T
   ? Record<string, unknown>

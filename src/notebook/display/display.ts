@@ -27,6 +27,8 @@ function isTslabInstalled(): boolean {
 /** Displays an output. `metadata` has options for each format, such as the size of a picture. */
 export type Display = (data: MimeBundle, metadata?: object) => void;
 
+export const isInNotebook = (): boolean => isTslabInstalled() && tslabJupyter().lastWriteDisplayData !== null;
+
 /** Returns the function that displays outputs of the running cell. @throws UserError outside of a notebook */
 export function currentDisplay(): Display {
   const write = isTslabInstalled() && tslabJupyter().lastWriteDisplayData;

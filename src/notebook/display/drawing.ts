@@ -97,13 +97,18 @@ export async function drawFigure(
 
 type About = Pick<RenderedDrawing, 'name' | 'title' | 'question' | 'claim' | 'caption' | 'interaction'>;
 
+/** Lets `panels` lay a drawing out again. */
+export const layouts = new WeakMap<object, Layout>();
+
 export function renderedDrawing(about: About, rendered: Rendered, layout: Layout): RenderedDrawing {
-  return {
+  const drawing: RenderedDrawing = {
     ...about,
     ...rendered,
     pdf: (title = about.title) => rendered.pdf(title),
     save: (path, style = {}) => tracked(saveDrawing(layout, about.title, path, style)),
   };
+  layouts.set(drawing, layout);
+  return drawing;
 }
 
 export function missingDrawing(drawing: MissingDrawing): Drawing {

@@ -2,9 +2,9 @@
 
 import { escapeHtml } from '../../common/html.js';
 import { dateToJson } from '../../common/instants.js';
-import { textTable } from '../../common/table.js';
 import { number } from '../../format/phrases.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from '../data/rows.js';
+import { numberFormatter } from './digits.js';
 import type { MimeBundle } from './display.js';
 
 const MAX_ROWS = 50;
@@ -34,7 +34,7 @@ export function tableBundle(table: TableLike): MimeBundle {
   const names = [...tableColumns(isFrame(table) ? table : rows).keys()];
   const columns = names.map((name) => ({
     name,
-    texts: rows.map((row) => formatValue(row[name])),
+    texts: formatColumn(rows.map((row) => row[name])),
     isNumeric: rows.some((row) => typeof row[name] === 'number'),
   }));
   const shown = columns.length > MAX_COLUMNS ? columnsThatFit(columns) : columns;
@@ -45,7 +45,7 @@ export function tableBundle(table: TableLike): MimeBundle {
   const footnote = escapeHtml(`${rowNote} ${columnNote}`.trim());
   return {
     'text/html': htmlTable(shown, rows.length) + (footnote && `<p>${footnote}</p>`),
-    'text/plain': `${textTable(names as never[], rows)}${rowNote}`,
+    'text/plain': `${plainTable(columns, rows.length)}${rowNote}`,
   };
 }
 
@@ -62,11 +62,22 @@ function columnsThatFit(columns: readonly Column[]): Column[] {
   for (const column of columns.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const longestText = Math.min(MAX_TEXT_LENGTH, Math.max(...column.texts.map((text) => text.length)));
     const width = Math.max(column.name.length, longestText) + PADDING;
-    if (chosen.size > 0 && length + width > LINE_LENGTH) continue;
+    if (chosen.size > 0 && !MAIN_COLUMNS.test(column.name) && length + width > LINE_LENGTH) continue;
     chosen.add(column);
     length += width;
   }
   return columns.filter((column) => chosen.has(column));
+}
+
+function plainTable(columns: readonly Column[], rowCount: number): string {
+  const padded = columns.map(({ name, texts, isNumeric }) => {
+    const width = Math.max(name.length, ...texts.map((text) => text.length));
+    return [name, ...texts].map((text) => (isNumeric ? text.padStart(width) : text.padEnd(width)));
+  });
+  const lines = Array.from({ length: rowCount + 1 }, (_, line) =>
+    padded.map((cells) => cells[line]).join('  '),
+  );
+  return lines.map((line) => `${line.trimEnd()}\n`).join('');
 }
 
 function htmlTable(columns: readonly Column[], rowCount: number): string {
@@ -95,6 +106,12 @@ function withTimesInUtc(row: Record<string, unknown>): Record<string, unknown> {
 
 const MISSING = '–';
 
+function formatColumn(values: readonly unknown[]): string[] {
+  const formatNumber = numberFormatter(values);
+  return values.map((value) => (typeof value === 'number' ? formatNumber(value) : formatValue(value)));
+}
+
+/** Rounds a number for a sentence. */
 export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return MISSING;
   if (typeof value !== 'number') return String(dateToJson(value));

@@ -40,6 +40,16 @@ test('a cell may begin with await before a parenthesis', async () => {
   assert.deepEqual(printed, [7]);
 });
 
+test.for([
+  ['frame([{ x: 1 }]).corr()', 'corr'],
+  ['frame([{ x: 1 }]).x.rolling(3)', 'rolling'],
+  ['frame<any>([{ x: 1 }]).melt()', 'melt'],
+  ['(frame([{ x: 1 }]).x as any).isin([1])', 'isin'],
+])('a method of pandas gets the query that replaces it: %s', async ([code, method]) => {
+  assert.equal(await cells.execute(`import { frame } from 'dqlite-reliability';\n${code}`), false);
+  assert.match(told.join(), new RegExp(`${method} is not available here.* await sql\\(`));
+});
+
 test('a shorthand property takes a variable of an earlier cell, unless a parameter hides it', async () => {
   await runs('const load = 8;');
   await runs('JSON.stringify([{ load }, ((load: number) => ({ load }))(1)])');

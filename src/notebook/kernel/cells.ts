@@ -141,7 +141,7 @@ export function createCellExecutor(
         ok = false;
       }
       failCell = undefined;
-      if (!ok) onFailure(shortDiagnostics(errors));
+      if (!ok) onFailure(shortDiagnostics(errors, source));
       else if (errors.length > 0) console.error(shortDiagnostics(errors));
       return ok;
     },

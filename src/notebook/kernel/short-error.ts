@@ -2,6 +2,7 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { PIVOT_OPTIONS, unknownOption } from '../../frames/options.js';
 import { CHANNEL_OPTIONS, PLOT_OPTIONS } from '../plot/checks.js';
+import { pandasHint } from './pandas-hints.js';
 
 const MAX_LINES = 3;
 
@@ -18,13 +19,17 @@ export function shortError(error: unknown, script = '', locals: Record<string, u
   const lines = linesOf(message ? `${name}: ${message}` : name);
   const line = failingLine(script, error.stack);
   const promise = line?.match(/(?<!await )\b\w+/g)?.find((one) => locals[one] instanceof Promise);
-  if (promise) lines.splice(1, Infinity, `${promise} is ${AWAIT_HINT}`);
+  const hint = promise
+    ? `${promise} is ${AWAIT_HINT}`
+    : pandasHint(/\.(\w+) is not a function/.exec(message)?.[1]);
+  if (hint) lines.splice(1, Infinity, hint);
   return (line ? [...lines.slice(0, MAX_LINES - 1), `at: ${line}`] : lines.slice(0, MAX_LINES)).join('\n');
 }
 
 /** Keeps the first line of each compiler error, for up to three errors. A single error also keeps its last line, the most specific. */
-export function shortDiagnostics(texts: readonly string[]): string {
-  const lines = [...new Set(explainUnknownOptions(texts).map(explainMissingAwait).flatMap(linesOf))];
+export function shortDiagnostics(texts: readonly string[], source = ''): string {
+  const explained = explainMissingMethods(explainUnknownOptions(texts).map(explainMissingAwait), source);
+  const lines = [...new Set(explained.flatMap(linesOf))];
   if (lines.length <= MAX_LINES) return lines.join('\n');
   const firstLines = lines.filter((line, i) => positionIn(line) !== positionIn(lines[i - 1] ?? ''));
   return (firstLines.length === 1 ? [lines[0], lines.at(-1)] : firstLines.slice(0, MAX_LINES)).join('\n');
@@ -33,6 +38,19 @@ export function shortDiagnostics(texts: readonly string[]): string {
 /** Explains a missing `await`. The compiler's own error speaks only of types. */
 function explainMissingAwait(text: string): string {
   return / [Tt]ype 'Promise</.test(text) ? `${positionIn(text)} - ${AWAIT_HINT}` : text;
+}
+
+const MISSING_METHOD =
+  /does not exist on type '(Frame|TypedFrame|DataFrame|Series|Groupby)|Type 'Series' has no call/;
+
+/** Replaces what the compiler says about a method of pandas. Its message does not always name the method. */
+function explainMissingMethods(texts: readonly string[], source: string): string[] {
+  return [...groupBy(texts, positionIn)].flatMap(([position, atPosition]) => {
+    const [line = 0, column = 0] = position.split(':').map(Number);
+    const [method] = /^\w+/.exec(source.split('\n')[line - 1]?.slice(column - 1) ?? '') ?? [];
+    const hint = MISSING_METHOD.test(atPosition.join('\n')) && pandasHint(method);
+    return hint ? `${position} - ${hint}` : atPosition;
+  });
 }
 
 /** Replaces all that the compiler says about an unknown option, which is mostly the type of the options. */

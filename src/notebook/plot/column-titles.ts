@@ -1,10 +1,14 @@
+import { capitalize } from '../../common/capitalize.js';
+import { PERCENTILE_LABELS } from '../../vocabulary/percentiles.js';
+
 /** The default titles of the main columns of a dataset. */
-const TITLES = new Map([
+const TITLES = new Map<string, string>([
   ['throughput_per_s', 'Throughput (requests/s)'],
   ['failed_per_s', 'Failed requests/s'],
   ['mean_ms', 'Mean latency (ms)'],
-  ['p50_ms', 'Median latency (ms)'],
-  ['p99_ms', 'p99 latency (ms)'],
+  ...Object.entries(PERCENTILE_LABELS).map(
+    ([column, label]) => [column, `${capitalize(label)} (ms)`] as const,
+  ),
   ['fault_label', 'Fault'],
   ['target_role', 'Fault on'],
   ['setting', 'Configuration'],

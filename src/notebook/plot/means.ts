@@ -4,9 +4,12 @@ import { UserError, unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { isMissing } from '../../frames/values.js';
 import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../../results/core/interval.js';
+import { fewRequestsNote, hasFewRequests } from '../../results/performance/percentile-notes.js';
 import { type BlockValue, ratioOfMeans } from '../../results/performance/ratio.js';
 import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
+import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns, DataRow } from '../data/rows.js';
+import { differences } from '../data/trial-lookup.js';
 import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, spreadFields } from './encoding.js';
@@ -20,6 +23,12 @@ const needsMean = (options: Options) =>
   (Boolean(options.interval) && !hasIntervalColumns(options)) || options.baseline !== undefined;
 const needsAggregate = (options: Options) =>
   needsMean(options) || (options.points && options.mark !== 'boxplot');
+
+/** Whether a mark stands for the typical value of several rows. */
+export function averagesRows(options: Options): boolean {
+  const aggregates = AXES.map((axis) => channelOptions(options[axis]).aggregate);
+  return aggregates.includes('mean') || aggregates.includes('median');
+}
 
 /** Gives the axis of values the aggregate `mean`, if an option needs one and no axis has any. */
 export async function impliedMean(columns: Columns, options: Options): Promise<Options> {
@@ -91,7 +100,7 @@ function valuesWithBlocks(columns: Columns, field: string, rows: readonly number
 
 /** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */
 function isUnbounded(columns: Columns, field: string, group: readonly number[]): boolean {
-  if (field !== 'p50_ms' && field !== 'p99_ms') return false;
+  if (!isPercentile(field)) return false;
   const rows = group.map((row) =>
     eachStatistic((name) => {
       const value = numberOf(columns.get(name)?.[row]);
@@ -165,7 +174,10 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   if (options.mark === 'boxplot') return mixedNotes('boxes', rowsOfBoxes(rows, options), columns);
   const { groups } = rows;
   const gaps = gapNotes(groups, columns, options);
-  if (!needsMean(options)) return gaps;
+  if (!needsMean(options))
+    return averagesRows(options) && columns.has('setting')
+      ? [...gaps, ...mixedNotes('marks', groups, columns)]
+      : gaps;
   const averaged = AXES.map((axis) => channelOptions(options[axis])).filter(({ aggregate }) => aggregate);
   const isSingle = (group: readonly number[]) =>
     averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, group)).length === 1);
@@ -177,17 +189,41 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   ];
 }
 
-/** What `setting` is made of, for a query that left it out. */
-const PARTS_OF_SETTING = ['database', 'workers', 'fault', 'target_role', 'severity'];
-
 function mixedNotes(marks: string, groups: DrawnRows['groups'], columns: Columns): string[] {
   const differs = (field: string) =>
     groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
-  // without faults, `label` is a column of the user's
-  const labels = columns.has('fault') && !columns.has('severity') ? ['label'] : [];
-  const names = columns.has('setting') ? ['setting'] : [...PARTS_OF_SETTING, ...labels];
-  const mixed = [...names, 'kind', 'metric'].filter(differs);
-  return mixed.length > 0 ? [`Some ${marks} mix rows that differ in ${mixed.join(' and ')}.`] : [];
+  const mixed = differences(differs);
+  // A limit that is relative has another severity on each machine. Without faults, `label` is the user's.
+  const parts =
+    columns.has('setting') && !differs('setting') ? mixed.filter((name) => name === 'kind') : mixed;
+  const labels = columns.has('fault') && !columns.has('severity') && !columns.has('setting') ? ['label'] : [];
+  const names = [...parts, ...[...labels, 'metric'].filter(differs)];
+  return names.length > 0 ? [`Some ${marks} mix rows that differ in ${names.join(' and ')}.`] : [];
+}
+
+/** Reports percentiles of `performance` that rest on few requests. */
+export function fewRequestsNotes(
+  columns: Columns,
+  options: Options,
+  origins: ReadonlyMap<string, string>,
+): string[] {
+  const valueAt = (name: string, row: number) => {
+    const value = numberOf(columns.get(name)?.[row]);
+    return Number.isFinite(value) ? value : null;
+  };
+  const fields = AXES.map((axis) => channelOptions(options[axis]).field ?? '');
+  return fields.flatMap((field) => {
+    const percentile = origins.get(field) ?? field;
+    if (!isPercentile(percentile)) return [];
+    const rows = [...(columns.get(field) ?? []).keys()].filter((row) => valueAt(field, row) !== null);
+    const few = rows.filter((row) =>
+      hasFewRequests(
+        { ...eachStatistic((name) => valueAt(name, row)), seconds: valueAt('seconds', row) },
+        percentile,
+      ),
+    );
+    return few.length > 0 ? `In ${outOf(few.length, rows.length)} rows, ${fewRequestsNote(percentile)}.` : [];
+  });
 }
 
 /** Returns the numbers of the table's rows in each box. */

@@ -79,8 +79,8 @@ export interface PlotOptions<R> {
   /** Draws each row as a dot over its mean, or over another aggregate. */
   readonly points?: boolean;
   /**
-   * Divides each mean by that of this bar, colour or panel, such as `No fault`, where the others are equal. Intervals are taken within
-   * blocks if the table has the column `block`.
+   * Divides each mean by that of this bar, colour or panel, such as `No fault`, where the others are equal. Trials of `performance`
+   * are paired by block, and so are other rows with a column `block`.
    */
   readonly baseline?: Name;
   /** Writes its value at each bar or point, or that of a column. */

@@ -3,7 +3,6 @@ import { test } from 'vitest';
 import { svgSize } from '../../figures/render/svg.js';
 import { textLayoutOf, textProblems } from '../../tools/testing/text-boxes.js';
 import { tickLabelsIn } from '../../tools/testing/tick-labels.js';
-import { vegaLite } from '../display/vega-lite.js';
 import { panels } from './panels.js';
 import { plot } from './plot.js';
 
@@ -41,9 +40,8 @@ test('a panel keeps its own colours and notes, and does not turn names that fit'
   assert.doesNotMatch(svg, /rotate\(270/);
 });
 
-test('panels refuses what plot did not draw, and tells of a plot without rows', async () => {
-  const other = vegaLite({ mark: 'point' }, runs);
-  await assert.rejects(panels([line('ms', ''), other]), /panel 2 .*plot\(…\)/s);
+test('panels refuses what is no drawing, and tells of a plot without rows', async () => {
+  await assert.rejects(panels([line('ms', ''), runs as never]), /panel 2 .*plot\(…\)/s);
   await assert.rejects(panels([]), /list of plots/);
   await assert.rejects(panels([line('ms', '')], { columns: 0 }), /columns is 0/);
   const empty = plot(runs.slice(0, 0), { mark: 'bar', x: 'ms', y: 'system' });

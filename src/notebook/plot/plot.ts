@@ -15,6 +15,7 @@ import { type Drawing, type PendingDrawing, pendingDrawing } from '../display/dr
 import { drawPlotSpec, emptyPlot } from '../display/vega-lite.js';
 import { plotTooltips } from '../interactive/meanings.js';
 import type { Tooltips } from '../interactive/tooltips.js';
+import { withTicksAtBars } from './bar-ticks.js';
 import { withinBinnedDomains } from './binned-domain.js';
 import { checkColumns, checkOptions } from './checks.js';
 import { plotCsv } from './csv.js';
@@ -22,10 +23,11 @@ import { cumulativeRows } from './cumulative.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { vegaName } from './encoding.js';
 import { withFacets, withIndependentAxes } from './facets.js';
+import { type CompletedTable, unknownColumnNotes, withHiddenColumns } from './hidden-columns.js';
 import { impliedIntervals, intervalNotes, withIntervalColumns } from './intervals.js';
 import { widthForCellLabels } from './labels.js';
 import { requireLogAggregates, requireLogValues } from './log-scale.js';
-import { impliedMean, meanNotes, withSpread } from './means.js';
+import { averagesRows, fewRequestsNotes, impliedMean, meanNotes, withSpread } from './means.js';
 import { renamed, sorted } from './names.js';
 import { cutOffNotes, missingNotes } from './notes.js';
 import { channelOptions, type PlotOptions, plotWidth } from './options.js';
@@ -43,6 +45,8 @@ interface PlotInput {
   options: Options;
   /** Says how many rows were dropped because they lie beyond an axis with bins. */
   droppedRowNotes: string[];
+  /** What is known of the trials behind the user's table. */
+  completed: CompletedTable;
 }
 
 /** What `panels` needs to draw a plot again. */
@@ -95,12 +99,16 @@ function hasRows(columns: Columns): boolean {
 async function prepareInput(userColumns: Columns, userOptions: Options): Promise<PlotInput> {
   const pairedColumns = withPairedSources(userColumns, userOptions);
   checkColumns(userOptions, pairedColumns);
-  const withinAxes = withinBinnedDomains(pairedColumns, userOptions);
-  const optionsWithCategories = withTrialsAsCategories(pairedColumns, userOptions);
+  const completed = withHiddenColumns(pairedColumns, userOptions);
+  const withinAxes = withinBinnedDomains(completed.columns, userOptions);
+  const optionsWithCategories = withTicksAtBars(
+    pairedColumns,
+    withTrialsAsCategories(pairedColumns, userOptions),
+  );
   const { columns, options: renamedOptions } = renamed(withinAxes.columns, optionsWithCategories);
   const optionsWithIntervals = impliedIntervals(columns, renamedOptions);
   const options = await impliedMean(columns, optionsWithIntervals);
-  return { columns, options, droppedRowNotes: withinAxes.notes };
+  return { columns, options, droppedRowNotes: withinAxes.notes, completed };
 }
 
 /**
@@ -153,10 +161,14 @@ function buildSource(rows: DrawnRows, input: PlotInput): PlotSource {
   };
 }
 
-function notesOnData(rows: DrawnRows, { columns, options, droppedRowNotes }: PlotInput): string[] {
+function notesOnData(rows: DrawnRows, { columns, options, droppedRowNotes, completed }: PlotInput): string[] {
+  const hasMeans = averagesRows(options) && rows.groups.some(({ length }) => length > 1);
+  const isBoxplot = options.mark === 'boxplot';
   return [
     ...missingNotes(columns, options, rows),
     ...meanNotes(rows, columns, options),
+    ...(hasMeans || isBoxplot ? unknownColumnNotes(completed, options) : []),
+    ...fewRequestsNotes(columns, options, completed.origins),
     ...intervalNotes(rows),
     ...droppedRowNotes,
     ...cutOffNotes(rows, options),

@@ -1,18 +1,55 @@
-import type { DataPackage } from '../../dataset/datapackage.js';
+import { escapeLatex } from '../../common/latex.js';
+import { type Cited, type DataPackage, slugOf } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { escapeMarkdown } from '../../format/tables/markdown.js';
 
 const START = 'To cite this dataset: ';
+const PARENT_START = 'It has runs from: ';
+/** Earlier releases wrote only the first line. */
+const EARLIER = new RegExp(`^${START}.*(\n\n${PARENT_START}.*)*(\n\n\`\`\`bibtex\n[^]*?\n\`\`\`$)?`, 'm');
 
-/** Adds a line that tells how to cite a dataset to its page, or updates that line. A page by hand may have another heading than the title. */
-export function withCitation(
-  page: string,
-  { contributors, title, version, created, id }: DataPackage,
-): string {
-  const authors = contributors.map((one) => one.title).join(', ');
-  const year = dayOf(created)?.slice(0, 4);
-  const parts = [authors, `“${title}”`, `version ${version}`, year].filter(Boolean);
-  const line = `${START}${escapeMarkdown(parts.join(', '))}${id ? `, <${id}>` : ''}.`;
-  const earlier = new RegExp(`^${START}.*$`, 'm');
-  return earlier.test(page) ? page.replace(earlier, () => line) : `${page.trimEnd()}\n\n${line}\n`;
+/** Adds how to cite a dataset, and those that it is a subset of, to its page, or updates that. A page by hand may have another heading than the title. */
+export function withCitation(page: string, dataPackage: DataPackage): string {
+  const parents = dataPackage.sources ?? [];
+  const citation = [
+    `${START}${referenceTo({ ...dataPackage, path: dataPackage.id })}`,
+    ...parents.map((parent) => `${PARENT_START}${referenceTo(parent)}`),
+    `\`\`\`bibtex\n${bibtexOf(dataPackage)}\n\`\`\``,
+  ].join('\n\n');
+  return EARLIER.test(page) ? page.replace(EARLIER, () => citation) : `${page.trimEnd()}\n\n${citation}\n`;
+}
+
+const yearOf = ({ created = '' }: Cited) => dayOf(created)?.slice(0, 4);
+
+function referenceTo(dataset: Cited): string {
+  const { contributors = [], title, version, path } = dataset;
+  const authors = contributors.map((person) => person.title).join(', ');
+  const parts = [authors, `“${title}”`, version && `version ${version}`, yearOf(dataset)].filter(Boolean);
+  return `${escapeMarkdown(parts.join(', '))}${path ? `, <${path}>` : ''}.`;
+}
+
+function bibtexOf(dataPackage: DataPackage): string {
+  const datasets: Cited[] = [{ ...dataPackage, path: dataPackage.id }, ...(dataPackage.sources ?? [])];
+  const keys = datasets.map(({ name, title }) => slugOf(name ?? title) || 'dataset');
+  const uniqueKeys = keys.map((key, i) => (keys.indexOf(key) === i ? key : `${key}-${i}`));
+  return datasets.map((dataset, i) => bibtexEntry(dataset, uniqueKeys[i])).join('\n\n');
+}
+
+/** Double braces keep the capitals of a title, and keep BibTeX from splitting the name of a group. */
+function bibtexEntry(dataset: Cited, key = ''): string {
+  const { contributors = [], title, version, path } = dataset;
+  const fields = {
+    author: contributors.map((person) => `{${bibtexText(person.title)}}`).join(' and ') || 'Anonymous',
+    title: `{${bibtexText(title)}}`,
+    year: yearOf(dataset),
+    note: version ? `Dataset, version ${bibtexText(version)}` : 'Dataset',
+    url: path && encodeURI(path),
+  };
+  const lines = Object.entries(fields).flatMap(([name, value]) => (value ? `  ${name} = {${value}}` : []));
+  return `@misc{${key},\n${lines.join(',\n')}\n}`;
+}
+
+/** BibTeX counts even escaped braces. */
+function bibtexText(text: string): string {
+  return escapeLatex(text).replaceAll('\\{', '\\textbraceleft{}').replaceAll('\\}', '\\textbraceright{}');
 }

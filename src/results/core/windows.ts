@@ -1,4 +1,5 @@
 import { hasLag, OK, REQUEST_OUTCOMES, type RequestArrays } from '../../dataset/request-arrays.js';
+import { PERCENTILE_FACTS, PERCENTILES, stemOf } from '../../vocabulary/percentiles.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { NumberedRows, type RunRequests } from './digest.js';
 import { ExactSum } from './exact-sum.js';
@@ -21,6 +22,8 @@ interface Bounds {
 
 /** Shorter windows have too few requests to compute a rate. A window planned as 1 s is accepted even if clients start a little late. */
 const MIN_WINDOW_NS = 900_000_000;
+
+const FRACTIONS = Object.values(PERCENTILE_FACTS).map(({ fraction }) => fraction);
 
 /** Stands for the latency of a request that did not succeed, so that such requests sort last. */
 const NEVER = Number.MAX_SAFE_INTEGER;
@@ -45,18 +48,19 @@ export function measureWindows(run: RunRequests, windows: readonly PlannedWindow
           : hasLag(requests)
             ? latencyMs(run, requests, bounds, requests.sent)
             : sinceDue;
-      const [[p50_due_ms, p99_due_ms], [p50_sent_ms, p99_sent_ms]] = [sinceDue, sinceSent];
       const window = { from_s, to_s, kind: requests.kind, seconds: (toNs - fromNs) / 1e9, definition };
       return {
         ...window,
         ...countRequests(requests, bounds),
-        p50_due_ms,
-        p99_due_ms,
-        p50_sent_ms,
-        p99_sent_ms,
+        ...percentileColumns('due', sinceDue),
+        ...percentileColumns('sent', sinceSent),
       };
     });
   });
+}
+
+function percentileColumns(start: 'due' | 'sent', values: readonly (number | null)[]): object {
+  return Object.fromEntries(PERCENTILES.map((name, i) => [`${stemOf(name)}_${start}_ms`, values[i]]));
 }
 
 /** Returns when every worker had begun to read; 0 if none reads, and null if only some do. */
@@ -94,7 +98,7 @@ function countRequests({ length, outcome, due, done }: RequestArrays, { fromNs, 
   return { ...counts, served: served.count, mean_ms: meanNs === null ? null : meanNs / 1e6 };
 }
 
-/** Returns the median and the 99th percentile of the time from `since`. Requests that did not succeed count as the slowest. */
+/** Returns the percentiles of the time from `since`. Requests that did not succeed count as the slowest. */
 function latencyMs(
   { arrivals, scratch }: RunRequests,
   { length, outcome, due, done }: RequestArrays,
@@ -109,7 +113,7 @@ function latencyMs(
     const waitNs = outcome[i] === OK ? done[i]! - since[i]! : NEVER;
     if (!Number.isNaN(waitNs)) scratch[count++] = waitNs;
   }
-  return percentilesOf(scratch.subarray(0, count), [0.5, 0.99]).map((ns) =>
+  return percentilesOf(scratch.subarray(0, count), FRACTIONS).map((ns) =>
     ns === null || ns === NEVER ? null : ns / 1e6,
   );
 }

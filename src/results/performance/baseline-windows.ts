@@ -15,7 +15,7 @@ import {
 } from './configurations.js';
 import { type Measured, measuredByRun, measuredInWindow, type WindowPair } from './measured.js';
 import { hasOutage } from './notes.js';
-import { STATISTICS } from './table.js';
+import { USUAL_METRICS } from './table.js';
 
 export interface MatchedBaseline {
   fault: MeasuredConfiguration;
@@ -123,7 +123,8 @@ export const rowMeasurements = cached(async (data): Promise<ReadonlyMap<string, 
 /** Older datasets have fewer statistics for a window than for a whole run, and so do time series. */
 function lacksStatistic(inWindow: Measured, ofRun: readonly Measured[]): boolean {
   const whole = ofRun.find(({ kind }) => kind === inWindow.kind);
-  return STATISTICS.some((statistic) => inWindow[statistic] === null && whole?.[statistic] !== null);
+  const statistics = ['failed_per_s', ...USUAL_METRICS] as const;
+  return statistics.some((statistic) => inWindow[statistic] === null && whole?.[statistic] !== null);
 }
 
 /** Outages only count if there is no other fault, because figures show no ratio for them. The longer window wins a tie. */

@@ -1,3 +1,4 @@
+import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import type { Queryable } from '../core/query.js';
 
 /** Values of `performance` with which an analysis of a dataset can start. */
@@ -15,12 +16,11 @@ const WITHOUT_ROWS: Defaults = { kind: 'read', workers: null, workload: '', metr
 
 /** Chooses the load with the most configurations. Reads are preferred, if they cover more than half as many. */
 export async function defaultsOf(data: Queryable): Promise<Defaults> {
+  const metrics = ['throughput_per_s', 'mean_ms', 'p99_ms', ...PERCENTILE_COLUMNS];
+  const cases = metrics.map((metric) => `WHEN count(${metric}) > 0 THEN '${metric}'`);
   const [defaults] = await data.query<Defaults>(`
     SELECT kind, workers, workload,
-      CASE WHEN count(throughput_per_s) > 0 THEN 'throughput_per_s'
-        WHEN count(mean_ms) > 0 THEN 'mean_ms'
-        WHEN count(p99_ms) > 0 THEN 'p99_ms'
-        ELSE 'p50_ms' END AS metric
+      CASE ${cases.join(' ')} ELSE 'p50_ms' END AS metric
     FROM performance GROUP BY kind, workers, workload
     QUALIFY 2 * count(DISTINCT setting) > max(count(DISTINCT setting)) OVER ()
     ORDER BY kind <> 'read', count(DISTINCT setting) DESC, workers DESC, kind, workload`);

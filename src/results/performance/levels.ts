@@ -1,6 +1,7 @@
 // How hard the levels of a fault are. Of a user's own fault, only the data can tell: less CPU is harder, and so is more delay.
 
 import { faultDescription, severityRank } from '../../vocabulary/faults.js';
+import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { meanOf } from '../core/interval.js';
 import type { ConfigurationSummary } from './summaries.js';
 import type { Statistic } from './table.js';
@@ -15,9 +16,11 @@ export interface MeasuredLevel extends Pick<ConfigurationSummary, 'fault' | 'sev
 
 /** The lower, the more a setting suffers. It goes by throughput, and by latency where an open loop keeps its rate or none is known. */
 export function mildness(one: MeasuredLevel): number {
-  const { throughput_per_s, mean_ms, p50_ms, p99_ms } = one.baseline ? one.ratios : one.means;
+  const values = one.baseline ? one.ratios : one.means;
+  const { throughput_per_s, mean_ms, p50_ms, p99_ms } = values;
+  const anyPercentile = PERCENTILE_COLUMNS.map((column) => values[column]).find(Boolean);
   const throughput = throughput_per_s?.value ?? 1;
-  const latency = (mean_ms ?? p50_ms ?? p99_ms)?.value || 1;
+  const latency = (mean_ms ?? p50_ms ?? p99_ms ?? anyPercentile)?.value || 1;
   return throughput_per_s && one.arrivals !== 'open' ? throughput : throughput / latency;
 }
 

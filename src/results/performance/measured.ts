@@ -4,12 +4,14 @@ import { groupBy } from '../../common/group.js';
 import { literal } from '../../dataset/duck.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
+import { eachPercentile, NO_PERCENTILES, stemOf } from '../../vocabulary/percentiles.js';
 import { WINDOW } from '../core/fault-ends.js';
 import { cached, type Queryable } from '../core/query.js';
 import type { Trial } from '../derived/trials.js';
 import { seriesByRun } from '../runs/series-summary.js';
 import { FAULT_WINDOWS_SQL, liesWithinSql, SERIES_MEANS_SQL } from '../series/phases.js';
 import { MIN_COVERAGE } from '../service-levels.js';
+import { COMPLETED_TOTALS_SQL } from './completed-totals.js';
 import type { PerformanceRow, Statistic } from './table.js';
 
 export interface Measured extends Pick<PerformanceRow, 'run_id' | 'kind' | 'seconds' | 'note' | Statistic> {
@@ -35,6 +37,10 @@ export function withMeasurements(row: PerformanceRow, measurements: readonly Mea
 
 const ifTimed = (latency: string) => `if(contains(run_flags, 'no_latency'), NULL, ${latency})`;
 
+const PERCENTILES_SQL = eachPercentile(
+  ({ name }, column) => `${ifTimed(`${stemOf(name)}_due_ms`)} AS ${column}`,
+);
+
 const HEALTHY_WINDOWS = `
   SELECT run_id, workload, duration_s, run_flags, from_s, to_s FROM runs JOIN service_levels USING (run_id) WHERE fault = '${NO_FAULT}'`;
 
@@ -51,7 +57,7 @@ const fromRequests = (windows: string) => `
   )
   SELECT run_id, kind, run_flags, from_s, to_s, s.seconds, served / s.seconds AS throughput_per_s, within_1s / s.seconds AS timely_per_s,
     (offered - ok - least(unknown, if(to_s = duration_s, coalesce(cut, 0), 0))) / s.seconds AS failed_per_s,
-    ${ifTimed('mean_ms')} AS mean_ms, ${ifTimed('p50_due_ms')} AS p50_ms, ${ifTimed('p99_due_ms')} AS p99_ms,
+    ${ifTimed('mean_ms')} AS mean_ms, ${Object.values(PERCENTILES_SQL).join(', ')},
     coalesce(within_1s, 0) / greatest(offered, 1) AS timely_fraction,
     1 - within_1s / nullif(ok, 0) AS late, if(served IS NULL, '${NOTES.withdrawn}', NULL) AS note
   FROM planned JOIN service_levels s USING (run_id, from_s, to_s) LEFT JOIN cut_off USING (run_id, kind)
@@ -59,8 +65,10 @@ const fromRequests = (windows: string) => `
 
 /** What each run achieved while its fault lasted, or throughout if it has none. */
 export const measuredByRun = cached(async (data) => {
+  const isStudy = (await data.query('FROM slices LIMIT 1')).length > 0;
+  const totals = isStudy ? COMPLETED_TOTALS_SQL : 'FROM run_totals';
   const rows = await data.query<Measured>(
-    `FROM (${fromRequests(OWN_WINDOWS)}\n UNION ALL BY NAME FROM run_totals) ORDER BY run_id, kind`,
+    `FROM (${fromRequests(OWN_WINDOWS)}\n UNION ALL BY NAME ${totals}) ORDER BY run_id, kind`,
   );
   return groupBy(rows, ({ run_id }) => run_id);
 });
@@ -99,7 +107,7 @@ async function seriesInWindow(data: Queryable, pairs: readonly WindowPair[]): Pr
   if (values.length === 0) return [];
 
   const means = await data.query<Pick<Measured, 'run_id' | 'kind'>>(
-    `SELECT run_id, kind, pairs.from_s, pairs.to_s, ${SERIES_MEANS_SQL}, NULL AS p50_ms, NULL AS p99_ms
+    `SELECT run_id, kind, pairs.from_s, pairs.to_s, ${SERIES_MEANS_SQL}
      FROM (VALUES ${values.join(', ')}) pairs(run_id, window_run, from_s, to_s, end_s) JOIN builtin.series USING (run_id)
        LEFT JOIN (${FAULT_WINDOWS_SQL}) faults USING (window_run)
      WHERE time_s < end_s AND ${liesWithinSql('coalesce(faults.from_s, 0)', 'coalesce(faults.to_s, end_s)')} GROUP BY ALL ORDER BY run_id, kind`,
@@ -107,7 +115,7 @@ async function seriesInWindow(data: Queryable, pairs: readonly WindowPair[]): Pr
   const own = await measuredByRun(data);
   return means.flatMap((mean) => {
     const totals = own.get(mean.run_id)?.find(({ kind }) => kind === mean.kind);
-    return totals ? { ...totals, ...mean } : [];
+    return totals ? { ...totals, ...mean, ...NO_PERCENTILES } : [];
   });
 }
 

@@ -1,6 +1,5 @@
-import { METRICS } from './table.js';
+import { type Metric, USUAL_METRICS } from './table.js';
 
-type Metric = (typeof METRICS)[number];
 type Estimate = { value: number; high: number | null } | null;
 
 interface Summary {
@@ -24,5 +23,7 @@ function hasWideInterval({ means, ratios, baselineMeans }: Summary): boolean {
   const isWide = (estimate: Estimate, baseline: number | null) =>
     estimate?.high != null &&
     estimate.high - estimate.value > WIDE_MARGIN * Math.max(estimate.value, baseline ?? 0);
-  return METRICS.some((metric) => isWide(means[metric], baselineMeans[metric]) || isWide(ratios[metric], 1));
+  return USUAL_METRICS.some(
+    (metric) => isWide(means[metric], baselineMeans[metric]) || isWide(ratios[metric], 1),
+  );
 }

@@ -3,6 +3,7 @@
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
+import { isFurtherPercentile, isPercentile, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { bySystem } from '../derived/systems.js';
@@ -35,9 +36,6 @@ export interface ConfigurationSummary extends AttemptedConfiguration {
 
 /** A study tests its control four times (throughput and p99, for reads and writes), and these share 5%. */
 const CONTROL_SIGNIFICANCE_LEVEL = 0.05 / 4;
-
-/** The fraction of requests that are slower than each percentile. */
-const TAIL_FRACTIONS: Partial<Record<Statistic, number>> = { p50_ms: 0.5, p99_ms: 0.01 };
 
 /** Summarizes every configuration and operation type that was attempted, even if all of its runs failed. */
 export const configurationSummaries = cached(async (data): Promise<ConfigurationSummary[]> => {
@@ -186,13 +184,14 @@ export function countUnbounded(
   { rows }: { rows: readonly Pick<PerformanceRow, Statistic>[] },
   statistic: Statistic,
 ): number {
-  const tailFraction = TAIL_FRACTIONS[statistic];
-  if (tailFraction === undefined) return 0;
+  if (!isPercentile(statistic)) return 0;
+  const tailFraction = PERCENTILE_FACTS[statistic].tailPercent / 100;
 
   const rowsWithoutValue = rows.filter((row) => row[statistic] === null);
   // If some trial has the percentile, any failure explains why another lacks it. Otherwise it may never have
-  // been recorded, and is only known to be unbounded where failures fill the whole tail.
-  const wasRecorded = rowsWithoutValue.length < rows.length;
+  // been recorded, and is only known to be unbounded where failures fill the whole tail. Runs of earlier
+  // releases lack the further percentiles, even beside runs that have them.
+  const wasRecorded = rowsWithoutValue.length < rows.length && !isFurtherPercentile(statistic);
   const unboundedRows = rowsWithoutValue.filter((row) => {
     const failedPerS = row.failed_per_s ?? 0;
     const requestsPerS = failedPerS + (row.throughput_per_s ?? 0);

@@ -11,7 +11,7 @@ import { isZeroLevel } from '../derived/baseline.js';
 import type { AttemptedConfiguration } from './attempted.js';
 import { countExcluded } from './excluded-runs.js';
 import { type BlockValue, pairedBlocks } from './ratio.js';
-import { METRICS, type Metric, type PerformanceRow } from './table.js';
+import { type Metric, type PerformanceRow, USUAL_METRICS } from './table.js';
 
 type Means = Record<Metric, Estimate | null>;
 
@@ -33,7 +33,7 @@ function trialNotes(rows: readonly PerformanceRow[]): string[] {
 
 function missingValueNotes(rows: readonly PerformanceRow[], means: Means): string[] {
   const notes: string[] = [];
-  for (const metric of METRICS) {
+  for (const metric of USUAL_METRICS) {
     const mean = means[metric];
     if (!mean) continue;
     const missing = rows.length - mean.trials;
@@ -74,7 +74,9 @@ export function notesOnInjector(summary: WithRatios, all: readonly WithRatios[])
   const keyOf = ({ fault, target_role, kind, rows }: WithRatios) =>
     [fault, target_role, kind, rows[0]?.baseline].join('\n');
   const injectorOnly = all.filter((other) => isZeroLevel(other) && keyOf(other) === keyOf(summary));
-  const ratios = injectorOnly.flatMap((other) => METRICS.flatMap((metric) => other.ratios[metric] ?? []));
+  const ratios = injectorOnly.flatMap((other) =>
+    USUAL_METRICS.flatMap((metric) => other.ratios[metric] ?? []),
+  );
   // An imported fault was injected with the user's own tool.
   if (ratios.length === 0) return summary.source === 'imported' ? [] : [NOTES.injector];
   const distorts = ratios.some(({ value }) => Math.max(value, 1 / value) > MAX_INJECTOR_FACTOR);

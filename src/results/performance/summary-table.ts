@@ -3,6 +3,7 @@
 import { boolean, double, integer, type RowOf, type TableDef, varchar } from '../../dataset/schema.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
+import { percentileNotes } from './percentile-notes.js';
 import { type ConfigurationSummary, countUnbounded, measuredSummaries } from './summaries.js';
 import { METRICS, type Metric, NAME_COLUMNS } from './table.js';
 
@@ -70,7 +71,7 @@ function summaryRow(summary: ConfigurationSummary, metric: Metric): PerformanceS
   const wasRecorded = mean !== null || unboundedTrials > 0;
   if (!firstTrial || !wasRecorded) return undefined;
 
-  const notes = [...summary.notes];
+  const notes = [...summary.notes, ...percentileNotes(summary, metric)];
   if (unboundedTrials > 0)
     notes.push(`${metric} falls on failed requests in ${unboundedTrials} of ${summary.rows.length} trials`);
 

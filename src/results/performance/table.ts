@@ -1,9 +1,19 @@
 // The columns of the table `performance`. rows.ts computes its rows.
 
-import { amount, double, integer, type RowOf, runId, type TableDef, varchar } from '../../dataset/schema.js';
+import {
+  amount,
+  double,
+  integer,
+  percentile,
+  type RowOf,
+  runId,
+  type TableDef,
+  varchar,
+} from '../../dataset/schema.js';
+import { FURTHER_COLUMNS, PERCENTILE_COLUMNS, USUAL_LATENCIES } from '../../vocabulary/percentiles.js';
 import { kind } from '../core/result.js';
 
-const FAILURES_LAST = 'Requests that did not succeed count as the slowest; null if it falls on one of them';
+const FAILURES_LAST = '. Requests that did not succeed count as the slowest; null if it falls on one of them';
 
 /** The columns that name a configuration, here and in `performance_summary`. */
 export const NAME_COLUMNS = {
@@ -88,8 +98,8 @@ export const PERFORMANCE = {
     amount('throughput_per_s?', '1/s', 'Requests that succeeded, however late'),
     amount('failed_per_s?', '1/s', 'Requests that failed, were never sent, or got no response'),
     amount('mean_ms?', 'ms', 'Mean latency of the requests that succeeded, from when they were due'),
-    amount('p50_ms?', 'ms', `Median latency. ${FAILURES_LAST}`),
-    amount('p99_ms?', 'ms', `99th percentile of latency. ${FAILURES_LAST}`),
+    percentile('p50_ms', FAILURES_LAST),
+    percentile('p99_ms', FAILURES_LAST),
     varchar(
       'note?',
       'Caveats, separated by semicolons: a limit that was never reached, a trend, a disturbed run',
@@ -100,12 +110,13 @@ export const PERFORMANCE = {
     ),
     NAME_COLUMNS.label,
     NAME_COLUMNS.source,
+    ...FURTHER_COLUMNS.map((column) => percentile(column, FAILURES_LAST)),
   ],
 } as const satisfies TableDef;
 
 export type PerformanceRow = RowOf<typeof PERFORMANCE>;
 
-export const LATENCY_STATISTICS = ['mean_ms', 'p50_ms', 'p99_ms'] as const;
+export const LATENCY_STATISTICS = ['mean_ms', ...PERCENTILE_COLUMNS] as const;
 export type LatencyStatistic = (typeof LATENCY_STATISTICS)[number];
 
 /** The columns that are averaged over trials. */
@@ -115,3 +126,6 @@ export type Statistic = (typeof STATISTICS)[number];
 /** The statistics that have rows in `performance_summary`. */
 export const METRICS = ['throughput_per_s', ...LATENCY_STATISTICS] as const;
 export type Metric = (typeof METRICS)[number];
+
+/** The metrics by which a configuration is judged. The further percentiles would only add chances for noise. */
+export const USUAL_METRICS = ['throughput_per_s', ...USUAL_LATENCIES] as const;

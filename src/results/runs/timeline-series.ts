@@ -38,7 +38,8 @@ export interface SeriesResult {
 /** An operation type or a statistic that no series has is ignored. */
 export interface SeriesChoice {
   kind?: SeriesKind;
-  statistic?: SeriesStatistic;
+  /** A series without it shows another. */
+  statistic?: string;
 }
 
 export interface Curves {
@@ -104,7 +105,7 @@ export const seriesContents = cached(async (data): Promise<ReadonlyMap<string, S
 });
 
 /** The statistics that these series have. The wanted one comes first, and then those that most series share. */
-function rankStatistics(contents: readonly SeriesContent[], wanted?: SeriesStatistic): SeriesStatistic[] {
+function rankStatistics(contents: readonly SeriesContent[], wanted?: string): SeriesStatistic[] {
   const countOf = (name: SeriesStatistic) => contents.filter((content) => content[name]).length;
   return STATISTICS.filter(countOf).sort(
     (a, b) => Number(b === wanted) - Number(a === wanted) || countOf(b) - countOf(a),

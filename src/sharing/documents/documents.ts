@@ -53,9 +53,8 @@ export function documentsOf(folder: string, dataPackage: DataPackage, readme: st
 }
 
 /** The Citation File Format, version 1.2.0: https://citation-file-format.github.io */
-function citation({ contributors, title, version, created, id, keywords, licenses }: DataPackage): string {
-  // the format requires an author; an unknown author is called `anonymous`
-  const people: readonly Contributor[] = contributors.length > 0 ? contributors : [{ title: 'anonymous' }];
+function citation(dataPackage: DataPackage): string {
+  const { contributors, title, version, created, id, keywords, licenses, sources } = dataPackage;
   const doi = /^https:\/\/doi\.org\/(10\..+)$/.exec(id ?? '')?.[1];
   // `license` only takes identifiers of SPDX
   const identifiers = licenses.flatMap((one) => knownLicence(one)?.name ?? []);
@@ -70,10 +69,23 @@ function citation({ contributors, title, version, created, id, keywords, license
     license: identifiers.length > 1 ? identifiers : identifiers[0],
     'license-url': others.map(licenceAddress).find(Boolean),
     ...(doi ? { doi } : { url: id }),
-    authors: people.map(({ title: name, path }) => {
-      return { name, [path?.startsWith('https://orcid.org/') ? 'orcid' : 'website']: path };
-    }),
+    authors: authorsOf(contributors),
     keywords,
+    references: sources?.map((parent) => ({
+      type: 'data',
+      title: parent.title,
+      version: parent.version,
+      url: parent.path,
+      authors: authorsOf(parent.contributors),
+    })),
   };
   return stringify(content, { defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', lineWidth: 0 });
+}
+
+/** The format requires an author. An unknown author is called `anonymous`. */
+function authorsOf(contributors: readonly Contributor[] = []): object[] {
+  const people = contributors.length > 0 ? contributors : [{ title: 'anonymous' }];
+  return people.map(({ title: name, path }: Contributor) => {
+    return { name, [path?.startsWith('https://orcid.org/') ? 'orcid' : 'website']: path };
+  });
 }

@@ -6,7 +6,7 @@ import { chooseRuns, type SubsetOptions } from './subset.js';
 
 /** Returns a warning if the subset would have a fault without the baseline that it has in `source`, and otherwise an empty text. */
 export async function droppedBaselinesWarning(source: string, options: SubsetOptions): Promise<string> {
-  if (!options.run && !options.scenario) return '';
+  if (!options.run && !options.scenario && !options.matching) return '';
   const neededRuns = await withDataset(source, async (data) => {
     const runs = await allRuns(data);
     const keptIds = new Set(chooseRuns(runs, options).map(({ run_id }) => run_id));
@@ -38,9 +38,12 @@ function droppedBaselineIds(
 
 function additions(runs: readonly Row<'runs'>[], options: SubsetOptions): string[] {
   const needed = { scenario: runs.map(({ scenario }) => scenario), run: runs.map(({ run_id }) => run_id) };
-  return (['scenario', 'run'] as const).flatMap((option) => {
+  const { matching } = options;
+  const isUnmatched = runs.some(({ run_id }) => matching && !matching.includes(run_id));
+  const toLists = (['scenario', 'run'] as const).flatMap((option) => {
     const given = options[option];
     const missing = new Set(needed[option].filter((name) => given && !given.includes(name)));
     return missing.size > 0 ? `  to --${option}: ${[...missing].join(',')}` : [];
   });
+  return isUnmatched ? [...toLists, "  to --where: or fault = 'none'"] : toLists;
 }

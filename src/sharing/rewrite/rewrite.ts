@@ -41,6 +41,7 @@ interface ChosenRun {
   dataset: Dataset;
   hasRequests: boolean;
   hasSeries: boolean;
+  hasSliceRequests: boolean;
   /** Whether the run made requests that the new dataset does not store. */
   isTrimmed: boolean;
 }
@@ -89,12 +90,15 @@ export async function rewrite(folders: readonly string[], out: string, options: 
     await createDataset(out, async (folder) => {
       const withRequests = chosen.filter(({ hasRequests }) => hasRequests);
       const withSeries = chosen.filter(({ hasSeries }) => hasSeries);
+      const withSliceRequests = chosen.filter(({ hasSliceRequests }) => hasSliceRequests);
       using duck = await openDuck(settingsForDatasets(...folders));
       await withSettings(duck, SAME_BYTES, async () => {
         await writeParquet(duck, folder, TABLES.operations, withRequests, datasets);
         await writeParquet(duck, folder, TABLES.attempts, withRequests, datasets);
         await writeParquet(duck, folder, TABLES.samples, chosen, datasets);
         if (withSeries.length > 0) await writeParquet(duck, folder, TABLES.series, withSeries, datasets);
+        if (withSliceRequests.length > 0)
+          await writeParquet(duck, folder, TABLES.slice_requests, withSliceRequests, datasets);
       });
       const runs = chosen.map(({ run }) => run);
       const writeRuns = () => writeFile(join(folder, TABLES.runs.file), toCsv('runs', runs));
@@ -115,7 +119,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       if (!isShipped(out)) await writeFormerResults(duck, folder);
       const description = {
         ...describe(sources, runs),
-        ...descriptionWithTotals(runs, [...totals, ...outages], withSeries.length),
+        ...descriptionWithTotals(runs, [...totals, ...outages], withSeries.length, withSliceRequests.length),
       };
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
@@ -146,26 +150,29 @@ async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions)
       const stored = await runIdsIn(dataset, '(from operations union all by name from attempts)');
       const madeRequests = await runIdsIn(dataset, 'errors'); // has a row for every run with requests, even if all succeeded
       const withSeries = await runIdsIn(dataset, 'series');
-      return { folder: dataset.folder, dataset, runs, stored, madeRequests, withSeries };
+      const withSliceRequests = await runIdsIn(dataset, 'builtin.slice_requests');
+      return { folder: dataset.folder, dataset, runs, stored, madeRequests, withSeries, withSliceRequests };
     }),
   );
   const renamed = withUniqueRunIds(sources.map((source, i) => withName(source, names?.[i])));
   if (!campaign) notePooledCampaigns(renamed);
-  const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests, withSeries }, i) =>
-    renamed[i]!.map((renamedRun, j): ChosenRun => {
-      const run = { ...renamedRun, campaign: campaign || renamedRun.campaign };
-      const { run_id: was, campaign: oldCampaign } = runs[j]!;
-      const hasRequests = stored.has(was) && keepsRequests(run);
-      return {
-        run,
-        was,
-        oldCampaign,
-        dataset,
-        hasRequests,
-        hasSeries: withSeries.has(was),
-        isTrimmed: !hasRequests && madeRequests.has(was),
-      };
-    }),
+  const chosen = sources.flatMap(
+    ({ dataset, runs, stored, madeRequests, withSeries, withSliceRequests }, i) =>
+      renamed[i]!.map((renamedRun, j): ChosenRun => {
+        const run = { ...renamedRun, campaign: campaign || renamedRun.campaign };
+        const { run_id: was, campaign: oldCampaign } = runs[j]!;
+        const hasRequests = stored.has(was) && keepsRequests(run);
+        return {
+          run,
+          was,
+          oldCampaign,
+          dataset,
+          hasRequests,
+          hasSeries: withSeries.has(was),
+          hasSliceRequests: withSliceRequests.has(was) && keepsRequests(run),
+          isTrimmed: !hasRequests && madeRequests.has(was),
+        };
+      }),
   );
   return chosen.sort((a, b) => (a.run.run_id < b.run.run_id ? -1 : 1));
 }

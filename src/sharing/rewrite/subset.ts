@@ -1,15 +1,19 @@
+import { basename, resolve } from 'node:path';
 import { unknownName } from '../../common/errors.js';
+import { type Cited, slugOf } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import type { Row } from '../../dataset/schema.js';
 import { typedLabels } from '../../vocabulary/fault-labels.js';
 import { rewrite, type Source } from './rewrite.js';
 
-/** A run is copied if it matches each of the lists `run`, `scenario` and `status` that is given. */
+/** A run is copied if it matches each of the lists `run`, `scenario`, `status` and `matching` that is given. */
 export interface SubsetOptions {
   run?: readonly string[];
   scenario?: readonly string[];
   status?: readonly string[];
+  /** The IDs of the runs that meet the option --where. */
+  matching?: readonly string[];
   /** The option --operations-of-trials: how many trials of each configuration keep their requests. With 3, the trials 1 to 3 do. */
   operationsOfTrials?: number;
   /** The IDs of the runs that keep their requests. Default: all. */
@@ -29,19 +33,24 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
         contributors: source!.contributors,
       }),
       ...licensingOf(source!),
+      ...(source && { name: nameOfSubset(source, out), sources: parentsOfSubset(source) }),
     }),
     keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
 }
 
 export function chooseRuns<R extends Row<'runs'>>(all: readonly R[], options: SubsetOptions): R[] {
-  const { run, scenario, status, operationsOfRuns } = options;
+  const { run, scenario, status, matching, operationsOfRuns } = options;
   const ids = all.map(({ run_id }) => run_id);
   refuseUnknown('run', [...(run ?? []), ...(operationsOfRuns ?? [])], ids);
   const scenarios = scenario?.flatMap((name) => scenariosNamed(name, all));
   refuseUnknown('status', status ?? [], ['complete', 'partial', 'failed']);
   return all.filter(
-    (one) => allows(run, one.run_id) && allows(scenarios, one.scenario) && allows(status, one.status),
+    (one) =>
+      allows(run, one.run_id) &&
+      allows(scenarios, one.scenario) &&
+      allows(status, one.status) &&
+      allows(matching, one.run_id),
   );
 }
 
@@ -56,6 +65,17 @@ function scenariosNamed(name: string, runs: readonly Row<'runs'>[]): string[] {
   );
   if (found.length === 0) throw unknownName('scenario', name, known);
   return found.map(({ scenario }) => scenario);
+}
+
+function nameOfSubset({ name }: Source, out: string): string {
+  const ownName = slugOf(basename(resolve(out)));
+  return ownName && ownName !== name ? ownName : `${name}-subset`;
+}
+
+/** Returns the dataset, followed by those of which it is a subset itself. */
+function parentsOfSubset({ title, name, version, created, id, contributors, sources = [] }: Source): Cited[] {
+  const authors = contributors.length > 0 && { contributors };
+  return [{ title, name, version, created, path: id, ...authors }, ...sources];
 }
 
 /** A part must not be cited as the whole. Undefined if the title is to be derived from the runs, which may be of fewer systems now. */

@@ -13,7 +13,7 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
     updateVerdicts: judgeRuns,
     replace: overwritesOut || resolve(out) === resolve(folder),
     describe: ([oldPackage], runs) => {
-      const { contributors, version, keywords, id } = oldPackage!;
+      const { contributors, version, keywords, id, sources } = oldPackage!;
       // even a derived title stays, because it may have been cited
       const title = isGarbledTitle(oldPackage!.title) ? undefined : oldPackage!.title;
       return {
@@ -22,6 +22,7 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
         version,
         keywords,
         id,
+        sources,
       };
     },
     copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder, STORED_TABLES),

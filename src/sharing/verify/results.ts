@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { missingPercentiles } from '../../compat/added-percentiles.js';
 import { declareFormerResults, FORMER_RESULTS } from '../../compat/former-results.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { hasRows } from '../../dataset/catalog.js';
@@ -31,7 +32,9 @@ export async function checkResults(folder: string): Promise<Problem[]> {
     const isOutdated = await hasRows(catalog, `stored_${name} WHERE NOT ${isCurrentSql(result)}`);
     if (isOutdated || (isTranslated && from !== 'samples')) continue;
     const keySql = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
-    const columnList = columns.map((column) => `"${column.name}"`).join(', ');
+    const missing = missingPercentiles(folder, result);
+    const compared = columns.filter((column) => !missing.includes(column));
+    const columnList = compared.map((column) => `"${column.name}"`).join(', ');
     const runFilter = from === 'samples' ? '' : `WHERE ${HAS_MEASUREMENTS}`;
     // a result with `minVersion` has changed for some runs only, and their stored rows may be from before
     const changedRuns = `SELECT run_id FROM (SELECT run_id, max(definition) AS definition FROM ${name} GROUP BY ALL) computed

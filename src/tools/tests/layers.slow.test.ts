@@ -79,6 +79,8 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/dataset/places.ts',
     'src/dataset/file-query.ts',
     'src/dataset/open.ts',
+    'src/dataset/table-parameter.ts',
+    'src/vocabulary/percentiles.ts',
     'src/ingest/temporary-dataset.ts',
     'type src/dataset/',
   ],

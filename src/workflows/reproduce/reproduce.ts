@@ -27,6 +27,7 @@ const SEED = 2022;
 export interface ReproduceOptions extends PlanOptions {
   out?: string;
   fresh?: boolean;
+  keepRequests?: boolean;
   network?: string;
 }
 
@@ -154,6 +155,7 @@ async function measureCampaign(
       ...plan.campaign(possible, existing),
       name,
       title: plan.title,
+      keepRequests: options.keepRequests,
       runtime: setup.runtime,
       seed: SEED,
       network: options.network,

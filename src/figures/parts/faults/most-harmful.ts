@@ -13,7 +13,7 @@ import { loadOf } from '../../../results/performance/load-curve.js';
 import { faultName, withPlaceNames } from '../../../results/performance/names.js';
 import { roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
-import { METRICS } from '../../../results/performance/table.js';
+import { USUAL_METRICS } from '../../../results/performance/table.js';
 import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import { type Choices, isAmong } from '../choices.js';
 import { variantOf } from '../load/panels.js';
@@ -31,7 +31,7 @@ interface Reduction {
 /** Keeps the most harmful level of each fault, for each system and role, and the levels that the option `faults` names. */
 export function mostHarmful(
   faults: ChosenFaults,
-  statistics: readonly DrawnStatistic[] = METRICS,
+  statistics: readonly DrawnStatistic[] = USUAL_METRICS,
   { sharesRows = false, keepsFailures = true }: Reduction = {},
 ): ChosenFaults {
   const loadKey = (summary: ConfigurationSummary) =>

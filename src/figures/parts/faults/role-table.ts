@@ -61,7 +61,7 @@ export function cellsWithStatistic(
 
 function columnOf(metric: BarMetric, cells: readonly BarCell[], choices: Choices): BarColumn {
   const { statistic, kind, isRelative } = metric;
-  const defaultTitle = capitalize(formatMetric(statistic, kind)).replace('P99', 'p99');
+  const defaultTitle = capitalize(formatMetric(statistic, kind));
   const title = relabel(choices, defaultTitle, ...axisNames(statistic, kind, isRelative));
 
   const axis = barAxis(cells, metric, choices);

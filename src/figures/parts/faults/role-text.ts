@@ -59,7 +59,7 @@ function followerReadsSentence({ means, choices }: RolePlot): string {
 
 /** Says what is plotted, such as `Throughput with a fault on the leader, compared with no fault`. */
 function formatSubject(plot: RolePlot, role: Role): string {
-  const quantity = capitalize(formatStatistic(plot.statistic)).replace('P99', 'p99');
+  const quantity = capitalize(formatStatistic(plot.statistic));
   const curves = roleCurves(plot);
   const axes = curves ? `${quantity} against ${curves.against}` : quantity;
 

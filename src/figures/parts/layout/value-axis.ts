@@ -45,5 +45,5 @@ function titleOf({ statistic, kind, isRelative }: Quantity, choices: Choices): s
   if (namesKind || kind === 'request') return ownTitle ?? names[0];
   if (ownTitle !== undefined) return joinWithCommas(ownTitle, !choices.kind && `${kind}s`);
   const metric = formatMetric(statistic, kind);
-  return isRelative ? `Relative ${metric}` : `${capitalize(metric).replace('P99', 'p99')} (ms)`;
+  return isRelative ? `Relative ${metric}` : `${capitalize(metric)} (ms)`;
 }

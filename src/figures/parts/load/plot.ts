@@ -18,13 +18,19 @@ import {
   ratioOf,
   relativeTo,
 } from '../../../results/performance/summaries.js';
-import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
 import { allRuns } from '../../../results/runs/run.js';
 import { seriesByRun } from '../../../results/runs/series-summary.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import { type Choices, relabel } from '../choices.js';
 import type { CurvePanel } from '../curve-panel.js';
-import { amountText, type DrawnStatistic, requireMeasured, statisticsFor, THROUGHPUT } from '../statistic.js';
+import {
+  amountText,
+  type DrawnStatistic,
+  latenciesBeside,
+  requireMeasured,
+  statisticsFor,
+  THROUGHPUT,
+} from '../statistic.js';
 import { caveats } from '../text/captions.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn, withoutRareWrites } from '../text/operation-types.js';
@@ -195,7 +201,7 @@ export function plateauSentence({ curves: [curve = [], second] }: LoadPlot): str
 }
 
 /** The numbers of the points, also relative to the lowest load. */
-export function loadCsv({ curves }: LoadPlot): Record<string, string> {
+export function loadCsv({ curves, latency }: LoadPlot): Record<string, string> {
   const means = curves.flatMap((points) =>
     points.map((point) => {
       const baseline = points.find(({ kind }) => kind === point.kind);
@@ -203,7 +209,7 @@ export function loadCsv({ curves }: LoadPlot): Record<string, string> {
       return relativeTo(point, baseline);
     }),
   );
-  return meansCsv(means, ['answered', ...LATENCY_STATISTICS]);
+  return meansCsv(means, ['answered', ...latenciesBeside(latency)]);
 }
 
 /** Tables of throughput over time are mostly recorded to show a fault. The progress lines of a load tool are not. */

@@ -3,7 +3,6 @@ import { capitalize, joinWithCommas, onRole, targetOf } from '../../../format/ph
 import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { roleOf } from '../../../results/performance/order.js';
-import { LATENCY_STATISTICS } from '../../../results/performance/table.js';
 import { CHOICE_NAMES, choicesIn, labelFor, relabel, UnmetChoice } from '../choices.js';
 import { faultCaption } from '../faults/caption.js';
 import {
@@ -18,7 +17,7 @@ import { faultNumbers } from '../faults/numbers.js';
 import { COLUMN_PX, type FigureOptions, figure, type Queryable } from '../figure.js';
 import { contentWidth, stackSpec } from '../layout/layout.js';
 import { levelGrid } from '../levels/grid.js';
-import { formatStatistic, requireMeasured, THROUGHPUT } from '../statistic.js';
+import { formatStatistic, latenciesBeside, requireMeasured, THROUGHPUT } from '../statistic.js';
 import { type CaptionParts, captionsFrom } from '../text/captions.js';
 import { controlSentence } from './role-curves.js';
 import { byFault, type SeverityPlot, severityRows, showsRatios, withSeverityCurve } from './rows.js';
@@ -46,7 +45,7 @@ export const severityLevels = figure<Severities>({
   },
   numbers: (plot) => faultNumbers(plot, [plot.statistic]),
   tables: ({ means, statistic }) =>
-    meansCsv(means, statistic === THROUGHPUT ? ['answered'] : LATENCY_STATISTICS),
+    meansCsv(means, statistic === THROUGHPUT ? ['answered'] : latenciesBeside(statistic)),
   ...captionsFrom(caption),
 });
 
@@ -83,7 +82,7 @@ function curvesOf(plot: Severities): SeverityPlot {
 
 function heading(plot: Severities): string {
   const [role = '', ...otherRoles] = new Set(curvesOf(plot).means.map(targetOf));
-  const quantity = capitalize(formatStatistic(plot.statistic)).replace('P99', 'p99');
+  const quantity = capitalize(formatStatistic(plot.statistic));
   return `${quantity} against fault severity${otherRoles.length > 0 ? '' : ` ${onRole(role)}`}`;
 }
 

@@ -8,6 +8,7 @@ import { captionsFrom, caveats } from './captions.js';
 test('many disturbed runs are counted, also if two sources have the same run IDs', () => {
   const means = [...'abcabc'].map((setting, i) => ({
     setting,
+    means: {},
     origin: i < 3 ? 'ours' : 'theirs',
     notes: [`${NOTES.disturbed} in 1 of 2 trials`],
     rows: [{ run_id: `${setting}1`, note: NOTES.disturbed }, { run_id: `${setting}2` }],
@@ -20,8 +21,8 @@ test('many disturbed runs are counted, also if two sources have the same run IDs
 
 test('a note on one system’s client is not said of the others', () => {
   const means = [
-    { database: 'dqlite', notes: [NOTES.queued] },
-    { database: 'etcd', notes: [] },
+    { database: 'dqlite', means: {}, notes: [NOTES.queued] },
+    { database: 'etcd', means: {}, notes: [] },
   ] as unknown as ConfigurationSummary[];
   assert.deepEqual(
     caveats(means, () => ''),
@@ -37,14 +38,14 @@ test.for<[DrawnStatistic, RegExp]>([
 ])('a plot of %s has only the caveats that concern it', ([statistic, expected]) => {
   const notes = [NOTES.late, NOTES.queued, NOTES.fewRequests, 'no p50_ms in 1 of 3 trials'];
   assert.match(
-    caveats([{ notes } as ConfigurationSummary], () => 'Scan', false, [statistic]).join(' '),
+    caveats([{ notes, means: {} } as ConfigurationSummary], () => 'Scan', false, [statistic]).join(' '),
     expected,
   );
 });
 
 test('each caption has a caveat once: the short one counts its configurations, and the long one names them', () => {
   const means = [...'abc'].map(
-    (setting) => ({ setting, notes: [NOTES.loadIsLimit] }) as ConfigurationSummary,
+    (setting) => ({ setting, means: {}, notes: [NOTES.loadIsLimit] }) as ConfigurationSummary,
   );
   const { short, caption } = captionsFrom<void>(() => ({
     subject: 'Throughput.',
@@ -60,7 +61,7 @@ test('each caption has a caveat once: the short one counts its configurations, a
 
 test('a short caption gives up the setup and the reasons before it gives up a serious caveat', () => {
   const means = [NOTES.queued, NOTES.outage, NOTES.disturbed].map(
-    (note, i) => ({ setting: `Fault ${i}`, notes: [note] }) as ConfigurationSummary,
+    (note, i) => ({ setting: `Fault ${i}`, means: {}, notes: [note] }) as ConfigurationSummary,
   );
   const trials = 'Means of 20 trials; error bars: 95% confidence intervals.';
   const { short } = captionsFrom<void>(() => ({
@@ -84,7 +85,11 @@ test.for([
   [NOTES.disturbed, false],
   [NOTES.idle, false],
 ] as const)('the caveat “%s” is in the short caption: %s', ([note, isShown]) => {
-  const notes = caveats([{ notes: [note], rows: [] } as unknown as ConfigurationSummary], () => 'Scan', true);
+  const notes = caveats(
+    [{ notes: [note], rows: [], means: {} } as unknown as ConfigurationSummary],
+    () => 'Scan',
+    true,
+  );
   const { short } = captionsFrom<void>(() => ({
     subject: 'Throughput.',
     method: { full: '', brief: '' },

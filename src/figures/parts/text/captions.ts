@@ -4,8 +4,9 @@ import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
+import { percentileNotes } from '../../../results/performance/percentile-notes.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
-import { METRICS } from '../../../results/performance/table.js';
+import { USUAL_METRICS } from '../../../results/performance/table.js';
 import { NOTES } from '../../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import type { Choices } from '../choices.js';
@@ -154,21 +155,23 @@ export function caveats(
   means: readonly ConfigurationSummary[],
   labelOf: (mean: ConfigurationSummary) => string,
   isComplete = false,
-  statistics: readonly DrawnStatistic[] = METRICS,
+  statistics: readonly DrawnStatistic[] = USUAL_METRICS,
 ): string[] {
   const each = means.flatMap((mean) =>
-    mean.notes.flatMap((note) => {
-      const text = note.replace(SOME_TRIALS, '');
-      if (!concernsAny(text, mean, statistics)) return [];
-      if (text === NOTES.otherWindow && !isComplete && !hasOtherDivisor(mean, statistics)) return [];
-      // in a study, reads and writes are separate runs
-      const kind = mean.workload === SLICED_WORKLOAD ? `, ${mean.kind}s` : '';
-      return {
-        text: text.replace(TREND, 'throughput drifts during the runs'),
-        database: mean.database,
-        where: labelOf(mean) + kind + note.slice(text.length),
-      };
-    }),
+    [...mean.notes, ...statistics.flatMap((statistic) => percentileNotes(mean, statistic))].flatMap(
+      (note) => {
+        const text = note.replace(SOME_TRIALS, '');
+        if (!concernsAny(text, mean, statistics)) return [];
+        if (text === NOTES.otherWindow && !isComplete && !hasOtherDivisor(mean, statistics)) return [];
+        // in a study, reads and writes are separate runs
+        const kind = mean.workload === SLICED_WORKLOAD ? `, ${mean.kind}s` : '';
+        return {
+          text: text.replace(TREND, 'throughput drifts during the runs'),
+          database: mean.database,
+          where: labelOf(mean) + kind + note.slice(text.length),
+        };
+      },
+    ),
   );
   return [...groupBy(each, ({ text }) => text)].flatMap(
     ([text, occurrences]) => caveatSentence(text, occurrences, means, isComplete) ?? [],

@@ -1,15 +1,17 @@
 // Which notes of `performance_summary` concern a figure, and how its caption words them.
 
 import { isUnclear } from '../../../format/phrases.js';
+import { fewRequestsNote } from '../../../results/performance/percentile-notes.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, METRICS } from '../../../results/performance/table.js';
 import { NOTES } from '../../../vocabulary/notes.js';
+import { PERCENTILE_COLUMNS } from '../../../vocabulary/percentiles.js';
 import { type DrawnStatistic, formatStatistic, THROUGHPUT } from '../statistic.js';
 
 /** Any other note concerns every statistic. */
 const CONCERNED_STATISTICS = new Map<string, readonly DrawnStatistic[]>([
   [NOTES.queued, LATENCY_STATISTICS],
-  [NOTES.fewRequests, ['p99_ms']],
+  ...PERCENTILE_COLUMNS.map((column) => [fewRequestsNote(column), [column]] as const),
   [NOTES.late, [THROUGHPUT]],
   [NOTES.withdrawn, [THROUGHPUT]],
   ...METRICS.map((metric) => [`no ${metric}`, [metric]] as const),
@@ -47,7 +49,9 @@ const CAPTION_WORDS = new Map<string, string>([
   [NOTES.behind, 'the load generator fell behind its schedule'],
   [NOTES.loadIsLimit, 'the load generator was the bottleneck'],
   [NOTES.otherSession, 'the baseline was measured in a separate session'],
-  [NOTES.fewRequests, 'the p99 is estimated from fewer than 1,000 requests'],
+  ...PERCENTILE_COLUMNS.map(fewRequestsNote).map(
+    (note) => [note, note.replace('is of', 'is estimated from')] as const,
+  ),
   ...METRICS.map((metric) => [`no ${metric}`, `no ${formatStatistic(metric)} was recorded`] as const),
 ]);
 

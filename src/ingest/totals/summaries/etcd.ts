@@ -1,3 +1,4 @@
+import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
 import { numberAt, type Summary, type SummaryTool } from './summary.js';
@@ -60,8 +61,7 @@ function totalsIn(text: string, operation: string): Total[] {
       throughput_per_s: rate,
       failed_per_s: /(Latency|Error) distribution:/.test(text) ? errors / seconds : null,
       mean_ms: latency('Average:'),
-      p50_ms: latency('50% in'),
-      p99_ms: latency('99% in'),
+      ...eachPercentile(({ percent }) => latency(`${percent}% in`)),
     },
   ];
 }

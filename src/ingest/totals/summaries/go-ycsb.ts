@@ -1,4 +1,5 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
+import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, RATE_TOLERANCE, type Total } from '../run.js';
 import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
@@ -86,7 +87,6 @@ function totalOf(name: string, line: string, seconds: number): Total {
     throughput_per_s: startsLate ? rate : numberAt(line, /OPS: ([\d.]+)/),
     failed_per_s: 0,
     mean_ms: latency('Avg'),
-    p50_ms: latency('50th'),
-    p99_ms: latency('99th'),
+    ...eachPercentile(({ percent }) => latency(`${percent}th`)),
   };
 }

@@ -1,3 +1,4 @@
+import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
 import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool } from './summary.js';
@@ -28,9 +29,10 @@ function readText(text: string): Summary[] {
       const cells = line.trim().split(/ +/);
       const fields: Fields = Object.fromEntries(headings.map((heading, i) => [heading, cells[i]]));
       const command = cells[0]?.replace(/s$/, '').toUpperCase();
-      for (const percent of [50, 99])
-        fields[`p${percent} Latency`] ??= percentileIn(lines, `${command} `, percent);
-      return fields;
+      const percentiles = eachPercentile(
+        ({ name, percent }) => fields[`${name} Latency`] ?? percentileIn(lines, `${command} `, percent),
+      );
+      return { ...fields, ...percentiles };
     });
     return { totals: totalsOf(rows, seconds), workers };
   });
@@ -53,12 +55,7 @@ function readJson(text: string): Summary {
   const configuration: Fields = file['configuration'] ?? {};
   const rows = Object.entries(section).map(([Type, fields]) => {
     const percentiles = fields?.['Percentile Latencies'] as Fields | undefined;
-    return {
-      ...fields,
-      Type,
-      'p50 Latency': percentiles?.['p50.00'],
-      'p99 Latency': percentiles?.['p99.00'],
-    };
+    return { ...fields, Type, ...eachPercentile(({ percent }) => percentiles?.[`p${percent.toFixed(2)}`]) };
   });
   return {
     totals: totalsOf(rows, scale(numberOf(section['Runtime']?.['Total duration']), 0.001) || null),
@@ -87,8 +84,7 @@ function totalsOf(rows: readonly Fields[], seconds: number | null): Total[] {
       seconds,
       throughput_per_s: isRateLost ? null : rate,
       mean_ms: meanOf(row),
-      p50_ms: numberOf(row['p50 Latency']) || null,
-      p99_ms: numberOf(row['p99 Latency']) || null,
+      ...eachPercentile((_, column) => numberOf(row[column]) || null),
       note: isRateLost ? 'memtier printed a rate of 0 although requests were answered' : null,
     };
   });

@@ -6,13 +6,15 @@ import { writeFiles } from '../../../tools/testing/logs.js';
 import { assertUserError } from '../../../tools/testing/rejects.js';
 import { discoverRuns } from '../../ingest.js';
 
+const SHOWN = ['kind', 'throughput_per_s', 'failed_per_s', 'mean_ms', 'p50_ms', 'p99_ms', 'note'] as const;
+
 /** Each total is `run,workers,kind,throughput,failed,mean,p50,p99,note`. */
 async function read(context: TestContext, files: Record<string, string>): Promise<string[]> {
   const { runs } = await discoverRuns({ paths: [writeFiles(context, files)], fault: 'none' });
   return runs.flatMap(({ row, totals = [] }) =>
     row.status === 'failed'
       ? `${row.run_id} failed`
-      : totals.map(({ seconds, ...total }) => [row.run_id, row.workers, ...Object.values(total)].join()),
+      : totals.map((total) => [row.run_id, row.workers, ...SHOWN.map((name) => total[name])].join()),
   );
 }
 
@@ -277,4 +279,37 @@ test('etcd: a note says that the table of --sample is not read', async (context)
   };
   assert.match(await notesOf(summary + table), /not the per-second table of --sample. --query/);
   assert.doesNotMatch(await notesOf(summary), /--sample/);
+});
+
+test.for([
+  [
+    `${YCSB_START}${ycsbOp('READ', 500, 700)}[READ], 95thPercentileLatency(us), 5000\n[READ], 99.9PercentileLatency(us), 20000\n`,
+    5,
+    20,
+  ],
+  [goRun(goLine('READ', 10, 500).replace('99th', '95th(us): 4000, 99th')), 4, 8],
+  [
+    'ALL STATS\nType  Ops/sec  Avg. Latency  p99 Latency  p99.9 Latency\nGets  70  2  6  9\nTotals  70  2  6  9\n',
+    null,
+    9,
+  ],
+  [
+    JSON.stringify(
+      { 'ALL STATS': { Gets: { 'Ops/sec': 70, 'Percentile Latencies': { 'p95.00': 3, 'p99.90': 7 } } } },
+      null,
+      1,
+    ),
+    3,
+    7,
+  ],
+  ['SQL statistics:\n total time: 10.0s\n total number of events: 500\n 95th percentile: 70.00\n', 70, null],
+  [
+    'Summary:\n  Total:\t4.0 secs.\n  Requests/sec:\t250\n  95% in 0.0100 secs.\n  99% in 0.0200 secs.\n  99.9% in 0.0300 secs.\n',
+    10,
+    30,
+  ],
+] as const)('p95 and p99.9 are read as each tool spells them: %j', async ([text, p95, p999], context) => {
+  const { runs } = await discoverRuns({ paths: [writeFiles(context, { a: text })], fault: 'none' });
+  const [total] = runs[0]?.totals ?? [];
+  assert.deepEqual([total?.p95_ms, total?.p999_ms], [p95, p999]);
 });

@@ -1,6 +1,7 @@
 // What the readers of the summaries of load tools share.
 
 import { groupBy } from '../../../common/group.js';
+import { NO_PERCENTILES } from '../../../vocabulary/percentiles.js';
 import type { Series } from '../../series/run.js';
 import { NOT_MEASURED, type Total } from '../run.js';
 
@@ -63,6 +64,6 @@ export function sumByKind(operations: readonly Total[]): Total[] {
     const throughput_per_s = sum((one) => one.throughput_per_s);
     const waiting = sum(({ throughput_per_s: rate, mean_ms }) => rate && mean_ms && rate * mean_ms);
     const mean_ms = waiting && throughput_per_s && waiting / throughput_per_s;
-    return { ...first, throughput_per_s, failed_per_s, mean_ms, p50_ms: null, p99_ms: null };
+    return { ...first, throughput_per_s, failed_per_s, mean_ms, ...NO_PERCENTILES };
   });
 }

@@ -1,3 +1,4 @@
+import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { type Progress, withProgress } from '../../series/progress.js';
 import { scale } from '../numbers.js';
 import { NOT_MEASURED } from '../run.js';
@@ -61,7 +62,7 @@ function readRun(text: string, options: string): Summary {
   const events = numberAt(text, /^ +total number of events: +(\d+)\n/m);
   if (!seconds || events === null) return { totals: [], hasBanner: /^Number of threads: /m.test(options) };
   const percentile = (percent: number) =>
-    numberAt(text, new RegExp(` ${percent}(?:\\.0+)?(?:th)? percentile: +([\\d.]+)`)) || null;
+    numberAt(text, new RegExp(` ${percent}\\.?0*(?:th)? percentile: +([\\d.]+)`)) || null;
   const [reads, writes] = [numberAt(text, /^ +read: +(\d+)/m), numberAt(text, /^ +write: +(\d+)/m)];
   const total = { ...NOT_MEASURED };
   if (reads && writes === 0) total.kind = 'read';
@@ -74,8 +75,7 @@ function readRun(text: string, options: string): Summary {
         throughput_per_s: numberAt(text, /^ +transactions: +\d+ +\(([\d.]+) per/m) ?? events / seconds,
         failed_per_s: numberAt(text, /^ +(?:ignored errors|deadlocks): +\d+ +\(([\d.]+) per/m),
         mean_ms: numberAt(text, /^ +avg: +([\d.]+)/m) || null,
-        p50_ms: percentile(50),
-        p99_ms: percentile(99),
+        ...eachPercentile(({ percent }) => percentile(percent)),
       },
     ],
     workers: numberAt(options, /^Number of threads: (\d+)/m),

@@ -1,4 +1,5 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
+import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { type Progress, splitAtRestarts, withProgress } from '../../series/progress.js';
 import { scale } from '../numbers.js';
 import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
@@ -169,7 +170,6 @@ function totalOf(name: string, text: string, seconds: number, latencyPrefix: str
     failed_per_s: failed,
     note: failed > 0 ? 'latency includes the failed requests' : null,
     mean_ms: latency('Average'),
-    p50_ms: latency('50thPercentile'),
-    p99_ms: latency('99thPercentile'),
+    ...eachPercentile(({ percent }) => latency(`${percent}(?:th)?Percentile`)),
   };
 }
