@@ -45,6 +45,7 @@ for (const name of COMMITTED_DATASETS) {
 for (const name of [
   'known-bugs',
   'shipped/databases',
+  'shipped/disks',
   'shipped/example',
   'shipped/failover',
   'shipped/restarts',

@@ -12,6 +12,7 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'partial-failures',
   'releases',
   'shipped/databases',
+  'shipped/disks',
   'shipped/failover',
   'shipped/severity',
   'shipped/three-systems',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { closeCommitted, openCommitted, queryNumber } from '../testing/committed-datasets.js';
-import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit, versions } from './numbers/readme.js';
+import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit, versions, withSlowDisk } from './numbers/readme.js';
 
 // Checks the claims of README.md that are not generated.
 
@@ -23,6 +23,17 @@ test.for([
 
 test('a slow follower does not slow the leader-only client of etcd', async () => {
   assert.ok((await slowFollowerWrites('shipped/severity', 'etcd-leader', 'ratio_ci_low')) > 0.9);
+});
+
+test('one slow disk does not slow dqlite, but two do, and so does one in etcd and PostgreSQL', async () => {
+  for (const role of ['leader', 'follower'])
+    for (const ms of [1, 10, 100]) {
+      const { trials, ratio_ci_high } = await withSlowDisk('dqlite', role, ms);
+      assert.ok(trials === 5 && Number(ratio_ci_high) > 1, `${role}, ${ms} ms`);
+    }
+  assert.ok(Number((await withSlowDisk('dqlite', 'several', 10)).ratio_ci_high) < 0.3);
+  for (const database of ['etcd-leader', 'postgres-sync'])
+    assert.ok(Number((await withSlowDisk(database, 'leader', 100)).ratio ?? 1) < 0.03, database);
 });
 
 test('the outage after a crash is the mean of three trials that recovered', async () => {

@@ -67,6 +67,7 @@ test.for([
   ['partial-failures', 6],
   ['releases', 14],
   ['shipped/databases', 7],
+  ['shipped/disks', 15],
   ['shipped/failover', 7],
   ['shipped/severity', 19],
   ['shipped/three-systems', 18],

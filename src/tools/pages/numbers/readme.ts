@@ -1,9 +1,12 @@
+import { ratioText } from '../../../format/quote.js';
 import { USABLE } from '../../../results/core/run-filters.js';
+import type { PerformanceSummaryRow } from '../../../results/performance/summary-table.js';
 import { openCommitted, queryNumber, recoveryRange } from '../../testing/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
 
 const STUDY = 'shipped/study';
 const CPU_LIMIT = 0.1;
+const FLUSH_MS = 100;
 const IS_DQLITE = "database = 'dqlite'";
 const WITHOUT_DEADLINE = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 export const STUDY_CRASHES = `FROM impact JOIN runs USING (run_id) WHERE ${USABLE} AND scenario = 'leader-killed'`;
@@ -23,6 +26,8 @@ export const README_NUMBERS: PageNumbers = {
   interval: async () =>
     `${await studyPercent('ratio_ci_low', 'follower', 'write')} to ${await studyPercent('ratio_ci_high', 'follower', 'write')}%`,
   trials: () => underCpuLimit(STUDY, 'trials', IS_DQLITE),
+  flush: async () => FLUSH_MS,
+  'slow-disk': async () => ratioText(await withSlowDisk('dqlite', 'leader', FLUSH_MS)),
   crash: async () => `${Math.round(await queryNumber(STUDY, `SELECT avg(disruption_s) ${STUDY_CRASHES}`))} s`,
   crashes: () => queryNumber(STUDY, `SELECT count(*) ${STUDY_CRASHES}`),
   cut: () => timesACrash('cut-off'),
@@ -40,6 +45,22 @@ export function underCpuLimit(dataset: string, column: string, where: string): P
     `SELECT DISTINCT ${column} FROM performance_summary
      WHERE fault = 'cpu-limit' AND severity = ${CPU_LIMIT} AND metric = 'throughput_per_s' AND ${where}`,
   );
+}
+
+/** Returns the row of `performance_summary` for write throughput with a delay of each flush. */
+export async function withSlowDisk(
+  database: string,
+  role: string,
+  ms: number,
+): Promise<PerformanceSummaryRow> {
+  const data = await openCommitted('shipped/disks');
+  const [row] = await data.query<PerformanceSummaryRow>(
+    `FROM performance_summary
+     WHERE database = $database AND target_role = $role AND severity = $ms AND metric = 'throughput_per_s'`,
+    { database, role, ms },
+  );
+  if (!row) throw new Error(`shipped/disks has no delay of ${ms} ms on ${role} of ${database}`);
+  return row;
 }
 
 async function studyPercent(column: string, role: string, kind: string, decimals = 0): Promise<string> {
