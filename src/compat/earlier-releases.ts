@@ -25,6 +25,7 @@ const ADDED_AFTER: Record<EarlierRelease, Additions> = {
     tables: ['slice_requests'],
     columns: {
       runs: ['file_system'],
+      stated_outages: ['recovered'],
       performance: ['source', 'p90_ms', 'p95_ms', 'p999_ms'],
       run_totals: ['p90_ms', 'p95_ms', 'p999_ms'],
       service_levels: ['p90', 'p95', 'p999'].flatMap((name) => [`${name}_due_ms`, `${name}_sent_ms`]),

@@ -100,6 +100,10 @@ export function literal(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }
 
+export function quoteName(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
+}
+
 /** Escapes a path for DuckDB's readers, which treat `*`, `?` and `[` as wildcards. */
 export function escapeGlob(path: string): string {
   return path.replace(/[*?[]/g, (wildcard) => `[${wildcard}]`);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
 import { writeFiles } from '../tools/testing/logs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { runSql } from './duck.js';
@@ -45,4 +45,69 @@ test('a folder whose name has wildcards is taken literally', async (context) => 
     folders: [join(folder, "it's [1]")],
   });
   assert.deepEqual(await runSql(query.duck, query.sql), [{ n: 1 }]);
+});
+
+async function rowsOf(context: TestContext, files: Record<string, string>, text: string) {
+  using query = await openFileQuery(text, { folders: [writeFiles(context, files)] });
+  return await runSql(query.duck, query.sql).catch(query.fail);
+}
+
+const ZEROS = 25_000;
+const manyFiles = (extension: string, contentOf: (n: number) => string) =>
+  Object.fromEntries(
+    Array.from({ length: 40 }, (_, i) => [`${100 + i}.${extension}`, contentOf(i < 39 ? 0 : 0.4)]),
+  );
+
+test.for([
+  ["'a.csv'", { 'a.csv': `n\n${'0\n'.repeat(ZEROS)}0.4\n` }],
+  ["/* é */ read_csv(['a.csv'], header = true) t(n)", { 'a.csv': `x\n${'0\n'.repeat(ZEROS)}0.4\n` }],
+  ['a.jsonl a', { 'a.jsonl': `${'{"n":0}\n'.repeat(ZEROS)}{"n":0.4}\n` }],
+  ["'*.csv'", manyFiles('csv', (n) => `n\n${n}\n`)],
+  ["read_json('*.json')", manyFiles('json', (n) => `{"n":${n}}`)],
+] as const)('a late decimal in %s is not rounded', async ([source, files], context) => {
+  assert.deepEqual(await rowsOf(context, files, `select max(n) as n from ${source}`), [{ n: 0.4 }]);
+});
+
+test.for([
+  ['select a.v from a.csv order by v limit 1 offset 1', '1.10'],
+  ['select max(x) as v from (select v as x from a.csv)', 10.5],
+] as const)(
+  '1.1 and 1.10 stay apart, unless the query computes with them: %s',
+  async ([text, v], context) => {
+    const files = { 'a.csv': 'v\n1.1\n1.10\n9.5\n10.5\n' };
+    assert.deepEqual(await rowsOf(context, files, text), [{ v }]);
+  },
+);
+
+test('a preamble is no data', async (context) => {
+  const files = { 'a.csv': 'Run 3\nthreads,8\nname,n,m\na,1,2\nb,3,4\n' };
+  assert.deepEqual(await rowsOf(context, files, 'select avg(n) as n from a.csv'), [{ n: 2 }]);
+});
+
+test.for([
+  ['t,n\n1,2\n2,n/a\n3,4', 'avg(n)', /a\.csv, line 3, column n: "n\/a" is no number.*nullstr/],
+  ['t,n\n1,10\n2,-\n3,9', 'median(n)', /line 3, column n: "-"/],
+  ['t;n\n1;2,5\n2;3,5', 'n / 2', /line 2, column n: "2,5".*decimal_separator/],
+  ['t,n\n1,"12,000"', 'n::double', /"12,000".*thousands/],
+  ['t,n,m\n1,2,3\n2,3,4\n3,4', 'n', /line 4: “3,4” does not have the 3 fields.*null_padding/],
+  [`${'1,2\n'.repeat(20)}${'3,4,late\n'.repeat(10)}`, '*', /line 1: “1,2” has 2 fields.*null_padding/],
+  ['t,n\n1,2\n2,n/a\n3,4', 'm', /column m is not in .*a\.csv, which has: t, n/],
+] as const)('in %j, %s is refused with the cause', async ([content, column, message], context) => {
+  await assertUserError(rowsOf(context, { 'a.csv': content }, `select ${column} from 'a.csv'`), message);
+});
+
+test('a join without a condition is refused before it runs', async (context) => {
+  const files = { 'a.csv': `n\n${'1\n'.repeat(200_000)}` };
+  await assertUserError(
+    rowsOf(context, files, 'select avg(a.n * b.n) from a.csv, a.csv b'),
+    /pairs each row/,
+  );
+  assert.equal(
+    (await rowsOf(context, files, 'select avg(n / m) from a.csv, (select max(n) m from a.csv)')).length,
+    1,
+  );
+  await assertUserError(
+    rowsOf(context, files, 'select list(n) from a.csv join a.csv b using (n)'),
+    /more space/,
+  );
 });

@@ -140,7 +140,7 @@ function subjectOf({ all }: StatedPlot): string {
 }
 
 function remarkOn(configuration: StatedOutages, measure: StatedMeasure): string {
-  return configuration.times[measure] ? inSomeTrials(configuration, measure) || '' : 'not stated';
+  return inSomeTrials(configuration, measure) || (configuration.times[measure] ? '' : 'not stated');
 }
 
 function cellOf(configuration: StatedOutages, measure: StatedMeasure, { perSecond }: TimeUnit): TrialCell {

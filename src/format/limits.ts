@@ -138,7 +138,8 @@ function* problemsOfTotals(run: LimitedRun, limits: Limits): Generator<string> {
   const stated = run.is_stated && formatStatedOutage(run);
   if (!stated) return yield cannotTell('only its totals are known');
   const { maxDisruptionS = Infinity, maxDowntimeS, maxLost, lateAfterS } = limits;
-  if (run.disruption_s !== null && run.disruption_s > maxDisruptionS)
+  if (run.recovered === false) yield stated;
+  else if (run.disruption_s !== null && run.disruption_s > maxDisruptionS)
     yield `${formatStatedOutage({ disruption_s: run.disruption_s })}, expected at most ${maxDisruptionS} s`;
   else if (run.disruption_s === null || (maxDowntimeS ?? maxLost ?? lateAfterS) !== undefined)
     yield cannotTell(`only this is known: ${stated}`);

@@ -136,8 +136,9 @@ export function formatOutageOfRun(run: RunValues, limit?: number, wording = byDe
 }
 
 /** Returns `outage 1.45 s, failover time 1.2 s (as stated)`, for a run without requests. Undefined if it states neither. */
-export function formatStatedOutage({ disruption_s, failover_s }: RunValues): string | undefined {
+export function formatStatedOutage({ disruption_s, failover_s, recovered }: RunValues): string | undefined {
   const times = joinWithCommas(
+    recovered === false && 'did not recover',
     disruption_s != null && `${MEASURES.disruption_s.label} ${disruption_s} s`,
     failover_s != null && `${MEASURES.failover_s.label} ${failover_s} s`,
   );

@@ -120,7 +120,10 @@ async function requestSample(duck: Duck, runs: readonly RunToIngest[], folder: s
        (done_ns - intended_ns) / 1e6 AS latency_ms, op AS kind, outcome ${attemptsOf(runs.slice(0, 1))} LIMIT ${SHOWN_ROWS}`,
   );
   const total = outcomes.reduce((sum, { count }) => sum + count, 0);
-  const counts = outcomes.map(({ outcome, count }) => counted(count, outcome, outcome)).join(', ');
+  const wordsFor = (outcome: string) => (outcome === 'unknown' ? 'failed with unknown effect' : outcome);
+  const counts = outcomes
+    .map(({ outcome, count }) => `${count.toLocaleString('en-US')} ${wordsFor(outcome)}`)
+    .join(', ');
   const seconds = runs.reduce((sum, { row }) => sum + row.duration_s, 0);
   return {
     size: `${counted(total, 'request')} in ${cellOf(seconds)} s (${counts})`,

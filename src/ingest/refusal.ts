@@ -1,9 +1,11 @@
-// The one message for an unclear file: the problem, its columns with a few values, and a query to edit.
+// The one message for an unclear file: the problem, its columns with a few values, and a query to edit if one runs.
 
-import type { UserError } from '../common/errors.js';
+import { UserError } from '../common/errors.js';
+import { scratchFolder } from '../common/files.js';
 import { ImportRefusal } from './import-refusal.js';
 import { draftQuery } from './query/draft.js';
 import { type FileColumn, viewFile } from './query/file-columns.js';
+import { findRunsOfQuery } from './query/find.js';
 import type { UnclearFile } from './unclear-file.js';
 
 const SHOWN_COLUMNS = 40;
@@ -19,7 +21,19 @@ export async function refusalFor(file: UnclearFile): Promise<UserError> {
   const omitted =
     view.columns.length > shown.length ? [`  and ${view.columns.length - shown.length} more`] : [];
   const problem = [file.message, 'Its columns, with some values:', ...lines, ...omitted].join('\n');
-  return new ImportRefusal(problem, draftQuery(view, file), view.source);
+  const query = draftQuery(view, file);
+  return new ImportRefusal(problem, (await doesRun(query)) ? query : undefined, view.source);
+}
+
+async function doesRun(query: string): Promise<boolean> {
+  using scratch = await scratchFolder();
+  try {
+    await findRunsOfQuery({ paths: [], query }, scratch.path);
+    return true;
+  } catch (error) {
+    if (error instanceof UserError) return false;
+    throw error;
+  }
 }
 
 function valuesText({ values }: FileColumn): string {

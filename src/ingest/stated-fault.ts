@@ -71,7 +71,8 @@ function faultsAt(
   clock: Clock,
 ): { faults: ScheduledFault[]; note: string } {
   const { row } = run;
-  const originS = originOf([...inject, ...lift], row.duration_s, clock);
+  const areOnFileClock = run.stated?.areOnFileClock;
+  const originS = originOf([...inject, ...lift], row.duration_s, clock, areOnFileClock);
   const faults = inject.map((time, i) => ({
     kind: row.fault,
     inject_at_s: secondsOf(time, run, { ...clock, originS }, 0),
@@ -96,7 +97,7 @@ function faultsAt(
     clock.zeroNs === 0n || clock.isUnix
       ? ''
       : `, which is at ${Number(clock.zeroNs / 1000n) / 1e6} s on the file’s clock`;
-  const origin = originS === 0 ? '' : ': the stated times only fit that clock';
+  const origin = originS === 0 || areOnFileClock ? '' : ': the stated times only fit that clock';
   return {
     faults,
     note: `${faults.length > 1 ? `${faults.length} faults` : 'the fault'} came at ${windows.join(', and at ')}, counted from the start of the load${start}${origin}`,

@@ -13,6 +13,8 @@ export interface StatedTimes {
   lift?: readonly StatedTime[];
   /** The same options as the times of one fault, if they can also be read so: 10,25 may be 10.25. The log decides. */
   asOneFault?: StatedTimes & { hasComma: boolean };
+  /** Beside a query, the options are on the clock of its columns. */
+  areOnFileClock?: boolean;
 }
 
 /** The clock of a run's files. */
@@ -80,12 +82,19 @@ const numberIn = ({ text }: StatedTime): number => {
 
 /**
  * Returns where the small numbers among the times count from, in seconds before the start of the load. They all count from that start,
- * unless they only fit the clock of the files.
+ * unless they only fit the clock of the files, or are meant to be on it. A clock that began long before the load is not meant.
  */
-export function originOf(times: readonly StatedTime[], durationS: number, { zeroNs, isUnix }: Clock): number {
+export function originOf(
+  times: readonly StatedTime[],
+  durationS: number,
+  { zeroNs, isUnix }: Clock,
+  areOnFileClock = false,
+): number {
   const numbers = times.map(numberIn).filter((s) => s < MIN_UNIX_S);
   const fitsFrom = (zeroS: number) => numbers.every((s) => s >= zeroS && s < zeroS + durationS + 1);
-  return !isUnix && !fitsFrom(0) && fitsFrom(zeroSOf(zeroNs)) ? zeroSOf(zeroNs) : 0;
+  const zeroS = isUnix ? 0 : zeroSOf(zeroNs);
+  if (areOnFileClock && (zeroS < durationS || fitsFrom(zeroS))) return zeroS;
+  return !fitsFrom(0) && fitsFrom(zeroS) ? zeroS : 0;
 }
 
 const zeroSOf = (zeroNs: bigint): number => Number(zeroNs / 1000n) / 1e6;

@@ -114,10 +114,10 @@ export const impact = result({
       coalesce(stated_failover_s, failover_s) AS failover_s, failed, in_doubt, lost_writes, unverified_writes, verified_writes, unreadable_writes, abandoned_writes,
       return_disruption_s, if(arrivals = 'open', round(return_downtime_s, 6), NULL) AS return_downtime_s, return_ending,
       -- the oldest datasets have no \`seconds\`, and only tell whether the outage ended
-      disruption.* EXCLUDE (run_id) REPLACE (coalesce(disruption.recovered, recovery.recovered, series_recovered) AS recovered, coalesce(stated_outage_s, disruption.disruption_s) AS disruption_s)
+      disruption.* EXCLUDE (run_id) REPLACE (coalesce(disruption.recovered, recovery.recovered, series_recovered, stated_recovered) AS recovered, coalesce(stated_outage_s, disruption.disruption_s) AS disruption_s)
     FROM runs LEFT JOIN late USING (run_id) LEFT JOIN recovery USING (run_id) LEFT JOIN digest_disruption disruption USING (run_id)
       LEFT JOIN without_fault USING (run_id) LEFT JOIN digest_leaders USING (run_id) LEFT JOIN digest_writes USING (run_id)
       LEFT JOIN digest_return USING (run_id) LEFT JOIN (${SERIES_IMPACT_SQL}) USING (run_id)
-      LEFT JOIN (SELECT run_id, outage_s AS stated_outage_s, failover_s AS stated_failover_s FROM builtin.stated_outages) USING (run_id)
+      LEFT JOIN (SELECT run_id, outage_s AS stated_outage_s, failover_s AS stated_failover_s, recovered AS stated_recovered FROM builtin.stated_outages) USING (run_id)
     WHERE status <> 'failed'`,
 });

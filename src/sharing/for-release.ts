@@ -16,6 +16,7 @@ import {
   readDataPackage,
 } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
+import { formatFor } from '../dataset/format.js';
 import { withDataset } from '../open/dataset.js';
 import { RESULTS } from '../results/index.js';
 
@@ -28,8 +29,13 @@ const PARTIAL_IMPACT_VERSION = 3;
 /** Without a row of `evidence`, `runs` still tells whether the fault was confirmed. Without one of `service_levels`, a trial is not measured. */
 const ROWS_MAY_BE_LEFT_OUT = ['evidence', 'service_levels', 'performance_summary'];
 
-/** The runs of load tools keep their totals without these. */
-const SERIES_TABLES = ['series', 'series_summary'];
+/** The runs keep their totals without these tables. */
+const MAY_BE_LEFT_OUT: Readonly<Record<string, string>> = {
+  series: 'the throughput over time (series and series_summary)',
+  slice_requests: 'the requests of the study (slice_requests)',
+  stated_outages: 'the stated outages (stated_outages)',
+};
+const ONLY_OUTAGE = 'SELECT run_id FROM builtin.stated_outages ANTI JOIN run_totals USING (run_id) LIMIT 1';
 const SERIES_WITHOUT_TOOL =
   'SELECT run_id FROM runs SEMI JOIN series USING (run_id) WHERE client_version IS NULL ORDER BY run_id LIMIT 1';
 
@@ -39,14 +45,19 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
   const { resources } = await readDataPackage(folder);
   const advice = 'pack without --for, and ask the receiver to upgrade';
   const unknownTables = resources.map(({ name }) => name).filter(unknown.table);
-  if (unknownTables.includes('stated_outages'))
-    throw new UserError(`${release} cannot read stated outages: ${advice}`);
+  if (unknownTables.includes('stated_outages')) {
+    const [run] = await withDataset(folder, (data) => data.query<{ run_id: string }>(ONLY_OUTAGE));
+    if (run)
+      throw new UserError(
+        `${release} cannot read stated outages, and the run ${run.run_id} has nothing else: ${advice}`,
+      );
+  }
   if (unknownTables.includes('series')) {
     const [run] = await withDataset(folder, (data) => data.query<{ run_id: string }>(SERIES_WITHOUT_TOOL));
     if (run)
       throw new UserError(`${release} cannot read time series, such as the run ${run.run_id}: ${advice}`);
   }
-  if (unknownTables.some((name) => name !== 'series' && name !== 'slice_requests'))
+  if (unknownTables.some((name) => !MAY_BE_LEFT_OUT[name]))
     throw new UserError(`${release} cannot read runs that have only totals or slices: ${advice}`);
   for (const { name, path } of resources.filter(({ name }) => name === 'runs' || name === 'events'))
     for (const row of parseRows(await readFile(join(folder, path), 'utf8'))) {
@@ -61,27 +72,17 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
 /** Removes what the release does not know from the folder that `copyForSharing` made, and says what that was. */
 export async function convertFor(release: EarlierRelease, copy: string): Promise<DataPackage> {
   const content: DataPackage = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
-  const lacksSeries = unknownTo(release).table('series');
-  const leftOut = [...tablesRecomputedBy(release, content.resources), ...(lacksSeries ? SERIES_TABLES : [])];
-  if (lacksSeries && content.resources.some(({ name }) => name === 'series'))
-    say(
-      `note: left out for ${release}: the throughput over time (series and series_summary). The runs keep their totals`,
-    );
-  if (
-    unknownTo(release).table('slice_requests') &&
-    content.resources.some(({ name }) => name === 'slice_requests')
-  ) {
-    leftOut.push('slice_requests');
-    say(
-      `note: left out for ${release}: the requests of the study (slice_requests). The runs keep their totals`,
-    );
-  }
+  const unknownTables = content.resources.map(({ name }) => name).filter(unknownTo(release).table);
+  const leftOut = [...tablesRecomputedBy(release, content.resources), ...unknownTables];
+  if (unknownTo(release).table('series')) leftOut.push('series_summary');
+  for (const what of unknownTables.map((name) => MAY_BE_LEFT_OUT[name]))
+    say(`note: left out for ${release}: ${what}. The runs keep their totals`);
   const resources: Resource[] = [];
   for (const resource of content.resources) {
     if (leftOut.includes(resource.name)) await rm(join(copy, resource.path));
     else resources.push(await withoutUnknown(release, copy, resource));
   }
-  const format = isUpTo(release, '0.5.0') ? Math.min(content.format, 2) : content.format;
+  const format = Math.min(content.format, isUpTo(release, '0.5.0') ? 2 : formatFor(resources));
   const text = dataPackageText({ ...content, format, resources });
   await writeFile(join(copy, PACKAGE_FILE), text);
   return parseDataPackage(text, PACKAGE_FILE);
@@ -90,8 +91,10 @@ export async function convertFor(release: EarlierRelease, copy: string): Promise
 /** The release would refuse today's rows of these tables, and computes its own if they are missing. */
 function tablesRecomputedBy(release: EarlierRelease, resources: readonly Resource[]): string[] {
   const hasCurrentResults = resources.some(({ name }) => name === RESULTS.service_levels.name);
+  const hasStatedOutages = resources.some(({ name }) => name === 'stated_outages');
   return [
     ...(isUpTo(release, '0.3.0') ? ['estimates'] : []),
+    ...(hasStatedOutages && unknownTo(release).table('stated_outages') ? ['impact'] : []),
     ...(release === '0.2.0' && hasCurrentResults ? Object.keys(FORMER_RESULTS) : []),
   ];
 }

@@ -57,15 +57,21 @@ export function quantileCells({ times }: StatedOutages, measure: StatedMeasure):
 /** Returns `1.50 ± 0.25 (1.4 to 1.6)`. */
 export function statedCell(configuration: StatedOutages, measure: StatedMeasure): string | null {
   const time = configuration.times[measure];
-  if (!time) return null;
+  if (!time) return inSomeTrials(configuration, measure) || null;
   const [min, max] = [Math.min(...time.values), Math.max(...time.values)];
   const range = min < max ? ` (${number(min)} to ${number(max)})` : '';
   return joinWithCommas(plusMinus(time) + range, inSomeTrials(configuration, measure));
 }
 
 /** Returns `in 4 of 5 trials` if the others do not state the measure. */
-export function inSomeTrials({ times, trials }: StatedOutages, measure: StatedMeasure): string | false {
+export function inSomeTrials(
+  { times, trials, unrecovered }: StatedOutages,
+  measure: StatedMeasure,
+): string | false {
   const count = times[measure]?.trials ?? 0;
+  const isStated = count > 0 || (measure === 'disruption_s' && !times.failover_s);
+  if (unrecovered > 0 && isStated && count < trials.length)
+    return `${count > 0 ? 'without ' : ''}${unrecovered} of ${trials.length} trials ${count > 0 ? 'that ' : ''}did not recover`;
   return count > 0 && count < trials.length && `in ${count} of ${trials.length} trials`;
 }
 

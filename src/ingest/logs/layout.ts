@@ -112,7 +112,3 @@ export interface Refusal {
   isOfTool?: boolean;
   isBinary?: boolean;
 }
-
-export function quoteName(name: string): string {
-  return `"${name.replaceAll('"', '""')}"`;
-}

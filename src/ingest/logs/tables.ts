@@ -1,8 +1,7 @@
 import { parse } from 'csv-parse/sync';
-import { openDuck, runSql } from '../../dataset/duck.js';
+import { openDuck, quoteName, runSql } from '../../dataset/duck.js';
 import { gnuplotTable, isSpacedHeader } from './gnuplot.js';
 import { EXAMPLE_ROWS, type Head, objectIn } from './head.js';
-import { quoteName } from './layout.js';
 import { sourceSql } from './source-sql.js';
 import type { Table } from './table.js';
 

@@ -1,4 +1,4 @@
-// Drafts a query for the user to edit. A comment states each assumption, and capitals stand where there is no likely reading.
+// Drafts a query for the user to edit. A comment states each assumption. Where there is no likely reading, the query does not run.
 
 import { literal } from '../../dataset/duck.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
@@ -14,7 +14,7 @@ import { differencesOf } from '../series/numbers.js';
 import { isPlainLatency, measureIn } from '../totals/headings.js';
 import type { Shape, UnclearFile } from '../unclear-file.js';
 import { DESCRIPTIONS, MEASURES, standardNameNear } from './columns.js';
-import { type FileColumn, type FileView, LINE, nameSql } from './file-columns.js';
+import { type FileColumn, type FileView, nameSql } from './file-columns.js';
 
 interface Item {
   name: string;
@@ -25,14 +25,12 @@ interface Item {
 }
 
 export function draftQuery({ source, columns, hasSeveralFiles }: FileView, { likely }: UnclearFile): string {
-  if (columns.length === 1 && columns[0]?.name === LINE)
-    return `select regexp_extract(${LINE}, 'WORDS ([0-9.]+)', 1)::double as STANDARD_NAME\nfrom ${source}\nwhere ${LINE} like '%WORDS%'`;
   const clock = likely.shape === 'runs' ? undefined : findClock(columns);
   const others = columns.filter((column) => column !== clock);
   const hasLatencies = withRole(others, 'latency') && !others.some(isThroughput);
   const shape = clock ? (likely.shape ?? (hasLatencies ? 'requests' : 'series')) : 'runs';
   const itemsOverTime = shape === 'requests' ? requestItems : seriesItems;
-  const results = clock ? itemsOverTime(clock, others) : runItems(others);
+  const results = clock ? itemsOverTime(clock, others) : measureItems('runs', others);
   const failing = columns.find(({ name }) => name === likely.failure?.heading);
   if (failing && likely.failure) results.push(outcomeItem(failing, likely.failure.words));
   const free = others.filter(({ sql }) => !results.some((item) => item.sql.split(/[\s(),]+/).includes(sql)));
@@ -129,11 +127,7 @@ function requestItems(clock: FileColumn, columns: readonly FileColumn[]): Item[]
     const column = withRole(columns, name);
     return column ? { name, sql: column.sql } : [];
   });
-  return [
-    { ...sent, comment },
-    latency ? timeItem('latency_ms', latency) : { name: 'latency_ms', sql: 'COLUMN' },
-    ...texts,
-  ];
+  return [{ ...sent, comment }, ...(latency ? [timeItem('latency_ms', latency)] : []), ...texts];
 }
 
 function seriesItems(clock: FileColumn, columns: readonly FileColumn[]): Item[] {
@@ -148,32 +142,20 @@ function seriesItems(clock: FileColumn, columns: readonly FileColumn[]): Item[] 
       comment: `${throughput.comment}, and includes the failures`,
     });
   if (throughput) return [time, ...measures];
-  const dataRate = columns.findLast((column) => dataRateUnit([{ heading: column.name }]));
-  const only = dataRate ?? onlyUnnamed(columns, 'series');
-  if (!only) return [time, { name: 'throughput_per_s', sql: 'COLUMN' }, ...measures];
-  const unit = dataRateUnit([{ heading: only.name }]);
-  const rate = unit
-    ? [
-        { name: 'throughput_per_s', sql: only.sql },
-        { name: UNIT_SETTING, sql: literal(unit) },
-      ]
-    : [rateItem('throughput_per_s', only, time)];
-  return [time, ...rate, ...measures];
-}
-
-function runItems(columns: readonly FileColumn[]): Item[] {
-  const measures = measureItems('runs', columns);
-  const comment = 'throughput_per_s, mean_ms, p50_ms, p99_ms, outage_s or failover_s';
-  return measures.length > 0
-    ? measures
-    : [{ name: 'MEASURE', sql: onlyUnnamed(columns, 'runs')?.sql ?? 'COLUMN', comment }];
-}
-
-function onlyUnnamed(columns: readonly FileColumn[], shape: Shape): FileColumn | undefined {
-  const [first, second] = columns.filter(
-    (column) => isNumeric(column) && !standardNameNear(column.name, shape),
+  const [only, other] = columns.filter(
+    (column) => isNumeric(column) && !standardNameNear(column.name, 'series'),
   );
-  return second ? undefined : first;
+  const rate =
+    columns.findLast(({ name }) => dataRateUnit([{ heading: name }])) ?? (other ? undefined : only);
+  if (!rate) return [];
+  const unit = dataRateUnit([{ heading: rate.name }]);
+  if (!unit) return [time, rateItem('throughput_per_s', rate, time), ...measures];
+  return [
+    time,
+    { name: 'throughput_per_s', sql: rate.sql },
+    { name: UNIT_SETTING, sql: literal(unit) },
+    ...measures,
+  ];
 }
 
 function measureItems(shape: Shape, columns: readonly FileColumn[], time?: Item): Item[] {
@@ -219,8 +201,9 @@ function rateItem(name: string, column: FileColumn, time?: Item, duration?: Item
 /** Over time, a column that changes may be a state of one run. */
 function isParameter(column: FileColumn, shape: Shape): boolean {
   const distinct = new Set(column.values).size;
-  const isSweep = isNumeric(column) && distinct < column.values.length && !meaningOf(column.name);
-  return shape === 'runs' && distinct > 1 && (isSweep || typeof column.values[0] === 'string');
+  const mostlyRepeats = 2 * distinct <= column.values.length;
+  const isSweep = isNumeric(column) && mostlyRepeats && !meaningOf(column.name);
+  return shape === 'runs' && distinct > 1 && (isSweep || /^\p{L}/u.test(String(column.values[0])));
 }
 
 function describingItems(

@@ -2,10 +2,9 @@
 
 import { basename, relative } from 'node:path';
 import { isInside } from '../../common/paths.js';
-import { type Duck, escapeGlob, literal, openDuck } from '../../dataset/duck.js';
+import { type Duck, escapeGlob, literal, openDuck, quoteName } from '../../dataset/duck.js';
 import { gnuplotTable } from '../logs/gnuplot.js';
 import { EXAMPLE_ROWS, type Head, isParquet, readHead } from '../logs/head.js';
-import { quoteName } from '../logs/layout.js';
 import { isObject } from '../totals/json-records.js';
 
 export interface FileColumn {
@@ -23,9 +22,6 @@ export interface FileView {
   hasSeveralFiles?: boolean;
   columns: FileColumn[];
 }
-
-/** The one column of a text that is no table. */
-export const LINE = 'line';
 
 const filesSql = (paths: readonly string[]): string => {
   const shortPaths = paths.map((path) => (isInside('.', path) ? relative('.', path) : path));
@@ -47,7 +43,7 @@ export function readerSql(paths: readonly string[]): string {
   return `read_csv(${filesSql(paths)}${options}${decimals}${spaces}${encoding})`;
 }
 
-/** Undefined if DuckDB cannot read the file, not even as lines of text. */
+/** Undefined if DuckDB cannot read the file as a table. */
 export async function viewFile(path: string, folder?: string): Promise<FileView | undefined> {
   const view = await viewOneFile(path);
   if (!view || !folder) return view;
@@ -60,12 +56,9 @@ export async function viewFile(path: string, folder?: string): Promise<FileView 
 
 async function viewOneFile(path: string): Promise<FileView | undefined> {
   using duck = await openDuck({ threads: '1' });
-  const lines = `(select unnest(string_split(content, chr(10))) as ${LINE} from read_text(${filesSql([path])}))`;
-  const table = await viewOf(duck, alignedSource(readHead(path), lines) ?? readerSql([path]));
-  const isProse = table?.columns.every(
-    ({ values: [first] }) => typeof first === 'string' && !/^[\d-]/.test(first),
-  );
-  if (!table || isProse) return await viewOf(duck, lines);
+  const table = await viewOf(duck, alignedSource(readHead(path)) ?? readerSql([path]));
+  const [only, other] = table?.columns ?? [];
+  if (!table || (!other && typeof only?.values[0] === 'string')) return undefined;
   const list = table.columns.find(({ values: [first] }) => Array.isArray(first) && isObject(first[0]));
   const isDocument = table.columns.every(({ values }) => values.length <= 1);
   return list && isDocument
@@ -74,14 +67,15 @@ async function viewOneFile(path: string): Promise<FileView | undefined> {
 }
 
 /** DuckDB reads no columns that are aligned with spaces. */
-function alignedSource(head: Head, lines: string): string | undefined {
+function alignedSource(head: Head): string | undefined {
   const table = gnuplotTable(head, true) ?? gnuplotTable(head, false);
   if (table?.source.format !== 'csv' || table.source.gnuplot?.gap !== 'blanks') return undefined;
+  const lines = `(select unnest(string_split(content, chr(10))) as line from read_text(${filesSql([head.path])}))`;
   const cells = table.columns.map(({ name, examples: [first] }, i) => {
-    const cell = `regexp_extract_all(${LINE}, '[^[:space:]]+')[${i + 1}]`;
+    const cell = `regexp_extract_all(line, '[^[:space:]]+')[${i + 1}]`;
     return `${Number.isNaN(Number(first)) ? cell : `try_cast(${cell} as double)`} as ${nameSql(name.replace(/^\d+$/, 'column$&'))}`;
   });
-  return `(select ${cells.join(', ')} from ${lines} where regexp_matches(${LINE}, '^[^#]*(^|[[:space:]])[0-9]'))`;
+  return `(select ${cells.join(', ')} from ${lines} where regexp_matches(line, '^[^#]*(^|[[:space:]])[0-9]'))`;
 }
 
 async function viewOf({ connection }: Duck, source: string): Promise<FileView | undefined> {

@@ -6,11 +6,10 @@ import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import { readInput } from '../../common/inputs.js';
 import { isInside } from '../../common/paths.js';
-import type { Duck } from '../../dataset/duck.js';
-import { openFileQuery, throwQueryError } from '../../dataset/file-query.js';
+import { quoteName } from '../../dataset/duck.js';
+import { type FileQuery, openFileQuery } from '../../dataset/file-query.js';
 import { isQueryFile } from '../../dataset/places.js';
 import type { FoundRuns } from '../find-runs.js';
-import { quoteName } from '../logs/layout.js';
 import type { LogOptions } from '../logs/options.js';
 import type { RunOptions } from '../stated-run.js';
 import { flagOf } from '../unused-options.js';
@@ -47,7 +46,7 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
   const text = isQueryFile(given) ? readInput(given) : given;
   const folders = [...(isQueryFile(given) ? [dirname(given)] : []), ...(options.queryFolders ?? ['.'])];
   const areFiles = paths.length > 0 && paths.every((path) => statSync(path).isFile());
-  const data = areFiles ? { paths, sql: readerSql(paths) } : undefined;
+  const data = areFiles ? readerSql(paths) : undefined;
 
   using query = await openFileQuery(text, { folders, data, scratch });
   const unread = paths.find((path) => !query.files.some((file) => isPartOf(path, file)));
@@ -55,7 +54,7 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
     throw new UserError(
       `the query does not read ${unread}. Write “from ${areFiles ? 'data' : `'${join(unread, '*.csv')}'`}” in it, or give only the query`,
     );
-  const names = await storeResult(query.duck, query.sql);
+  const names = await storeResult(query);
   rejectOverriddenOptions(names, options);
   const result = { duck: query.duck, shape: shapeOf(names), names, path: join(scratch, 'query') };
   const locations = await runsOfResult(result, options);
@@ -92,9 +91,9 @@ const isPartOf = (path: string, file: string): boolean =>
 
 const NUMBER_TYPE = /^(U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?$|FLOAT|DOUBLE|DECIMAL)/;
 
-/** Makes the table `result`, whose columns are finite numbers or texts. Returns their names. */
-async function storeResult({ connection }: Duck, sql: string): Promise<string[]> {
-  const statement = await connection.prepare(sql).catch(throwQueryError);
+/** Makes the table `result`, whose columns are numbers or texts. Returns their names. */
+async function storeResult({ duck: { connection }, sql, fail }: FileQuery): Promise<string[]> {
+  const statement = await connection.prepare(sql).catch(fail);
   const names = Array.from({ length: statement.columnCount }, (_, i) => statement.columnName(i));
   shapeOf(names); // before the query runs
   const columns = names.map((name, i) => {
@@ -108,12 +107,16 @@ async function storeResult({ connection }: Duck, sql: string): Promise<string[]>
       (NUMBER_TYPE.test(type) && !/^(client|key|value|outcome|final|error)$/.test(name));
     // as text, a FLOAT of 1.1 does not become 1.10000002
     const number = `${column}${type === 'FLOAT' ? '::VARCHAR' : ''}::DOUBLE`;
-    return `${isNumber ? `if(isfinite(${number}), ${number}, NULL)` : `${column}::VARCHAR`} AS ${column}`;
+    const mayBeInfinite = name === 'outage_s' || name === 'failover_s';
+    const isValue = mayBeInfinite ? `NOT isnan(${number})` : `isfinite(${number})`;
+    return `${isNumber ? `if(${isValue}, ${number}, NULL)` : `${column}::VARCHAR`} AS ${column}`;
   });
-  await connection.run(`CREATE TABLE raw_result AS ${sql}`).catch(throwQueryError);
-  await connection.run(`CREATE TABLE result AS SELECT ${columns} FROM raw_result`).catch((cause: Error) => {
-    const advice = 'Write try_cast(… as double) to make such values null, or leave out their rows';
-    throw new UserError(`the query failed: ${cause.message.split('\n')[0]}. ${advice}`, { cause });
-  });
+  await connection.run(`CREATE TABLE raw_result AS ${sql}`).catch(fail);
+  // people part the rows of a table with empty ones
+  const isFilled =
+    names.length > 1 ? names.map((name) => `${quoteName(name)} IS NOT NULL`).join(' OR ') : 'true';
+  await connection
+    .run(`CREATE TABLE result AS SELECT ${columns} FROM raw_result WHERE ${isFilled}`)
+    .catch(fail);
   return names;
 }

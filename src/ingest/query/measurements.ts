@@ -8,7 +8,7 @@ import { usualStep } from '../series/groups.js';
 import { intervalsOf, toMicroseconds } from '../series/intervals.js';
 import { at, differencesOf } from '../series/numbers.js';
 import { type Intervals, OPTIONAL_MEASURES } from '../series/run.js';
-import type { Total, TotalKind, TotalsRun } from '../totals/run.js';
+import { statedOutage, type Total, type TotalKind, type TotalsRun } from '../totals/run.js';
 import { numberOf, type QueryRow, textOf, wrongValue } from './settings.js';
 
 /** A gap that lacks only this fraction of a whole step is a missing row. */
@@ -16,6 +16,8 @@ const GAP_TOLERANCE = 0.2;
 const MAX_MISSING_ROWS = 1e6;
 
 type Measured = Omit<TotalsRun, 'settings'>;
+/** The rows of all kinds, and the stated end of their run. */
+type RunSpan = { rows: readonly QueryRow[]; endS: number | undefined };
 
 function kindOf(row: QueryRow): TotalKind {
   const text = textOf(row, 'kind').toLowerCase() || ANY_REQUEST;
@@ -31,7 +33,8 @@ export function totalsOf(rows: readonly QueryRow[]): Measured {
     if (values.length > 1) throw wrongValue(name, 'one value for the reads and writes of a run', values);
     return values[0];
   });
-  if ((outage_s ?? failover_s) !== null) return { totals, outage: { outage_s, failover_s } };
+  const outage = statedOutage(outage_s, failover_s);
+  if (outage) return { totals, outage };
   return totals.length > 0 ? { totals } : { totals, failure: 'the query gives it no result' };
 }
 
@@ -48,12 +51,18 @@ function totalOf(row: QueryRow): Total {
 }
 
 /** @param rows in the order of time */
-export function seriesOf(runName: string, rows: readonly QueryRow[], zeroS: number): Measured {
+export function seriesOf(
+  runName: string,
+  rows: readonly QueryRow[],
+  zeroS: number,
+  durationS?: number | null,
+): Measured {
+  const span = { rows, endS: durationS ? zeroS + durationS : undefined };
   const byKind = groupBy(rows, kindOf);
   if (byKind.size > 1 && byKind.has(ANY_REQUEST))
     throw wrongValue('kind', 'read or write in all rows of a series, or in none', null);
   const kinds = [...byKind]
-    .map(([kind, own]) => intervalsIn(runName, kind, withGapsSettled(runName, own), zeroS))
+    .map(([kind, own]) => intervalsIn(runName, kind, withGapsSettled(runName, own, span), zeroS))
     .filter(({ time_s }) => time_s.length > 0);
   if (kinds.length === 0) return { totals: [], failure: 'the query gives it no throughput' };
   const clock = { zeroNs: BigInt(Math.round(zeroS * 1e6)) * 1000n, isUnix: zeroS > 1e9 };
@@ -61,27 +70,33 @@ export function seriesOf(runName: string, rows: readonly QueryRow[], zeroS: numb
 }
 
 /** `group by` makes no row for a time without requests, so a gap may be an outage. Only the query can say. */
-function withGapsSettled(runName: string, rows: readonly QueryRow[]): readonly QueryRow[] {
-  const times = rows.map((row) => Number(row['time_s']));
-  const step = usualStep(differencesOf(times));
+function withGapsSettled(runName: string, rows: readonly QueryRow[], run: RunSpan): readonly QueryRow[] {
+  const times = timesOf(rows);
+  const runTimes = [...new Set(timesOf(run.rows))];
+  const step = usualStep(differencesOf(times)) || usualStep(differencesOf(runTimes));
   return rows.flatMap((row, i) => {
     const width = numberOf(row, 'width_s') || step;
-    const missingCount = Math.floor((at(times, i + 1) - at(times, i)) / width + GAP_TOLERANCE) - 1;
     const meaning = textOf(row, 'missing_rows');
-    if (!(missingCount > 0) || meaning === 'unknown') return [row];
-    if (missingCount > MAX_MISSING_ROWS)
-      throw wrongValue('time_s', `times on one clock, such as ${times[i]}`, times[i + 1]);
-    if (meaning !== 'zero')
-      throw new UserError(
-        `in the run ${runName}, rows are missing between time_s ${times[i]} and ${times[i + 1]}. If nothing succeeded then, add 'zero' as missing_rows. If that was not measured, add 'unknown' as missing_rows`,
-      );
-    const zeros = Array.from({ length: missingCount }, (_, n) => ({
-      time_s: at(times, i) + (n + 1) * width,
-      throughput_per_s: 0,
-    }));
-    return [row, ...zeros];
+    const zerosBetween = (fromS: number, toS: number): QueryRow[] => {
+      const count = Math.floor((toS - fromS) / width + GAP_TOLERANCE);
+      if (!width || !(count > 0) || meaning === 'unknown') return [];
+      if (count > MAX_MISSING_ROWS)
+        throw wrongValue('time_s', `times on one clock, such as ${times[i]}`, toS);
+      if (meaning !== 'zero')
+        throw new UserError(
+          `in the run ${runName}, rows are missing between time_s ${times[i]} and ${toS}. If nothing succeeded then, add 'zero' as missing_rows. If that was not measured, add 'unknown' as missing_rows`,
+        );
+      return Array.from({ length: count }, (_, n) => ({ time_s: fromS + n * width, throughput_per_s: 0 }));
+    };
+    const time = at(times, i);
+    const runEndS = run.endS ?? at(runTimes, runTimes.length - 1) + width;
+    const nextS = times[i + 1] ?? (meaning === 'zero' ? runEndS : time);
+    const before = i === 0 && meaning === 'zero' ? zerosBetween(at(runTimes, 0), time) : [];
+    return [...before, row, ...zerosBetween(time + width, nextS)];
   });
 }
+
+const timesOf = (rows: readonly QueryRow[]): number[] => rows.map((row) => Number(row['time_s']));
 
 function intervalsIn(runName: string, kind: TotalKind, rows: readonly QueryRow[], zeroS: number): Intervals {
   const times = rows.map((row) => toMicroseconds(Number(row['time_s']) - zeroS));

@@ -79,6 +79,30 @@ test('seconds without a request are only an outage if the query says so', async 
   assert.deepEqual(Array.from(run?.series?.kinds[0]?.throughput_per_s ?? []), [10, 10, 10, 0, 0, 10, 10]);
 });
 
+test('zeros reach to the end of the run, for each kind', async (context) => {
+  const query = `select range % 4 as time_s, if(range < 4, 'read', 'write') as kind, 9 as throughput_per_s, 'zero' as missing_rows
+    from range(7) where range <> 4`;
+  const ratesOf = async (options = {}) =>
+    (await runsOf(context, query, options))[0]?.series?.kinds.map((kind) =>
+      Array.from(kind.throughput_per_s).join(''),
+    );
+  assert.deepEqual(await ratesOf(), ['9999', '0990']);
+  assert.deepEqual(await ratesOf({ duration: 6 }), ['999900', '099000']);
+});
+
+test.for([
+  { fromS: 10, injectAt: 20, afterS: 10 },
+  { fromS: 5000, injectAt: 5020, afterS: 20 },
+  { fromS: 5000, injectAt: 20, afterS: 20 },
+])(
+  '--inject-at $injectAt is $afterS s into a log from $fromS s on',
+  async ({ fromS, injectAt, afterS }, context) => {
+    const query = `select ${fromS} + range as sent_s, 4 as latency_ms from range(40)`;
+    const { runs } = await readRuns(context, { paths: [], query, fault: 'crash', injectAt });
+    assert.equal(runs[0]?.inject_at_s, afterS);
+  },
+);
+
 test('a stated width counts', async (context) => {
   const [run] = await runsOf(
     context,
@@ -112,6 +136,9 @@ test.for([
   ['select 1 as p50_ms, 2 as p50_ms', /p50_ms comes twice/],
   ['select 1 as p50_ms, avg(2)', /needs a name/],
   ['select 1 as nodes', /needs throughput_per_s or/],
+  ['select null as p50_ms, null as fault', /no rows/],
+  ["select 1 as p50_ms, 'Total' as database", /row of totals/],
+  ["select 1 as p50_ms, 'a' || chr(0) as database", /without a NUL/],
   ['select 1 as p50_ms where false', /no rows/],
   ['select -1 as p50_ms', /p50_ms: expected a number of at least 0/],
   ["select 'slow' as p50_ms", /Could not convert string 'slow'/],
@@ -140,7 +167,7 @@ test('each standard column of a run is kept', async (context) => {
   const [run] = await runsOf(context, `select 'read' as kind, 'cold' as note, ${columns}`);
   assert.deepEqual(
     [run?.totals, run?.outage],
-    [[{ kind: 'read', note: 'cold', ...total }], { outage_s: 4, failover_s: 3 }],
+    [[{ kind: 'read', note: 'cold', ...total }], { outage_s: 4, failover_s: 3, recovered: null }],
   );
 });
 

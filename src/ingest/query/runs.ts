@@ -2,10 +2,9 @@
 
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
-import { type Duck, literal, runSql } from '../../dataset/duck.js';
+import { type Duck, literal, quoteName, runSql } from '../../dataset/duck.js';
 import type { RunLocation } from '../find-runs.js';
 import { readHead } from '../logs/head.js';
-import { quoteName } from '../logs/layout.js';
 import { namePart } from '../logs/log.js';
 import { type LogOptions, parseLogOptions } from '../logs/options.js';
 import { logFileOf } from '../logs/recognise.js';
@@ -56,8 +55,10 @@ export async function runsOfResult(
   const rowsByRun = groupBy(rows, (row) => row['run_id']);
   return runs.map(({ name, row, zeroS }) => {
     const own = rowsByRun.get(name) ?? [];
-    const measured = shape === 'series' ? seriesOf(name, own, zeroS) : totalsOf(own);
-    const run = { ...measured, settings: settingsOf(row, options, zeroS) };
+    const settings = settingsOf(row, options, zeroS);
+    const durationS = settings.duration_s ?? options.duration;
+    const measured = shape === 'series' ? seriesOf(name, own, zeroS, durationS) : totalsOf(own);
+    const run = { ...measured, settings };
     return { kind: 'totals', folder: path, root: '.', name, run };
   });
 }
@@ -85,7 +86,7 @@ async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun
     throw new UserError(`the query returns rows without ${clock}: leave them out with where`);
   if (groups.length > MAX_GROUPS)
     throw new UserError(
-      `the query has over ${MAX_GROUPS} runs. Aggregate its rows, or leave out a column that separates runs: ${describing.join(', ')}`,
+      `the query has over ${MAX_GROUPS} runs. Aggregate its rows, or check the conditions of its joins. What separates runs: ${describing.join(', ') || 'nothing'}`,
     );
   const rows = groups.map(({ repeat_no, first_s, untimed, ...row }) => row);
   const repeated = groups.find(({ repeat_no }) => repeat_no > 1);

@@ -4,11 +4,17 @@ import { UserError } from '../../common/errors.js';
 import { findName, normalizeText } from '../../common/read-table.js';
 import { TARGET_ROLES } from '../../dataset/schema.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { databaseName, faultSettings, type RunOptions, type StatedRun } from '../stated-run.js';
+import {
+  databaseName,
+  faultSettings,
+  type RunOptions,
+  type StatedRun,
+  settingsOfOptions,
+} from '../stated-run.js';
 import { meansNoFault } from '../totals/fault-words.js';
 import { DESCRIPTIONS } from './columns.js';
 
-/** Numbers are finite. */
+/** Numbers are finite, except for the times of an outage. */
 export type QueryRow = Readonly<Record<string, string | number | null>>;
 
 export function numberOf(row: QueryRow, name: string): number | null {
@@ -25,6 +31,7 @@ export function wrongValue(name: string, expected: string, value: unknown): User
 /** Without the rounding, 0.07 * 100 would be 7.000000000000001. */
 export function textOf(row: QueryRow, name: string): string {
   const value = row[name] ?? '';
+  if (String(value).includes('\0')) throw wrongValue(name, 'text without a NUL character', value);
   return typeof value === 'number' ? String(Number(value.toPrecision(15))) : normalizeText(value);
 }
 
@@ -42,9 +49,13 @@ export function settingsOf(row: QueryRow, options: RunOptions, zeroS: number): S
   const parameters = Object.keys(row).filter((name) => !DESCRIPTIONS.includes(name));
   const facts = [...parameters, 'workload', 'variant'].map((name) => [name, textOf(row, name)]);
   const database = textOf(row, 'database');
+  if (/^(grand )?totals?:?$/i.test(database))
+    throw wrongValue('database', 'a system. Leave out a row of totals with where', database);
   const [workers, block] = [countOf(row, 'workers'), countOf(row, 'block')];
   const [rate, duration_s] = [numberOf(row, 'offered_per_s'), numberOf(row, 'duration_s')];
+  const { stated } = settingsOfOptions(options).unmapped;
   return {
+    ...(stated?.inject && { stated: { ...stated, areOnFileClock: true } }),
     ...faultOf(row, options, zeroS),
     ...(database && { database: databaseName(database) }),
     ...(workers && { workers }),

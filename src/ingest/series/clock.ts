@@ -44,7 +44,7 @@ export function clockName(heading: string): 'clear' | 'vague' | undefined {
 }
 
 /** 01/02/2027 may be in January or February, so only the time of day is read of such a date. */
-const LOCAL_TIME = /^(?:\d\d?[./-]\d\d?[./-]\d{2,4},? )?(\d\d?)(:\d\d:\d\d(?:[.,]\d+)?)\s?([AP]M)?$/i;
+const LOCAL_TIME = /^(?:\d\d?[./-]\d\d?[./-]\d{2,4},? )?(\d\d?:\d\d:\d\d(?:[.,]\d+)?\s?(?:[AP]M)?)$/i;
 const isDate = (cell: string): boolean => ISO_TIME.test(cell) || LOCAL_TIME.test(cell);
 const numberOf = (cell: string): number => Number(cell.replace(',', '.') || Number.NaN);
 
@@ -111,9 +111,7 @@ function datesIn(
 function timesOfDayIn(cells: readonly string[]): Float64Array {
   let previous: number | undefined;
   return Float64Array.from(cells, (cell) => {
-    const [, hours, rest, half = ''] = LOCAL_TIME.exec(cell) ?? [];
-    const afternoonHours = /p/i.test(half) ? 12 : 0;
-    const ms = millisecondsOf(`1970-01-01 ${half ? (Number(hours) % 12) + afternoonHours : hours}${rest}`);
+    const ms = millisecondsOf(`1970-01-01 ${LOCAL_TIME.exec(cell)?.[1]}`);
     if (Number.isNaN(ms)) return ms;
     previous = ms + Math.round(((previous ?? ms) - ms) / DAY_MS) * DAY_MS;
     return previous / 1000;
@@ -128,6 +126,8 @@ function millisecondsOf(cell: string): number {
   if (!match) return Number.NaN;
   const parts = match.slice(1).map((part = '0') => numberOf(part));
   const offsetMinutes = at(parts, 6) * 60 + Math.sign(at(parts, 6)) * at(parts, 7);
-  const minuteMs = Date.UTC(at(parts, 0), at(parts, 1) - 1, parts[2], parts[3], at(parts, 4) - offsetMinutes);
+  const [, half] = /\d\s?([AP])\.?M\b/i.exec(cell) ?? [];
+  const hours = half ? (at(parts, 3) % 12) + (/p/i.test(half) ? 12 : 0) : parts[3];
+  const minuteMs = Date.UTC(at(parts, 0), at(parts, 1) - 1, parts[2], hours, at(parts, 4) - offsetMinutes);
   return minuteMs + at(parts, 5) * 1000;
 }

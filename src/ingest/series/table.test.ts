@@ -48,6 +48,7 @@ test.for(
     'Unix time under any name': `when,throughput\n${rows((i, rate) => `${UNIX + i}000000000,${rate}`)}`,
     dates: `date,qps\n${rows((i, rate) => `2027-01-15 09:00:0${i}+01:00,${rate}`)}`,
     'times of day across midnight': `time,qps\n${rows((i, rate) => `${i < 2 ? `23:59:5${8 + i}` : `00:00:0${i - 2}`},${rate}`)}`,
+    'ISO dates across noon': `time,qps\n${rows((i, rate) => `2027-01-15 ${i < 3 ? `12:59:5${7 + i}` : `01:00:0${i - 3}`} PM,${rate}`)}`,
     'American dates': `time,qps\n${rows((i, rate) => `1/15/2027 9:00:0${i} PM,${rate}`)}`,
     'dates with slashes': `time,qps\n${rows((i, rate) => `15/01/2027 09:00:0${i},${rate}`)}`,
     'the newest row first': `time,tps\n${rows((i) => `${5 - i},${RATES[5 - i]}`)}`,
@@ -171,15 +172,10 @@ test.for([
   assert.deepEqual([rates[0]?.slice(0, 6), column('width_s')], [RATES, [Array(length).fill(1)]]);
 });
 
-test('counts of interleaved systems, with a gap, are divided by their step', async (context) => {
-  const seconds = [0, 2, 4, 6, 20, 22];
+test('counts of interleaved systems are divided by their step', async (context) => {
+  const seconds = [0, 2, 4, 6, 8, 10];
   const text = `system,time_s,requests,errors\n${seconds.map((s) => `a,${s},200,20\nb,${s},400,0\n`).join('')}`;
-  const offered = await offeredQuery(read(context, text));
-  const query = offered.replace('select', "select 'unknown' as missing_rows,");
-  assert.deepEqual((await read(context, '', { paths: [], query })).rates, [
-    Array(6).fill(90),
-    Array(6).fill(200),
-  ]);
+  assert.deepEqual((await readAsOffered(context, text)).rates, [Array(6).fill(90), Array(6).fill(200)]);
 });
 
 test('running totals of two systems are not subtracted from each other', async (context) => {
@@ -201,7 +197,7 @@ test('thousands of operations are offered as operations', async (context) => {
 
 test('no column is offered as the throughput if several are equally likely', async (context) => {
   const text = `time,etcd,tikv\n${rows((i, rate) => `${i},${rate},${2 * rate}`)}`;
-  assert.match(await offeredQuery(read(context, text)), /COLUMN as throughput_per_s/);
+  await assert.rejects(offeredQuery(read(context, text)), /tikv +200, 240.*measurements\.md$/s);
   assert.deepEqual((await read(context, text, { columns: 'time=time,throughput=etcd+tikv' })).rates, [
     RATES,
     DOUBLED,

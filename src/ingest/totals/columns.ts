@@ -150,7 +150,7 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   const outages = [...free].filter(
     (heading) => isOutage(heading) && (!hasOtherResults || valuesIn(heading).every(mayBeSeconds)),
   );
-  for (const heading of outages) if (!hasOtherResults || !mayBeChosen(valuesIn(heading))) take(heading);
+  if (!hasOtherResults) for (const heading of outages) take(heading);
   const firstResult = grid.headings.findIndex(
     (heading) =>
       (outages.includes(heading) && !hasOtherResults) ||
@@ -182,10 +182,6 @@ export function columnsOf(grid: Grid, told: Told): Columns {
 
 const mayBeSeconds = (cell: string): boolean =>
   /^[\d.,]+(e-?\d+)?$/i.test(cell) || isMissingNumber(cell) || meansFailed(cell);
-
-/** The length of an injected outage repeats, and has whole seconds. */
-const mayBeChosen = (cells: readonly string[]): boolean =>
-  cells.every((cell) => /^\d*$/.test(cell) && cells.indexOf(cell) !== cells.lastIndexOf(cell));
 
 /** A count that the user named is not replaced by a rate from another column. */
 function covers(

@@ -13,8 +13,9 @@ import { IMPORTED_COLUMNS, type RunToIngest } from '../run.js';
 import { at } from '../series/numbers.js';
 import type { StatedRun } from '../stated-run.js';
 import { draftMapping } from './draft-mapping.js';
-import { meansNoFault, withoutTrial } from './fault-words.js';
+import { meansNoFault } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
+import { nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
 import type { Summary } from './summaries/summary.js';
 import { tellApart } from './tell-apart.js';
 
@@ -57,7 +58,10 @@ export function describeTotals(
   const runs = locations
     .filter((one) => mapping.size === 0 || !untold.has(one))
     .map((location) => describeRun(location, mapping, options, hasSummaries));
-  if (hasSeveralFiles && mapping.size === 0 && !options.unmapped.scenario) nameAfterFiles(runs, locations);
+  if (hasSeveralFiles && mapping.size === 0 && !options.unmapped.scenario) {
+    if (locations.every(isOnlySeries)) nameAfterFiles(runs, locations);
+    else nameAfterFolders(runs);
+  }
   spellAlike(runs);
   notes.push(...tellApart(runs, ignored));
   requireRates(runs, locations);
@@ -70,22 +74,6 @@ export function describeTotals(
 
 const isOnlySeries = ({ run }: TotalsLocation): boolean =>
   run.series !== undefined && run.totals.length === 0;
-
-/** Series that nothing else tells apart are only trials if the names of their files say so, as `etcd-run1` and `etcd-run2` do. */
-function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly TotalsLocation[]): void {
-  if (!locations.every(isOnlySeries) || locations.some(({ run }) => run.settings.fault)) return;
-  const fileNames = new Map(
-    locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
-  );
-  for (const alike of groupBy(runs, ({ told }) => JSON.stringify(told)).values()) {
-    if (alike.every(({ folder }) => folder === alike[0]?.folder)) continue;
-    for (const { told, row } of alike) {
-      if (!told) continue;
-      told.facts = { ...told.facts, file: withoutTrial(fileNames.get(row.run_id) ?? '') };
-      told.knownSettings = [...(told.knownSettings ?? []), 'file'];
-    }
-  }
-}
 
 /** A chosen limit. Healthy trials at one target rate differ by less. */
 const MAX_RATE_SPREAD = 1.2;
@@ -121,7 +109,7 @@ function describeRun(
   options: Options,
   hasSummaries: boolean,
 ): RunToIngest {
-  const run: TotalsLocation['run'] & Pick<Summary, 'hasBanner' | 'loadEndS'> = location.run;
+  const run: TotalsLocation['run'] & Pick<Summary, 'hasBanner' | 'exception' | 'loadEndS'> = location.run;
   const { settings: own, totals, tool, lacksRate, series, outage, faultQuestion } = run;
   const mapped = findSettings(location, mapping);
   const told = { ...options.shared, ...(!mapped && options.unmapped), ...own, ...mapped };
@@ -137,7 +125,7 @@ function describeRun(
   const { stated, facts, faultDetails, knownSettings, extraColumns, ...columns } = told;
   if (faultQuestion && (stated?.inject?.length ?? 0) < Math.max(1, faultQuestion.faultCount))
     throw faultQuestion.error;
-  const failure = run.failure ?? (run.hasBanner ? cutOffInFault(run, told) : undefined);
+  const failure = run.failure ?? (run.hasBanner || run.exception ? cutOffInFault(run, told) : undefined);
   // where other runs reached their summary, progress lines alone are those of a run that broke off
   const isMeasured = totals.length > 0 || outage || (series && !failure && !(tool && hasSummaries));
   const isPartOfRun = stated?.lift || stated?.inject?.some(({ text }) => !/^[0.]+\D*$/.test(text));
@@ -178,7 +166,7 @@ function describeRun(
     evidence: [],
     samples: [],
     problems: [],
-    notes: [],
+    notes: run.exception ? [`the output of ${tool} ends in an exception: ${run.exception}`] : [],
   };
 }
 

@@ -126,7 +126,9 @@ test.for(['None', 'inf', '-1', '?', 'N/A', 'FAILED', '\x1b[31m-\x1b[0m'])(
 );
 
 test.for([
-  ['measured', 'fault,outage_s,tps crash,5,50 crash,10,51 pause,3,60 pause,7,62', [5, 10, 3, 7]],
+  ['measured', 'fault,outage_s,tps crash,7,50 crash,13,51 crash,6,60 crash,9,62', [7, 13, 6, 9]],
+  ['chosen once each', 'fault,outage_s,tps pause,5,50 pause,10,40 pause,30,30', []],
+  ['chosen in fractions', 'outage_s,tps 0.5,50 1.5,40 0.5,51 1.5,41', []],
   ['measured, and last', 'fault,tps,outage_s crash,50,1.5 crash,51,1.4', [1.5, 1.4]],
   ['chosen', 'system,outage_s,tps a,5,50 a,10,40 b,5,60 b,10,52', []],
   ['described in words', 'trial,tps,failover_s 1,50,>30 1,51,>30', []],

@@ -36,10 +36,11 @@ export function withParameters(grid: Grid, columns: Columns): { columns: Columns
     };
   });
   const varying = others.filter(({ name }) => new Set(rows.map(({ values }) => values[name])).size > 1);
-  const { parameters, ambiguous } = classifyColumns(
+  const { parameters, ambiguous: unclear } = classifyColumns(
     rows,
     varying.filter(({ name }) => name !== DATA_BLOCK),
   );
+  const ambiguous = unclear.filter((name) => !columns.outages.includes(name));
   requireMeasuredLatency(grid, columns, rows, parameters);
   if (ambiguous.length > 0) throw askForParameters(grid.path, { parameters, ambiguous });
   if (areBlocksConfigurations(grid, rows, parameters)) parameters.push(DATA_BLOCK);

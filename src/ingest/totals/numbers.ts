@@ -12,7 +12,7 @@ import { UnclearFile } from '../unclear-file.js';
 import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { OUTAGE_HEADINGS } from './headings.js';
-import type { StatedOutage, Total, TotalKind } from './run.js';
+import { type StatedOutage, statedOutage, type Total, type TotalKind } from './run.js';
 import { meansFailed } from './status.js';
 
 /** Reads a number of at least 0. `text` is the part of the cell that has it. */
@@ -40,6 +40,7 @@ export function numberReader({ rows }: Grid): NumberReader {
 }
 
 const RATE_SUFFIX = / ?((ops?|req|tx)?\/s(ec)?|[tqr]ps)$/i;
+const INFINITE = /^\+?inf(inity)?$/i;
 
 const hasNoNumber = (cell = ''): boolean => isMissingNumber(cell) || meansFailed(cell);
 
@@ -97,11 +98,10 @@ export function outageIn(
 ): StatedOutage | undefined {
   const secondsIn = (names: readonly string[]) => {
     const heading = headings.find((name) => names.includes(plainName(name)));
+    if (heading && INFINITE.test(row.fields[heading] ?? '')) return Infinity;
     return heading && !hasNoNumber(row.fields[heading]) ? read(row, heading) : null;
   };
-  const outage_s = secondsIn(OUTAGE_HEADINGS.outage_s);
-  const failover_s = secondsIn(OUTAGE_HEADINGS.failover_s);
-  return (outage_s ?? failover_s) === null ? undefined : { outage_s, failover_s };
+  return statedOutage(secondsIn(OUTAGE_HEADINGS.outage_s), secondsIn(OUTAGE_HEADINGS.failover_s));
 }
 
 /** Without the rounding, 719 µs would be 0.7190000000000001 ms. */

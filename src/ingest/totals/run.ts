@@ -103,3 +103,15 @@ export function withoutSum(totals: readonly Total[]): Total[] {
   const note = 'some reads or writes failed';
   return hidesFailures ? parts.map((one) => ({ ...one, note: one.note ?? note })) : parts;
 }
+
+/** An infinite time means that service did not recover. Undefined if neither time is stated. */
+export function statedOutage(outageS: number | null, failoverS: number | null): StatedOutage | undefined {
+  const time = outageS ?? failoverS;
+  if (time === null) return undefined;
+  const finite = (seconds: number | null) => (seconds === Infinity ? null : seconds);
+  return {
+    outage_s: finite(outageS),
+    failover_s: finite(failoverS),
+    recovered: time === Infinity ? false : null,
+  };
+}

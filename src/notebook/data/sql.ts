@@ -1,6 +1,6 @@
 // The notebook's `sql`: a query over local files, frames and rows, without a dataset.
 
-import { openFileQuery, throwQueryError } from '../../dataset/file-query.js';
+import { openFileQuery } from '../../dataset/file-query.js';
 import { queryRows } from '../../dataset/open.js';
 import { candidatePaths } from '../../dataset/places.js';
 import type { Rows } from './declarations.js';
@@ -21,6 +21,6 @@ async function queryFiles(text: string, given?: NotebookParameters): Promise<obj
   const parameters = toQueryParameters(given);
   using query = await openFileQuery(text, { folders: candidatePaths('.') });
   return await queryRows(query.duck, { sql: query.sql, parameters, maxRows: MAX_ROWS }).catch(
-    (cause: Error) => throwQueryError(cause, unknownTableHint(cause.message)),
+    (cause: Error) => query.fail(cause, unknownTableHint(cause.message)),
   );
 }

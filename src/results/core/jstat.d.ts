@@ -6,6 +6,7 @@ declare module 'jstat' {
     combinationln(n: number, k: number): number;
     /** The regularized incomplete beta function. */
     ibeta(x: number, a: number, b: number): number;
+    normal: { cdf(x: number, mean: number, deviation: number): number };
     /** Student's t distribution. The degrees of freedom may be a fraction. */
     studentt: { inv(p: number, freedom: number): number; cdf(t: number, freedom: number): number };
   };

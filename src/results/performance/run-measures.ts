@@ -11,7 +11,7 @@ import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { POSSIBLE_GAPS_SQL } from '../series/summary-table.js';
 import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from './measured.js';
 import { hasOutage } from './notes.js';
-import { runIdsOf, statedOutages } from './stated-outages.js';
+import { runIdsOf, STATED_MEASURES, statedOutages } from './stated-outages.js';
 import {
   averageTrials,
   type ConfigurationSummary,
@@ -37,13 +37,15 @@ export interface MeasuredValues extends Record<TimeMetric, number | null> {
   served: number | null;
   /** In an open loop, the fraction of requests that succeeded within 1 s of when they were due. */
   onTime: number | null;
+  /** The failed requests, as a fraction of all. */
+  failed_fraction?: number | null;
   lost_writes: number | null;
   /** Only a stated failover time is compared. */
   failover_s?: number | null;
   /** Whether its outage and failover time were imported as numbers. */
   isStated?: boolean;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
-  censored: readonly TimeMetric[];
+  censored: readonly (TimeMetric | 'failover_s')[];
   /** For a time series: the precision of its gap. */
   step_s?: number | undefined;
   /** For a time series whose missing rows may hide a longer gap: how long that could be. */
@@ -81,13 +83,14 @@ export const runMetrics = cached(async (data): Promise<MeasuredValues[]> => {
     const summary = ofTotals ?? averageTrials({ ...stated, kind: ANY_REQUEST });
     if (!ofTotals) runs.push(...failedRuns(summary));
     for (const trial of stated.trials) {
-      const { disruption_s = null, failover_s = null } = byRun.get(trial.run_id) ?? {};
+      const { disruption_s = null, failover_s = null, recovered } = byRun.get(trial.run_id) ?? {};
       const times = { disruption_s, failover_s, isStated: true };
       const run = runs.find(
         ({ run_id, configuration }) => run_id === trial.run_id && configuration === summary,
       );
-      if (run) Object.assign(run, times);
-      else runs.push({ ...withoutValues(summary, trial, summary.kind), ...times });
+      const endless = STATED_MEASURES.filter((measure) => recovered === false && times[measure] === null);
+      if (run) Object.assign(run, times, { censored: [...run.censored, ...endless] });
+      else runs.push({ ...withoutValues(summary, trial, summary.kind), ...times, censored: endless });
     }
   }
   return runs;
@@ -147,12 +150,21 @@ function measureRun(
     block: trial.in_block,
     kind,
     ...speed,
+    failed_fraction: failedFraction(row),
     ...eachOf(OUTAGE_METRICS, (metric) => outages[metric]?.time ?? null),
     step_s: results.series.get(run_id)?.worst.step_s,
     possible_gap_s: results.possibleGaps.get(run_id),
     lost_writes: lostWrites(impactOf(trial, kind, results)),
     censored: [...speed.censored, ...OUTAGE_METRICS.filter((metric) => outages[metric]?.censored)],
   };
+}
+
+function failedFraction({
+  failed_per_s: failed,
+  throughput_per_s: succeeded,
+}: PerformanceRow): number | null {
+  if (failed === null || succeeded === null) return null;
+  return failed && failed / (failed + succeeded);
 }
 
 /** Returns a run of a fault's baseline with its speed in the window of that fault. */

@@ -25,6 +25,8 @@ export interface StatedOutages extends NamedConfiguration {
   times: Partial<Record<StatedMeasure, StatedTime>>;
   /** The IDs of the runs that failed. */
   failed: string[];
+  /** The number of trials that did not recover, and so have no time. */
+  unrecovered: number;
 }
 
 /** A table without a fault column is stored as runs without a fault, but its outages had a cause. */
@@ -63,6 +65,7 @@ export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
       ...(statesFaults ? configuration : withUnstatedFault(configuration)),
       times,
       failed: [...failed],
+      unrecovered: [...runIds].filter((id) => byRun.get(id)?.recovered === false).length,
     };
   });
 });

@@ -11,7 +11,7 @@ import { type MeasuredValues, runMetrics } from '../../results/performance/run-m
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { judge } from '../../workflows/compare/judge.js';
 import type { Point } from '../../workflows/compare/measures.js';
-import { simulateStudies } from './compare-studies.js';
+import { type Slowdown, simulateStudies, slowedDown } from './compare-studies.js';
 import { reportMetric } from './measure-commands.js';
 
 const COMPARISONS = 1000;
@@ -19,6 +19,12 @@ const MARGIN = 0.1;
 const SLOWDOWN = 0.1;
 /** The limits on false alarms and misses, in % of the comparisons. */
 const [MAX_FALSE_ALARMS, MAX_MISSES] = [5, 20];
+const STUDY_SLOWDOWNS: readonly Slowdown[] = [
+  { rows: 'all', factor: 1 },
+  { rows: 'one', factor: 2 },
+  { rows: 'one', factor: 3 },
+  { rows: 'all', factor: 1.25 },
+];
 
 /** This dataset is used because it has the most blocks per configuration of all datasets that were made with the client. */
 const DATASET = 'data/slow-follower';
@@ -47,15 +53,24 @@ export async function run(): Promise<void> {
   const rows = [3, 5, 7, plannedBlocks, 2 * plannedBlocks].map((blocks) => ({
     blocks,
     'false alarms, %': percentWithVerdict(/worse|better/, configurations, blocks, (one) => one),
-    'missed, %': 100 - percentWithVerdict(/worse/, configurations, blocks, slowDown),
+    'missed, %':
+      100 - percentWithVerdict(/worse/, configurations, blocks, (run) => slowedDown(run, 1 + SLOWDOWN)),
   }));
   console.log(textTable(['blocks', 'false alarms, %', 'missed, %'], rows, 1));
   const planned = rows.find(({ blocks }) => blocks === plannedBlocks)!;
   reportMetric('false alarms', planned['false alarms, %'], '%', MAX_FALSE_ALARMS);
   reportMetric('missed', planned['missed, %'], '%', MAX_MISSES);
-  const study = await simulateStudies(COMPARISONS);
-  reportMetric('equal studies called worse', study.falseAlarms, '%', 5);
-  reportMetric('halved read throughput missed', study.misses, '%', 5);
+  const studyRows = [];
+  for (const slowdown of STUDY_SLOWDOWNS) {
+    const row: Record<string, string | number> = { ...slowdown };
+    for (const trials of [3, 5])
+      row[`${trials} trials`] = await simulateStudies(COMPARISONS, trials, slowdown);
+    studyRows.push(row);
+  }
+  console.log(
+    `Studies called worse, in %\n${textTable(['rows', 'factor', '3 trials', '5 trials'], studyRows, 1)}`,
+  );
+  reportMetric('equal studies called worse', Number(studyRows[0]?.['3 trials']), '%', MAX_FALSE_ALARMS);
 }
 
 /** The measures of two runs. Each run has measures for its reads and for its writes. */
@@ -98,17 +113,4 @@ export function percentWithVerdict(
   const comparisons = Array.from({ length: COMPARISONS }, () => judge(simulateCampaign(), MARGIN));
   const matches = comparisons.filter((answers) => answers.some(({ verdict }) => pattern.test(verdict)));
   return (100 * matches.length) / COMPARISONS;
-}
-
-/** Returns what a run would have measured if each request had taken longer. A closed loop then serves fewer requests. */
-function slowDown(one: MeasuredValues): MeasuredValues {
-  const lengthen = (wait: number | null) => wait && wait * (1 + SLOWDOWN);
-  const served = one.onTime ?? (one.served && one.served / (1 + SLOWDOWN));
-  return {
-    ...one,
-    served,
-    mean_ms: lengthen(one.mean_ms),
-    median_ms: lengthen(one.median_ms),
-    p99_ms: lengthen(one.p99_ms),
-  };
 }

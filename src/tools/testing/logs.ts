@@ -37,7 +37,10 @@ export async function ingestLogs(
 export async function offeredQuery(reading: Promise<unknown>): Promise<string> {
   const error = await reading.catch((thrown) => thrown);
   const refusal = error instanceof UnclearFile ? await refusalFor(error) : error;
-  assert.ok(refusal instanceof ImportRefusal, `expected a refusal with a query, received ${refusal}`);
+  assert.ok(
+    refusal instanceof ImportRefusal && refusal.query,
+    `expected a refusal with a query, received ${refusal}`,
+  );
   return refusal.query;
 }
 

@@ -12,7 +12,7 @@ import { ingest } from '../../ingest/ingest.js';
 import { withDataset } from '../../open/dataset.js';
 import { reportSections } from '../../pages/report/content.js';
 import { summarySqlOf } from '../../results/derived/summary.js';
-import { requireReadableBy } from '../../sharing/for-release.js';
+import { convertFor, requireReadableBy } from '../../sharing/for-release.js';
 import { rewrite } from '../../sharing/rewrite/rewrite.js';
 import { compare } from '../../workflows/compare/compare.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
@@ -119,6 +119,47 @@ test.for(['outage_s', 'failover_s'])(
     assert.equal((await compare([slow, fast], options)).isWorse, false);
   },
 );
+
+test.for([
+  ['0 in one trial of A', '2.1 0 1.9 2.2 2', '60 61 59 60 62', /37×/],
+  ['inf in most trials of B', '2.1 2 1.9 2.2 2', '2.2 inf inf Infinity inf', /B did not recover/],
+  ['inf in all trials of B', '2.1 2 1.9', 'inf inf inf', /B did not recover/],
+] as const)('an outage of %s hides no regression', async ([, a, b, shown], context) => {
+  const side = (times: string) =>
+    imported(context, 'fault,outage_s', ...times.split(' ').map((time) => `crash,${time}`));
+  const options = { margin: 0.1, out: temporaryFolder(context) };
+  const { isWorse, text } = await compare([await side(a), await side(b)], options);
+  assert.match(text, shown);
+  assert.ok(isWorse);
+});
+
+test('an infinite outage did not recover, and passes no limit', async (context) => {
+  const folder = await imported(context, 'fault,outage_s', 'crash,2', 'crash,inf', 'crash,2');
+  assert.match(await withDataset(folder, performanceText), /without 1 of 3 trials that did not recover/);
+  const { problems } = await withDataset(folder, (data) => judgeLimits(data, { maxDisruptionS: 3 }));
+  assert.match(problems.join(), /^line-3: .*did not recover/);
+});
+
+test('compare finds that more requests fail, at the same throughput', async (context) => {
+  const side = (failed: number) =>
+    imported(
+      context,
+      'fault,ops_per_sec,failed_per_s',
+      ...[950, 951, 949].map((ok) => `none,${ok},${failed}`),
+    );
+  const options = { margin: 0.1, out: temporaryFolder(context) };
+  const { isWorse, text } = await compare([await side(0), await side(50)], options);
+  assert.match(text, /A 0%, B 5(\.0+)?%/);
+  assert.ok(isWorse);
+});
+
+test('for an earlier release, runs keep their totals and lose their stated outages', async (context) => {
+  const folder = await imported(context, 'fault,ops_per_sec,failover_s', 'crash,512,4.37', 'crash,498,5.12');
+  await requireReadableBy('0.6.0', folder);
+  const { format, resources } = await convertFor('0.6.0', folder);
+  const tables = resources.map(({ name }) => name).filter((name) => /totals|stated/.test(name));
+  assert.deepEqual([format, tables], [3, ['run_totals']]);
+});
 
 test('a copy keeps stated outages, in a format that earlier releases refuse', async (context) => {
   const copy = join(temporaryFolder(context), 'copy');

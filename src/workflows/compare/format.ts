@@ -3,7 +3,6 @@ import { NOT_MEASURED } from '../../format/measures.js';
 import { isUnclear, number, round } from '../../format/phrases.js';
 import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
-import { detectableDifference } from './capped-test.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import type { JudgedRatio, Judgement, Verdict } from './judge.js';
 import { type ComparedMetric, MEASURES, type Question, SPEED_MEASURES } from './measures.js';
@@ -97,7 +96,8 @@ const headingOf = (name: ComparedMetric) =>
   `${MEASURES[name].column}${name.endsWith('_ms') ? ' latency' : ''}`;
 
 function speedTable(rows: Rows): Record<string, string>[] {
-  const shown = measuredIn(rows).slice(0, 2);
+  const errors = rows.some((row) => ratioIn(row, 'failed_fraction')) ? ['failed_fraction' as const] : [];
+  const shown = [...measuredIn(rows).slice(0, 2), ...errors];
   return rows.map((row) => ({
     configuration: row.condition,
     type: `${row.kind}s`,
@@ -141,6 +141,7 @@ function outageTable(rows: Rows): Record<string, string>[] {
 function ratioCell(ratio: JudgedRatio | undefined): string {
   if (!ratio) return '–';
   if (ratio.measure === 'lost_writes') return `A ${lossCell(ratio.a)}, B ${lossCell(ratio.b)} per trial`;
+  if (ratio.measure === 'failed_fraction') return `A ${number(100 * ratio.a)}%, B ${number(100 * ratio.b)}%`;
   const sides = ratio.censored.join(', ');
   if (sides && ratio.lacksRows) return `rows missing in ${sides}`;
   if (sides) return `${sides} ${SPEED_MEASURES.includes(ratio.measure) ? 'failed' : 'did not recover'}`;
@@ -166,15 +167,10 @@ function describeVerdict({ verdict, ratios }: Judgement): string {
 /** A difference that only just reaches significance is missed half of the time. This is that of the median row. */
 function sensitivityNote(judgements: Rows, margin: number): string | false {
   const ratios = judgements.flatMap((row) => (row.question === 'cost' ? [] : row.ratios));
-  const level = 0.05 / judgements.flatMap((row) => row.ratios).length;
   const limits = (['served', 'mean_ms', 'p99_ms', 'disruption_s'] as const).flatMap((name) => {
-    const factors = ratios.flatMap(({ measure, value, high, censored, trials, paired }) => {
-      if (measure !== name || !high || censored.length > 0) return [];
-      return Math.max(
-        1 + margin,
-        Math.exp(detectableDifference(Math.log(high / value), trials, paired, level)),
-      );
-    });
+    const factors = ratios.flatMap(({ measure, detectable }) =>
+      measure === name && detectable ? Math.max(1 + margin, detectable) : [],
+    );
     const median = factors.sort((a, b) => a - b)[Math.floor(factors.length / 2)];
     return median === undefined
       ? []

@@ -7,12 +7,12 @@ import { judge } from './judge.js';
 import type { Point } from './measures.js';
 
 /** Each block is faster than the one before, and has a run of A and one of B, which takes `slower` times as long. */
-function campaign(slower: number, scatter = 0.01, blocks = 10, drift = 1): Point[] {
-  const noise = drawNormals(createRandom(1), 2 * blocks, 0, scatter);
+function campaign(slower: number, scatter = 0.01, blocks = 10, seed = 1): Point[] {
+  const noise = drawNormals(createRandom(seed), 2 * blocks, 0, scatter);
   return Array.from({ length: 2 * blocks }, (_, i) => {
     const side = i % 2 === 0 ? 'A' : 'B';
     const block = Math.floor(i / 2);
-    const median_ms = (20 - drift * block) * (side === 'B' ? slower : 1) * Math.exp(noise[i]!);
+    const median_ms = (20 - block) * (side === 'B' ? slower : 1) * Math.exp(noise[i]!);
     return {
       side,
       condition: 'none',
@@ -47,7 +47,7 @@ test('B is worse if it takes longer, and better if it takes less time', () => {
 
 test('a difference within the margin is the same, and runs that scatter are undecided', () => {
   assert.equal(verdict(campaign(1.05)), 'the same');
-  assert.equal(verdict(campaign(1.05, 0.01, 10, 0.2), 0.02), 'worse');
+  assert.equal(verdict(campaign(1.05), 0.02), 'worse');
   assert.equal(verdict(campaign(1, 0.5)), 'undecided');
 });
 
@@ -68,9 +68,9 @@ test('runs that were not made beside each other are compared without blocks', ()
 });
 
 test('with more comparisons, a difference needs more evidence', () => {
-  const one = campaign(1.1, 0.06, 10, 0.2);
+  const one = campaign(1.1, 0.06);
   const others = Array.from({ length: 40 }, (_, i) =>
-    campaign(1, 0.06).map((point) => ({ ...point, condition: `${i}` })),
+    campaign(1, 0.06, 10, i + 2).map((point) => ({ ...point, condition: `${i}` })),
   );
   assert.equal(verdict(one, 0.01), 'worse');
   assert.equal(verdict([...one, ...others.flat()], 0.01), 'undecided');

@@ -1,5 +1,4 @@
 import { groupBy } from '../../common/group.js';
-import { holm } from '../../results/core/holm.js';
 import { type Estimate, meanOf } from '../../results/core/interval.js';
 import {
   type BlockValue,
@@ -12,12 +11,14 @@ import {
   type ComparedMetric,
   floorOf,
   isCensored,
+  MEASURES,
   type Point,
   QUESTIONS,
   type Question,
   runsOf,
+  type Test,
 } from './measures.js';
-import { pValueOfWorse } from './worse.js';
+import { type TestResults, testWorse } from './worse.js';
 
 export type Verdict = 'worse' | 'better' | 'the same' | 'undecided';
 
@@ -31,6 +32,8 @@ export interface JudgedRatio extends Estimate {
   /** For `cost`: `a` and `b` with their intervals. */
   relative?: Record<Point['side'], RatioEstimate>;
   verdict: Verdict;
+  /** The factor by which B would be just significantly worse. */
+  detectable?: number | undefined;
   /** The sides whose value is only a lower bound, because clients were still waiting when the fault or the run ended, or rows are missing. */
   censored: readonly Point['side'][];
   /** Whether missing rows are the only reason for that. */
@@ -51,13 +54,6 @@ export interface Judgement extends Pick<Point, 'condition' | 'kind'> {
   lacksRuns: boolean;
 }
 
-/** One measure of one row. `points` have the same condition and operation type. */
-interface Test {
-  points: readonly Point[];
-  question: Question;
-  measure: ComparedMetric;
-}
-
 /**
  * Judges whether B is worse than A.
  *
@@ -70,7 +66,8 @@ interface Test {
 export function judge(points: readonly Point[], margin: number): Judgement[] {
   const rows = plannedRows(points);
   const tests = rows.flatMap((row) => row.tests);
-  const [worse, better] = [findWorse('B', tests, margin), findWorse('A', tests, margin)];
+  const { worse, detectable } = findWorse('B', tests, margin);
+  const better = findWorse('A', tests, margin).worse;
   return rows.flatMap(({ tests: ofRow, failsMore, ...row }) => {
     const verdictOf = (test: Test, ratio: Omit<JudgedRatio, 'verdict'>): Verdict => {
       if (worse.has(test)) return 'worse';
@@ -81,9 +78,11 @@ export function judge(points: readonly Point[], margin: number): Judgement[] {
     };
     const ratios = ofRow.filter(isNoticeable).flatMap((test) => {
       const ratio = ratioOf(test);
-      return ratio ? { ...ratio, verdict: verdictOf(test, ratio) } : [];
+      return ratio ? { ...ratio, verdict: verdictOf(test, ratio), detectable: detectable.get(test) } : [];
     });
-    const unmeasured = ofRow.filter((test) => !hasValues(test, 'B')).map(({ measure }) => measure);
+    const unmeasured = ofRow
+      .filter((test) => !hasValues(test, 'B') && !hasNoErrors(test) && !neverRecovers(test))
+      .map(({ measure }) => measure);
     const verdict = ofRow.some((test) => worse.has(test)) ? 'worse' : overallVerdict(ratios);
     const isEmpty = ratios.length + unmeasured.length === 0 && verdict !== 'worse';
     return isEmpty ? [] : { ...row, ratios, unmeasured, verdict };
@@ -112,13 +111,11 @@ function plannedRows(all: readonly Point[]) {
   );
 }
 
-function findWorse(suspect: Point['side'], tests: readonly Test[], margin: number): Set<Test> {
-  const pValues = tests.map((test) =>
-    losesNone(test, 'A') ? null : pValueOfWorse(test.points, { ...test, suspect, margin }),
-  );
-  const isSignificant = holm(pValues);
-  const isPlainlyWorse = (test: Test) => suspect === 'B' && (losesAlone(test) || staysDownAlone(test));
-  return new Set(tests.filter((test, i) => isSignificant[i] || isPlainlyWorse(test)));
+function findWorse(suspect: Point['side'], tests: readonly Test[], margin: number): TestResults {
+  const testable = tests.filter((test) => !losesNone(test, 'A'));
+  const { worse, detectable } = testWorse(suspect, testable, margin);
+  const plainlyWorse = tests.filter((test) => suspect === 'B' && (losesAlone(test) || staysDownAlone(test)));
+  return { worse: new Set([...worse, ...plainlyWorse]), detectable };
 }
 
 const losesNone = ({ points, measure }: Test, side: Point['side']): boolean =>
@@ -126,6 +123,11 @@ const losesNone = ({ points, measure }: Test, side: Point['side']): boolean =>
 
 /** A lost write is a fact, which needs no test. */
 const losesAlone = (test: Test): boolean => losesNone(test, 'A') && !losesNone(test, 'B');
+
+const isEndless = (run: Point, measure: ComparedMetric): boolean =>
+  run.isStated === true && isCensored(run, measure);
+const neverRecovers = (test: Test): boolean =>
+  !hasValues(test, 'B') && runsOf(test.points, 'B').some((run) => isEndless(run, test.measure));
 
 /** Whether A recovered in every trial, and B in two thirds of its trials failed, or was still down after twice A's longest time. */
 function staysDownAlone(test: Test): boolean {
@@ -135,7 +137,10 @@ function staysDownAlone(test: Test): boolean {
     return false;
   if (ofA.some((run) => run.failure || isCensored(run, measure))) return false;
   const limit = 2 * Math.max(...valuesOf(test, 'A').map(({ value }) => value));
-  const down = ofB.filter((run) => run.failure || (isCensored(run, measure) && (run[measure] ?? 0) > limit));
+  const down = ofB.filter(
+    (run) =>
+      run.failure || isEndless(run, measure) || (isCensored(run, measure) && (run[measure] ?? 0) > limit),
+  );
   return 3 * down.length >= 2 * ofB.length;
 }
 
@@ -163,9 +168,14 @@ function hasValues(test: Test, side: Point['side']): boolean {
   return !isBound && valuesOf(test, side, true).length > 0;
 }
 
-/** False if neither side lost a write, or had a gap that a time series could show. */
+const hasNoErrors = ({ points, measure }: Test): boolean =>
+  measure === 'failed_fraction' &&
+  points.every((run) => run.isBaseline || (run[measure] ?? 0) <= MEASURES[measure].floor);
+
+/** False if neither side lost a write, had failed requests, or had a gap that a time series could show. */
 function isNoticeable(test: Test): boolean {
   if (losesNone(test, 'A') && losesNone(test, 'B')) return false;
+  if (hasNoErrors(test)) return false;
   if (test.measure !== 'longest_gap_s') return true;
   const stepS = Math.max(...test.points.map(({ step_s }) => step_s ?? 0));
   const gaps = test.points.flatMap((run) => run.possible_gap_s ?? run.longest_gap_s ?? []);
@@ -174,7 +184,7 @@ function isNoticeable(test: Test): boolean {
 
 /** Undefined if B has no value. */
 function ratioOf(test: Test): Omit<JudgedRatio, 'verdict'> | undefined {
-  if (!hasValues(test, 'B')) return undefined;
+  if (!hasValues(test, 'B') && !neverRecovers(test)) return undefined;
   const { points, measure, question } = test;
   const [a, b] = [valuesOf(test, 'A'), valuesOf(test, 'B')];
   const bounds = points.filter((run) => !run.isBaseline && isCensored(run, measure));
@@ -183,9 +193,14 @@ function ratioOf(test: Test): Omit<JudgedRatio, 'verdict'> | undefined {
     censored: (['A', 'B'] as const).filter((side) => bounds.some((run) => run.side === side)),
     lacksRows: measure === 'longest_gap_s' && bounds.every((run) => run.possible_gap_s !== undefined),
     a: meanValue(a),
-    b: meanValue(b),
+    b: b.length > 0 ? meanValue(b) : Infinity,
   };
-  if (losesAlone(test))
+  if (measure === 'failed_fraction') {
+    const unfloored = (side: Point['side']) =>
+      meanOf(runsOf(points, side).flatMap((run) => run[measure] ?? []));
+    Object.assign(described, { a: unfloored('A'), b: unfloored('B') });
+  }
+  if (losesAlone(test) || neverRecovers(test))
     return { ...described, value: Infinity, low: null, high: null, trials: b.length, paired: false };
   if (question !== 'cost') return { ...described, ...withLogInterval(ratioOfMeans(b, a)) };
 

@@ -11,6 +11,7 @@ export const MEASURES = {
   mean_ms: { column: 'mean', worseIf: 'more', floor: 0.001 },
   median_ms: { column: 'p50', worseIf: 'more', floor: 0.001 },
   p99_ms: { column: 'p99', worseIf: 'more', floor: 0.001 },
+  failed_fraction: { column: 'failed requests', worseIf: 'more', floor: 0.001 },
   first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
   failover_s: { column: 'failover time', worseIf: 'more', floor: 0.1 },
   back_s: { column: 'recovery', worseIf: 'more', floor: 1 },
@@ -18,12 +19,13 @@ export const MEASURES = {
 
 export type ComparedMetric = keyof typeof MEASURES;
 export const SPEED_MEASURES: readonly ComparedMetric[] = ['served', 'mean_ms', 'median_ms', 'p99_ms'];
+const SERVICE_MEASURES: readonly ComparedMetric[] = [...SPEED_MEASURES, 'failed_fraction'];
 export const OUTAGE_MEASURES = (Object.keys(MEASURES) as ComparedMetric[]).filter(
-  (name) => !SPEED_MEASURES.includes(name),
+  (name) => !SERVICE_MEASURES.includes(name),
 );
 
-/** `speed`: is B slower? `cost`: does a fault slow B down more, relative to its own baseline? `outage`: is it down for longer? */
-export const QUESTIONS = { speed: SPEED_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_MEASURES };
+/** `speed`: is B slower, or do more requests fail? `cost`: does a fault slow B down more, relative to its own baseline? `outage`: is it down for longer? */
+export const QUESTIONS = { speed: SERVICE_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_MEASURES };
 export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
@@ -40,6 +42,13 @@ export interface Point
   isBaseline?: boolean;
 }
 
+/** One measure of one row. `points` have the same condition and operation type. */
+export interface Test {
+  points: readonly Point[];
+  question: Question;
+  measure: ComparedMetric;
+}
+
 /** The runs of a side with the fault, or without it. A failure of the toolkit says nothing about the system. */
 export function runsOf(points: readonly Point[], side: Point['side'], isBaseline = false): Point[] {
   return points.filter(
@@ -51,7 +60,7 @@ export const isCensored = ({ censored = [] }: Point, measure: ComparedMetric): b
   censored.some((name) => name === measure);
 
 /** A stated outage does not depend on the latency threshold of 1 s. */
-const STATED_FLOOR_S = 1e-6;
+export const STATED_FLOOR_S = 1e-6;
 
 /** A time series does not resolve a gap that is shorter than its step. */
 export function floorOf(points: readonly Point[], measure: ComparedMetric): number {

@@ -22,6 +22,36 @@ const ycsbOp = (name: string, count: number, us: number) =>
   `[${name}], Operations, ${count}\n[${name}], AverageLatency(us), ${us}\n[${name}], 99thPercentileLatency(us), 9000\n`;
 const YCSB_START = '[OVERALL], RunTime(ms), 10000\n[OVERALL], Throughput(ops/sec), 100.0\n';
 
+test.for([
+  [
+    ['alder/8', 'birch/8'],
+    ['{"folder":"alder"}', '{"folder":"birch"}'],
+  ],
+  [
+    ['run1/8', 'run2/8'],
+    [undefined, undefined],
+  ],
+] as const)('the folders %j are trials only if their names say so', async ([folders, settings], context) => {
+  const files = folders.map((folder) => [`${folder}/out`, YCSB_START + ycsbOp('READ', 1000, 700)]);
+  const { runs } = await discoverRuns({
+    paths: [writeFiles(context, Object.fromEntries(files))],
+    fault: 'none',
+  });
+  assert.deepEqual(
+    runs.map(({ row }) => row.client_settings ?? undefined),
+    settings,
+  );
+});
+
+test('YCSB: a log that ends in an exception says so, and shows nothing of the fault', async (context) => {
+  const progress = [1, 2, 3].map((s) => `${s} sec: ${800 * s} operations; 800 current ops/sec;\n`).join('');
+  const log = `${progress}example.Lost: end of stream\n\tat site.ycsb.DBWrapper.read(DBWrapper.java:145)\n`;
+  const [run] = (await discoverRuns({ paths: [writeFiles(context, { log })], fault: 'crash', injectAt: 2 }))
+    .runs;
+  assert.equal(run?.row.status, 'failed');
+  assert.match(run.notes.join(), /ends in an exception: example.Lost: end of stream/);
+});
+
 test('YCSB: failures, cleaning up and the load phase are no throughput', async (context) => {
   const run = [
     YCSB_START,

@@ -14,6 +14,8 @@ export interface Summary {
   failure?: string;
   /** Whether its file has the tool's first lines, which are printed to the same stream as a summary. */
   hasBanner?: boolean;
+  /** The first line of the stack trace in which its output ends, in place of a summary. */
+  exception?: string | undefined;
   /** When its last request ended, if closing its clients took longer. */
   loadEndS?: number;
   /** The tool's own rate of successes and failures together, if `totals` are derived from its counts. */

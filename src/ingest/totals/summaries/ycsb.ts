@@ -100,10 +100,15 @@ function uncountedProgress(line: string, endS: number, rate: number): Progress {
 const withOneHistogram = (text: string): string =>
   text.replace(/^\[(Bucket|Raw)[A-Z].*\n?/gm, '').replace(/^\[Hdr/gm, '[');
 
+function finalException(text: string): string | undefined {
+  const afterProgress = text.slice(text.lastIndexOf(' operations;') + 1);
+  return /^(\S.*)\r?\n\s+at \S+\(/m.exec(afterProgress)?.[1];
+}
+
 function readRun(text: string, command: string): Summary {
   const seconds = scale(numberAt(text, /^\[OVERALL\], RunTime\(ms\), (.+)\n/m), 0.001);
   const overall = numberAt(text, /^\[OVERALL\], Throughput\(ops\/sec\), (.+)/m);
-  if (!seconds || overall === null) return { totals: [] };
+  if (!seconds || overall === null) return { totals: [], exception: finalException(text) };
   const names = [...text.matchAll(/^\[([\w-]+)\], Operations, /gm)]
     .map(([, name = '']) => name)
     .filter((name) => !NO_OPERATION.test(name));

@@ -1,0 +1,44 @@
+// Runs that nothing else tells apart are only trials if their paths say so, as `etcd-run1` and `etcd-run2` do.
+
+import { dirname, resolve, sep } from 'node:path';
+import { groupBy } from '../../common/group.js';
+import type { RunToIngest } from '../run.js';
+import { withoutTrial } from './fault-words.js';
+import type { TotalsLocation } from './find.js';
+
+const alikeGroups = (runs: readonly RunToIngest[]) => [
+  ...groupBy(runs, ({ told }) => JSON.stringify({ ...told, extraColumns: undefined })).values(),
+];
+
+function addSetting({ told }: RunToIngest, name: string, value: string): void {
+  if (!told) return;
+  told.facts = { ...told.facts, [name]: value };
+  told.knownSettings = [...(told.knownSettings ?? []), name];
+}
+
+/** For time series. */
+export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly TotalsLocation[]): void {
+  if (locations.some(({ run }) => run.settings.fault)) return;
+  const fileNames = new Map(
+    locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
+  );
+  for (const alike of alikeGroups(runs).filter((own) => own.some(({ folder }) => folder !== own[0]?.folder)))
+    for (const run of alike) addSetting(run, 'file', withoutTrial(fileNames.get(run.row.run_id) ?? ''));
+}
+
+/** For totals. Only the levels of folders in which alike runs differ are named, so that a fault keeps its baseline. */
+export function nameAfterFolders(runs: readonly RunToIngest[]): void {
+  const foldersOf = ({ folder: file }: RunToIngest) => dirname(resolve(file)).split(sep).map(withoutTrial);
+  const levels = new Set(
+    alikeGroups(runs).flatMap((alike) => {
+      const paths = alike.map(foldersOf);
+      const longest = paths.reduce((a, b) => (b.length > a.length ? b : a));
+      return [...longest.keys()].filter((level) => paths.some((path) => path[level] !== longest[level]));
+    }),
+  );
+  if (levels.size === 0) return;
+  for (const run of runs) {
+    const differing = foldersOf(run).filter((_, level) => levels.has(level));
+    addSetting(run, 'folder', differing.join('/'));
+  }
+}
