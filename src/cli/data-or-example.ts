@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { isCheckout, packagePath } from '../common/paths.js';
 import { datasetToRead, EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
 import { printAside } from './terminal.js';
@@ -20,4 +21,29 @@ export function dataOrExample(dataOption: string | undefined): string {
 export function studyByDefault(argument: string): string {
   printAside(`note: the command uses ${STUDY}. For another dataset, add ${argument}.\n`);
   return STUDY;
+}
+
+export const STUDY_OR_OWN_HELP = `default: ${STUDY}, or ${REFERENCE} for --database or if your project has its own`;
+
+/** The dataset of a page, which is that of the main figures. Undefined if the choice is left to `dataOrExample`. */
+export function dataOfPage({ data, database }: { data?: string; database?: string }): string | undefined {
+  if (data !== undefined || database !== undefined) return data;
+  return studyBeside(shippedPath(REFERENCE) ?? EXAMPLE) && studyByDefault('--data DIR');
+}
+
+/**
+ * Returns the folder of the study to draw beside the default dataset. The study in an installed package is
+ * not used if the user's project has its own data/reference.
+ */
+export function studyBeside(defaultData: string): string | undefined {
+  const isStudyInPackage = !isCheckout && findDataset(STUDY) === packagePath(STUDY);
+  if (isStudyInPackage && defaultData !== EXAMPLE) return undefined;
+  return shippedPath(STUDY);
+}
+
+/** Returns the path of a shipped dataset, relative to the working directory, if the dataset exists. */
+export function shippedPath(dataset: string): string | undefined {
+  const folder = findDataset(dataset);
+  if (!folder) return undefined;
+  return relative('.', folder) || '.';
 }

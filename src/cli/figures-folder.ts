@@ -8,6 +8,7 @@ import { checkChoices } from '../figures/output/check-choices.js';
 import { type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { added } from '../figures/parts/added.js';
+import { TABLE_FORMATS } from '../format/tables/formats.js';
 import {
   describeDiagnostics,
   describeFolder,
@@ -32,6 +33,9 @@ export async function drawFolder(plan: FolderPlan, options: FiguresOptions): Pro
     if (isDrawn(outcome)) printProgress(outcome, job, plan, options);
   };
   await checkChoices(plan.chosen, job.open, options, options.only !== undefined);
+
+  if (job.answer && job.hasAllFigures && !options.check && !plan.isBrief)
+    print(`${TABLE_FORMATS.table.remark(job.answer)}\n`);
 
   // The datasets are verified in the background, while the figures are drawn.
   const pendingWarnings = modifiedDataWarnings(datasetFolders(plan, options));

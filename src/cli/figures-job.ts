@@ -9,11 +9,12 @@ import type { FigureJob } from '../figures/output/figures.js';
 import { added } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { RenderOptions } from '../figures/render/render.js';
+import { answerOf } from '../format/answer.js';
 import { presentedFigures } from '../pages/presented.js';
+import { shippedPath } from './data-or-example.js';
 import type { ChosenData } from './data-or-log.js';
 import type { DataPool } from './figure-data.js';
 import { labelsWithBaseline } from './figure-labels.js';
-import { shippedPath } from './figures-default-data.js';
 import { type FiguresOptions, wantsAllFigures } from './figures-options.js';
 import type { FigureSelection } from './figures-select.js';
 
@@ -52,6 +53,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     fonts: style.fonts,
     palette: style.palette,
     out: plan.out,
+    answer: await answerOf(await datasets.open(study ?? data, database)),
     chosen: plan.chosen,
     dataset: datasetName(data, database),
     parent: resultsFile ? undefined : parentName(data),

@@ -1,40 +1,40 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { answerOf } from '../format/answer.js';
 import { ingest } from '../ingest/ingest.js';
 import { withDataset } from '../open/dataset.js';
 import { pageFromData } from '../pages/readme/dataset-page.js';
 import { packedPage } from '../pages/readme/packed-page.js';
-import { answerOf } from '../pages/report/answer.js';
 import { writeFiles } from '../tools/testing/logs.js';
 
 const HEADER = 'fault,role,throughput';
 
 test.for([
   [
-    'the worst fault on each role leads',
+    'each role has its range',
     `${HEADER}\nnone,,100\ncpu-limit,leader,88\nmemory-limit,leader,5\ncpu-limit,follower,99`,
-    /^Memory limit on the leader, the worst of 2 results: throughput was 5\.0% of the baseline \(one run\)\. CPU limit on a follower: throughput was 99% /,
+    'Faults on the leader leave 5.0 to 88% of the throughput. CPU limit on a follower leaves 99% of the throughput.',
   ],
   [
-    'two noisy trials give an interval, and without a follower the baseline follows',
-    `${HEADER}\nnone,,60\nnone,,140\ncpu-limit,leader,20\ncpu-limit,leader,40`,
-    /^CPU limit on the leader: throughput was 30% \(.+\) of the baseline .* Throughput reached 100\/s without a fault \(mean of 2 trials\)\.$/,
-  ],
-  [
-    'each number names its system',
-    `system,${HEADER}\nAlpha,none,,100\nAlpha,flood,leader,80\nBeta,none,,200\nBeta,flood,leader,50`,
-    /throughput for Beta was 25% .* Throughput for Beta reached 200\/s/,
+    'each range names its system',
+    `system,${HEADER}\nBeta,none,,200\nBeta,flood,leader,50\nAlpha,none,,100\nAlpha,flood,leader,80`,
+    'Flood on the leader leaves 80% of the throughput in Alpha and 25% in Beta.',
   ],
   [
     'latency stands in for throughput that did not fall',
     `${HEADER},p99_ms\nnone,,100,10\nflood,follower,100,30`,
-    /^Flood on a follower: p99 latency was 3\.0× the baseline/,
+    'Flood on a follower makes the p99 latency 3.0× as long.',
+  ],
+  [
+    'without faults, the baseline is the answer',
+    `${HEADER}\nnone,,60\nnone,,140`,
+    'Without a fault, the system serves up to 100 requests/s (mean of 2 trials).',
   ],
 ] as const)('%s', async ([, table, expected], context) => {
   const folder = writeFiles(context, { 'runs.csv': `${table}\n` });
   await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
-  assert.match(await withDataset(join(folder, 'data'), answerOf), expected);
+  assert.equal(await withDataset(join(folder, 'data'), answerOf), expected);
 });
 
 test('a new page starts with its answer, also in a package', async (context) => {
@@ -43,8 +43,7 @@ test('a new page starts with its answer, also in a package', async (context) => 
   });
   const out = join(folder, 'data');
   await ingest({ paths: [join(folder, 'runs.csv')], out });
-  const answer =
-    /<!-- \/title -->\n\n<!-- answer -->\n.* leader: throughput was 40% .* follower: throughput was 80% /;
+  const answer = /<!-- \/title -->\n\n<!-- answer -->\n.* leader leaves 40% .* follower leaves 80% /;
   assert.match((await pageFromData(out)).after, answer);
   assert.match(await packedPage(out), answer);
 });

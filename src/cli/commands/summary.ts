@@ -1,4 +1,5 @@
 import { pdflatexWarning } from '../../common/latex.js';
+import type { Dataset } from '../../dataset/open.js';
 import type { TableFormat } from '../../format/tables/formats.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { studyByDefault } from '../data-or-example.js';
@@ -43,12 +44,11 @@ A dataset with stated outages also has the columns outage_s and failover_s.`,
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { runsWithoutOperations, summarySqlOf } = await import('../../results/derived/summary.js');
       const { spreadsheetCsv } = await import('../../common/csv.js');
-      const { performanceText } = await import('../../format/tables/performance-text.js');
       using chosen = await chooseData({ ...options, data: options.data ?? studyByDefault('--data DIR') });
       const { data, database } = chosen;
       await printChangesWarning(data);
       if (format !== 'csv' && format !== 'json') {
-        const text = await withDataset(data, (dataset) => performanceText(dataset, format), database);
+        const text = await withDataset(data, (dataset) => tablesText(dataset, format), database);
         print(text);
         if (format === 'latex') printAside(pdflatexWarning(text.replace(LATEX_COMMENTS, ''), 'these tables'));
         return;
@@ -68,3 +68,12 @@ A dataset with stated outages also has the columns outage_s and failover_s.`,
       else print(spreadsheetCsv(names, rows));
     });
 };
+
+async function tablesText(data: Dataset, format: TableFormat): Promise<string> {
+  const { answerOf } = await import('../../format/answer.js');
+  const { TABLE_FORMATS } = await import('../../format/tables/formats.js');
+  const { performanceText } = await import('../../format/tables/performance-text.js');
+  const tables = await performanceText(data, format);
+  const answer = format === 'table' && (await answerOf(data));
+  return answer ? `${TABLE_FORMATS.table.remark(answer)}\n${tables}` : tables;
+}

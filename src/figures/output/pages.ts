@@ -45,6 +45,8 @@ export interface PagesJob extends DrawOptions {
   otherDatasetOf?(figure: Pick<Figure, 'name'>): string | undefined;
   /** Whether index.html folds a figure away. Default: none is. */
   isDiagnostic?(figure: Figure): boolean;
+  /** The main result of the dataset, with which index.html begins. */
+  answer?: string;
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
@@ -125,6 +127,7 @@ export function isOutdated(entry: Entry, { sourceOf }: PagesJob): boolean {
 }
 
 const INDEX_STYLE = `td:first-child { width: 65%; max-width: none; }
+#main-result { font-size: 1.15rem; font-weight: 600; }
 nav { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); gap: 1.5rem; }
 nav img { display: block; width: 100%; height: 13rem; object-fit: contain; background: #fff; border: 1px solid var(--line); }
 #diagnostics > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; cursor: pointer; }`;
@@ -133,19 +136,23 @@ export function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const drawn = entries.filter(hasCaptions);
   const presented = drawn.filter(({ isDiagnostic }) => !isDiagnostic);
   const diagnostics = drawn.filter(({ isDiagnostic }) => isDiagnostic).map((entry) => section(entry, job));
-  const thumbnails = presented.map(
+  const [main, ...others] = presented;
+  const thumbnails = others.map(
     (entry) =>
       html`<div><a href="#${entry.name}">${images(entry).slice(0, 1)}${entry.title}</a><p class="note">${entry.short}</p></div>\n`,
   );
   const folded = html`<details id="diagnostics"${presented.length > 0 ? '' : ' open'}><summary>Diagnostics</summary>\n${diagnostics}</details>\n`;
   const leftOut = groupByReason(entries).map(
-    ([reason, group]) => html`<li>${reason}: ${group.map(({ title }) => title).join('; ')}</li>\n`,
+    ([reason, group]) => html`<li>${reason}: ${group.map((entry) => entry.title).join('; ')}</li>\n`,
   );
-  const body = html`<h1>Figures</h1>
+  const title = `Figures of ${main?.source?.name ?? job.dataset}`;
+  const body = html`<h1>${title}</h1>
+${job.answer ? html`<p id="main-result">${job.answer}</p>` : ''}
+${main ? html`<figure><a href="#${main.name}">${images(main).slice(0, 1)}</a><figcaption>${main.short}</figcaption></figure>` : ''}
 <nav aria-label="Contents">${thumbnails}</nav>
 ${presented.map((entry) => section(entry, job))}${diagnostics.length > 0 ? folded : ''}
 ${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>` : ''}`;
-  return htmlPage('Figures', html``, body, INDEX_STYLE);
+  return htmlPage(title, html``, body, INDEX_STYLE);
 }
 
 function section(entry: Entry & Captions, job: PagesJob): Html {

@@ -136,3 +136,17 @@ test.for([
 ])('a query that is safe gets no warning: %s', async (query) => {
   assert.equal(await warningsOf(query), '');
 });
+
+test('a plot says which outages are lower bounds, and where the leader was replaced', async () => {
+  const rows = [true, false].map((recovered, run) => ({ run, recovered, disruption_s: 5 + run }));
+  const options = { mark: 'point', x: 'run', y: 'disruption_s' } as const;
+  assert.match((await plot(rows, options)).svg, /Lower bounds: 1 of 2 runs did not recover/);
+  assert.match((await plot([{ run: 1, disruption_s: 5 }], options)).svg, /select recovered/);
+  const severity = await openDataset('data/shipped/severity');
+  const trials = await severity.sql('select label, throughput_per_s from performance');
+  await severity.close();
+  assert.match(
+    (await plot(trials, { ...BARS, x: 'throughput_per_s' })).svg,
+    /In 6 of 150 rows, the leader was replaced/,
+  );
+});

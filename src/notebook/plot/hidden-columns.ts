@@ -11,7 +11,14 @@ import {
 import { AXES, channelOptions, type PlotOptions } from './options.js';
 
 /** The rates and `seconds` show whether a percentile falls on failed requests, and how many requests it has. */
-const HIDDEN_COLUMNS = [...CONFIGURATION_COLUMNS, 'block_id', 'seconds', 'throughput_per_s', 'failed_per_s'];
+const HIDDEN_COLUMNS = [
+  ...CONFIGURATION_COLUMNS,
+  'block_id',
+  'seconds',
+  'throughput_per_s',
+  'failed_per_s',
+  'note',
+];
 
 export interface CompletedTable {
   columns: Columns;

@@ -1,9 +1,10 @@
 /** The notes below a plot, which tell of values that cannot be seen. */
 import { groupBy } from '../../common/group.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import type { Columns, DataRow } from '../data/rows.js';
 import type { DrawnRows } from './drawn-rows.js';
 import { numberOf, type PlotChannel, typeOf } from './encoding.js';
-import { channelOptions, type PlotOptions } from './options.js';
+import { AXES, channelOptions, type PlotOptions } from './options.js';
 
 export const outOf = (part: number, all: number) =>
   `${part.toLocaleString('en')} of ${all.toLocaleString('en')}`;
@@ -23,6 +24,27 @@ export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, ro
     return count === 0 ? [] : `Not drawn: ${outOf(count, column.length)} ${lack}.`;
   });
   return [...new Set(notes)];
+}
+
+const OUTAGE_COLUMNS = ['disruption_s', 'downtime_s', 'longest_gap_s', 'longest_down_s'];
+/** With these, a trial does not measure the fault that it is named after. */
+const SERIOUS_NOTES = [NOTES.leaderReplaced, NOTES.longRequests];
+
+/** Names the rows whose values do not mean what they seem to. */
+export function caveatNotes(columns: Columns, options: PlotOptions<DataRow>): string[] {
+  const [notes = [], recovered] = [columns.get('note'), columns.get('recovered')];
+  const caveats = SERIOUS_NOTES.flatMap((caveat) => {
+    const count = notes.filter((note) => String(note).includes(caveat)).length;
+    return count > 0 ? `In ${outOf(count, notes.length)} rows, ${caveat}: see the column note.` : [];
+  });
+  if (!AXES.some((axis) => OUTAGE_COLUMNS.includes(channelOptions(options[axis]).field ?? '')))
+    return caveats;
+  if (!recovered)
+    return [...caveats, 'The outage of a run that did not recover is a lower bound: select recovered.'];
+  const count = recovered.filter((value) => value === false).length;
+  return count > 0
+    ? [...caveats, `Lower bounds: ${outOf(count, recovered.length)} runs did not recover.`]
+    : caveats;
 }
 
 export function cutOffNotes({ values, x, y }: DrawnRows, { mark }: PlotOptions<DataRow>): string[] {

@@ -29,7 +29,7 @@ import { widthForCellLabels } from './labels.js';
 import { requireLogAggregates, requireLogValues } from './log-scale.js';
 import { averagesRows, fewRequestsNotes, impliedMean, meanNotes, withSpread } from './means.js';
 import { renamed, sorted } from './names.js';
-import { cutOffNotes, missingNotes } from './notes.js';
+import { caveatNotes, cutOffNotes, missingNotes } from './notes.js';
 import { channelOptions, type PlotOptions, plotWidth } from './options.js';
 import { panelOf, valueAxisOf } from './panel.js';
 import { withRoleColours } from './roles.js';
@@ -169,6 +169,7 @@ function notesOnData(rows: DrawnRows, { columns, options, droppedRowNotes, compl
     ...meanNotes(rows, columns, options),
     ...(hasMeans || isBoxplot ? unknownColumnNotes(completed, options) : []),
     ...fewRequestsNotes(columns, options, completed.origins),
+    ...caveatNotes(columns, options),
     ...intervalNotes(rows),
     ...droppedRowNotes,
     ...cutOffNotes(rows, options),

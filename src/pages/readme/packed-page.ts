@@ -6,6 +6,7 @@ import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
 import { FIVE_PLOTS, openingFigures } from '../../figures/index.js';
+import { isAboutSpeed } from '../../format/subject.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -13,7 +14,6 @@ import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js'
 import { PERFORMANCE } from '../../results/performance/table.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
 import { drawForPage } from '../report/page-figure.js';
-import { isAboutSpeed } from '../subject.js';
 import { namedFiles } from './attachments.js';
 import { withCitation } from './citation.js';
 import {

@@ -1,7 +1,6 @@
 import { type Html, html } from '../../common/html.js';
 import type { Dataset } from '../../dataset/open.js';
 import { openingFigures } from '../../figures/index.js';
-import { answerOf } from './answer.js';
 import { mainTableId, tableSection } from './content.js';
 import { staticFigure } from './static-figure.js';
 import { staticTable } from './static-table.js';
@@ -23,15 +22,14 @@ const INSTEAD_OF_OVERVIEW = [
   'timeline',
 ];
 
-/** The top of a performance study's page: its answer, overview, main table and five plots. Without an overview, the plots come first. */
+/** The top of a performance study's page, below its answer: the overview, main table and five plots. Without an overview, the plots come first. */
 export async function studyOpening(data: Dataset, summary: Html, options: OpeningOptions): Promise<Html> {
-  const answer = html`<p id="main-result">${await answerOf(data)}</p>`;
   const overview = await staticFigure(data, await openingFigures(data), options.onBroken);
   const table = staticTable(await tableSection(data, await mainTableId(data)));
   const plots = html`<section id="figures"></section>`;
-  if (overview) return html`<div id="opening">${answer}${overview}${summary}${table}${plots}</div>`;
+  if (overview) return html`<div id="opening">${overview}${summary}${table}${plots}</div>`;
   const preview = await previewWithoutScript(data, INSTEAD_OF_OVERVIEW, options);
-  return html`<div id="opening">${answer}${preview}${plots}${summary}${table}</div>`;
+  return html`<div id="opening">${preview}${plots}${summary}${table}</div>`;
 }
 
 /** Stands in for what the script draws. */

@@ -5,8 +5,10 @@ import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
 import { defaultTitle, isDefaultTitle, titleInFolder } from '../../dataset/title.js';
 import { exampleFindings } from '../../figures/every-request.js';
+import { answerOf } from '../../format/answer.js';
 import type { Cell } from '../../format/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../format/matrix/matrix.js';
+import { isAboutSpeed } from '../../format/subject.js';
 import { orEmpty } from '../../results/core/query.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
@@ -14,7 +16,6 @@ import { exampleRuns } from '../../results/runs/examples.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import { faultDescription } from '../../vocabulary/faults.js';
-import { isAboutSpeed } from '../subject.js';
 import { tableSection } from './content.js';
 import { matrixTable } from './matrix.js';
 import { type OpeningOptions, previewWithoutScript, studyOpening } from './opening.js';
@@ -78,6 +79,7 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
 ${parts.warning ? html`<p role="alert">${parts.warning.trim()}</p>\n` : ''}<p id="page-error" role="alert"></p>
 </header>
 <main>
+<p id="main-result">${await answerOf(data)}</p>
 ${results}
 ${parts.more ?? ''}
 <nav id="contents" aria-label="Contents"></nav>

@@ -101,7 +101,7 @@ test('without --data, the five plots lead, and each figure names its dataset', a
 
 test('another call without a dataset says which one it takes', async (t) => {
   const { stderr } = await runCli(['report', '--out', join(temporaryFolder(t), 'report.html')]);
-  assert.match(stderr, /^note: the command uses data\/reference\./);
+  assert.match(stderr, /^note: the command uses data\/shipped\/study\./);
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   for (const folder of [undefined, 'data/reference']) (await openInCell(folder)).close();
   assert.equal(warn.mock.calls.length, 1);

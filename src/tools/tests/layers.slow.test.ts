@@ -80,6 +80,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/dataset/file-query.ts',
     'src/dataset/open.ts',
     'src/dataset/table-parameter.ts',
+    'src/vocabulary/notes.ts',
     'src/vocabulary/percentiles.ts',
     'src/ingest/temporary-dataset.ts',
     'type src/dataset/',

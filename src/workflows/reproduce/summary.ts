@@ -1,5 +1,6 @@
 import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
+import { answerOf } from '../../format/answer.js';
 import { systemLabels } from '../../format/labels.js';
 import { outageTable } from '../../format/outage-table.js';
 import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
@@ -41,7 +42,8 @@ export async function summarise(data: Dataset): Promise<string> {
   const labelOf = systemLabels(all);
   const peaks = systems.flatMap((means) => describePeak(means, systems.length > 1 ? labelOf(means[0]) : ''));
   const { table, remark } = TABLE_FORMATS.table;
-  return [...tables.filter(({ rows }) => rows.length > 0).map(table), peaks.map(remark).join('')].join('\n');
+  const texts = tables.filter(({ rows }) => rows.length > 0).map(table);
+  return [remark(await answerOf(data)), ...texts, peaks.map(remark).join('')].join('\n');
 }
 
 /** 2022 measured only reads. If it had the fault only at other severities, returns the ratio of the nearest, and names that severity. */
