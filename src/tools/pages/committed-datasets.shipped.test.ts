@@ -22,16 +22,13 @@ for (const name of COMMITTED_DATASETS) {
     assert.deepEqual(await verify(packagePath(data)), []);
   });
 
-  if (name.startsWith('shipped/'))
-    test(`${data} has current tidy tables (mend with: npm run dataset -- upgrade ${data})`, async () => {
-      for (const { file, columns } of TIDY_TABLES)
-        assert.ok(
-          readFileSync(packagePath(data, file), 'utf8').startsWith(
-            `${columns.map((column) => column.name)}\n`,
-          ),
-        );
-      assert.deepEqual(await staleTidyFiles(packagePath(data)), []);
-    });
+  test(`${data} has current tidy tables (mend with: npm run dataset -- upgrade ${data})`, async () => {
+    for (const { file, columns } of TIDY_TABLES)
+      assert.ok(
+        readFileSync(packagePath(data, file), 'utf8').startsWith(`${columns.map((column) => column.name)}\n`),
+      );
+    assert.deepEqual(await staleTidyFiles(packagePath(data)), []);
+  });
 
   test(`plain counts agree with each outage in ${data}`, async () => {
     const runs = await withDataset(packagePath(data), limitedRuns);
