@@ -52,7 +52,7 @@ test('help fails for an unknown command', async () => {
   assert.equal((await runCli(['help', 'datasets', 'pack'])).exitCode, 1);
 });
 
-test.for(['test', 'bench', 'readme'])('the help of %s leads to its arguments', (name) => {
+test.for(['test', 'bench', 'readme', 'release'])('the help of %s leads to its arguments', (name) => {
   let help = '';
   const command = newProgram().commands.find((candidate) => candidate.name() === name);
   command?.configureOutput({ writeOut: (text) => (help += text) }).outputHelp();

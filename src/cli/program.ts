@@ -20,7 +20,7 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   '': ['jupyter', 'figures', 'dataset', 'reproduce', 'failover', 'collect', 'ingest'],
   'More to do with a dataset:': ['report', 'explore', 'summary', 'check', 'compare'],
   'Rarely needed:': ['setup', 'hosts', 'known', 'notebooks', 'kernel'],
-  'Develop dqlite-reliability:': ['test', 'bench', 'readme'],
+  'Develop dqlite-reliability:': ['test', 'bench', 'readme', 'release'],
 };
 
 /** Commander's default. It applies to a pipe, which has no width. */
@@ -93,6 +93,7 @@ function toolLaunchers(): CommandDefinitions {
     test: toolLauncher('test', 'check links, types and lint, and run the tests'),
     bench: toolLauncher('bench', 'run a benchmark of the toolkit itself'),
     readme: toolLauncher('readme', 'update the generated parts of the Markdown pages'),
+    release: toolLauncher('release', 'set the version, date the changelog, and record the columns'),
   };
 }
 

@@ -16,7 +16,7 @@ import { withBuildLock } from './lock.mjs';
 import { finishPendingInstall, hasPendingInstall } from './staged-install.mjs';
 
 /** The commands of src/tools/. All others belong to src/cli/. */
-const TOOL_COMMANDS = ['test', 'bench', 'readme'];
+const TOOL_COMMANDS = ['test', 'bench', 'readme', 'release'];
 
 /** Matches the arguments with which `figures` may run the user's code: two options, and script files. */
 const USER_CODE_ARGUMENT = /^--(paper|watch)\b|\.[cm]?[jt]sx?$/;

@@ -1,15 +1,28 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../../common/paths.js';
 import type { EarlierRelease } from '../../compat/earlier-releases.js';
+import { PACKED_TABLES } from '../../open/tables.js';
+
+export const RELEASED_COLUMNS = 'src/tools/testing/fixtures/released-columns.json';
 
 /** `ALL_TABLES` of each release, and `PACKED_TABLES` from 0.6.0 on, by file. A column is `name`, with `?` if it is optional, and `=a|b` if it has fixed values. */
-const TABLES: Record<EarlierRelease, Record<string, string>> = JSON.parse(
-  readFileSync(packagePath('src/tools/testing/fixtures/released-columns.json'), 'utf8'),
+export const TABLES: Record<string, Record<string, string>> = JSON.parse(
+  readFileSync(packagePath(RELEASED_COLUMNS), 'utf8'),
 );
+
+export function currentColumns(): Record<string, string> {
+  const entries = PACKED_TABLES.map(({ file, columns }) => {
+    const texts = columns.map(
+      ({ name, optional, oneOf }) => `${name}${optional ? '?' : ''}${oneOf ? `=${oneOf.join('|')}` : ''}`,
+    );
+    return [file, texts.join()];
+  });
+  return Object.fromEntries(entries);
+}
 
 /** Returns the columns that a release accepts in a file. Undefined if it does not know the file, and so only compares its checksum. */
 export function releasedColumns(release: EarlierRelease, file: string) {
-  const columns = TABLES[release][file]?.split(',').map((text) => {
+  const columns = TABLES[release]?.[file]?.split(',').map((text) => {
     const [name = '', values] = text.split('=');
     const accepts = (value: string) =>
       value === '' ? name.endsWith('?') : (values?.split('|').includes(value) ?? true);

@@ -37,6 +37,7 @@ const ONLY_READ = [
   'setup',
   'test',
   'readme',
+  'release',
   'dictionary',
   '--reduce',
 ];

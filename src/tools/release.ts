@@ -1,0 +1,32 @@
+// The mechanical steps of a release.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { UserError } from '../common/errors.js';
+import { naturalOrder } from '../common/natural-order.js';
+import { currentColumns, RELEASED_COLUMNS } from './testing/released-columns.js';
+
+/** Returns the files that it changed. It changes none unless it can change all. */
+export async function prepareRelease(root: string, version: string, date: string): Promise<string[]> {
+  const read = (file: string) => readFile(join(root, file), 'utf8');
+  const { version: previous } = JSON.parse(await read('package.json'));
+  if (!/^\d+\.\d+\.\d+$/.test(version) || naturalOrder(version, previous) <= 0)
+    throw new UserError(`expected a version after ${previous}, received ${version}`);
+  const ownVersion = /("name": "dqlite-reliability",\s+"version": ")[^"]+/g;
+  const columns = JSON.stringify({ [version]: currentColumns() }, null, 2).slice(0, -2);
+  const edits: [file: string, old: RegExp, replacement: string][] = [
+    ['package.json', ownVersion, `$1${version}`],
+    ['package-lock.json', ownVersion, `$1${version}`],
+    ['CITATION.cff', /^version: .*(\ndate-released: .*)?/m, `version: ${version}\ndate-released: ${date}`],
+    ['CHANGELOG.md', /^## Unreleased$/m, `## ${version}, ${date}`],
+    [RELEASED_COLUMNS, /^\{/, `${columns},`],
+  ];
+  const texts = new Map<string, string>();
+  for (const [file, old, replacement] of edits) {
+    const text = await read(file);
+    if (text.search(old) < 0) throw new UserError(`${file} has nothing that matches ${old}: add it first`);
+    texts.set(file, text.replace(old, replacement));
+  }
+  for (const [file, text] of texts) await writeFile(join(root, file), text);
+  return [...texts.keys()];
+}
