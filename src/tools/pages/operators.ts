@@ -1,11 +1,11 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { packagePath } from '../../common/paths.js';
-import { outageCell, timeCell } from '../../format/cells.js';
 import { headingOf } from '../../format/measures.js';
-import { NOT_RECOVERED } from '../../format/outage.js';
 import { markdownTable } from '../../format/tables/markdown.js';
+import { type Amount, BOUND_SIGN, numberText, SECONDS } from '../../format/units.js';
 import { withDataset } from '../../open/dataset.js';
-import { type Impact, impacts, isUnrecovered } from '../../results/derived/impacts.js';
+import { meanOf } from '../../results/core/interval.js';
+import { type Impact, impacts, isUnrecovered, outageS } from '../../results/derived/impacts.js';
 
 /** Names of scenarios in `collect/scenarios/lost-leader/`, from the shortest wait to the longest. */
 const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
@@ -36,10 +36,7 @@ function waitRows(
   return WAIT_ROWS.map((measure, i) => {
     const cell = (column: string) => {
       const loss = losses.findLast((one) => clientLabel(one) === column);
-      return [
-        column,
-        (loss && (measure === 'disruption_s' ? outageOrInconclusive(loss) : timeCell(loss, measure))) ?? '',
-      ];
+      return [column, loss ? waitCell(waitsOf(loss, measure)) : ''];
     };
     return {
       fault: i === 0 ? label : '',
@@ -49,19 +46,25 @@ function waitRows(
   });
 }
 
-/** These runs are short. One that ended too soon to show recovery says nothing against it, so it is counted apart. */
-function outageOrInconclusive(loss: Impact): string {
-  const unrecovered = loss.runs.filter(isUnrecovered);
-  const stillDown = unrecovered.filter(({ ending }) => ending === 'worse').length;
-  const inconclusive = unrecovered.length - stillDown;
-  if (inconclusive === 0) return outageCell(loss);
-  const recovered = loss.runs.filter((run) => !isUnrecovered(run));
-  const parts = [
-    recovered.length > 0 && outageCell({ ...loss, runs: recovered }),
-    stillDown > 0 && `${NOT_RECOVERED} in ${stillDown} of ${loss.runs.length}`,
-    `inconclusive in ${inconclusive} of ${loss.runs.length}`,
-  ];
-  return parts.filter(Boolean).join(', ');
+/** One wait per trial. If a run ended before recovery or without a new leader, the time until then is a lower bound. */
+function waitsOf({ runs, trials }: Impact, measure: (typeof WAIT_ROWS)[number]): Amount[] {
+  const observedS = trials[0]!.duration_s! - trials[0]!.inject_at_s!;
+  return runs.map((run) =>
+    measure === 'disruption_s'
+      ? { value: outageS(run), isBound: isUnrecovered(run) }
+      : { value: run.failover_s ?? observedS, isBound: run.failover_s === null },
+  );
+}
+
+/** Returns the mean and range of all trials: `5.2 s (3.7 to 7.3)`, `at least 6.6 s (3.8 to 10 or more)` or, if all are bounds, `at least 22 s`. */
+function waitCell(waits: readonly Amount[]): string {
+  const values = waits.map(({ value }) => value);
+  const isBound = waits.some((wait) => wait.isBound);
+  const text = (value: number, roundDown = isBound) =>
+    numberText(SECONDS, { value, isBound: roundDown }).replace(`${BOUND_SIGN} `, '');
+  const mean = `${isBound ? 'at least ' : ''}${text(meanOf(values))} s`;
+  if (waits.every((wait) => wait.isBound)) return mean;
+  return `${mean} (${text(Math.min(...values), false)} to ${text(Math.max(...values))}${isBound ? ' or more' : ''})`;
 }
 
 function clientLabel({ client_settings, dqlite_version }: Impact): string {
