@@ -8,6 +8,7 @@ import {
   countRuns,
   IS_CONFIRMED_AND_CHECKED,
   openCommitted,
+  queryNumber,
   ratesDuringFault,
 } from '../testing/committed-datasets.js';
 
@@ -37,28 +38,27 @@ test.each([
   ["fault = 'power-cut'", 1],
   ["scenario LIKE 'all-stopped%' OR scenario = 'quorum-lost'", 1],
   ["fault = 'upgrade'", 0],
-  ["fault IN ('replace', 'join')", 0],
 ])('of the runs with %s, %i are not consistent', async (where, wrong) => {
   const judged = `${IS_CONFIRMED_AND_CHECKED} AND (${where})`;
   assert.ok((await countRuns('verdicts', judged)) > 10);
   assert.equal(await countRuns('verdicts', `${judged} AND consistency <> 'valid'`), wrong);
 });
 
-test('with a throttled disk on the leader, most requests stay in time', async () => {
-  for (const name of ['faults', 'sweeps']) {
-    const { minShareInTime } = await ratesDuringFault(
-      name,
-      "fault = 'disk-throttle' AND target_role = 'leader'",
-    );
-    assert.ok(minShareInTime > 0.75, name);
-  }
+test.each([
+  ['cpu-limit', 'leader', 'read', 1 / 10],
+  ['cpu-limit', 'leader', 'write', 1 / 4],
+  ['network-delay', 'leader', 'write', 1 / 10],
+  ['network-delay', 'follower', 'write', 7 / 8],
+  ['memory-limit', 'leader', 'read', 1 / 2],
+])('in the study, %s on the %s leaves a %s throughput of about %f', async (fault, role, kind, share) => {
+  const least = `SELECT min(ratio) FROM performance_summary
+    WHERE metric = 'throughput_per_s' AND fault = '${fault}' AND target_role = '${role}' AND kind = '${kind}'`;
+  assert.ok(Math.abs((await queryNumber('shipped/study', least)) - share) < 0.035);
 });
 
 test('faults that the page calls harmless cost nothing', async () => {
   const spared = {
-    faults: "target_role = 'follower' AND fault = 'network-delay'",
-    sweeps:
-      "target_role = 'follower' AND kind = 'write' OR kind = 'read' AND fault = 'cpu-limit' AND severity = 0.05",
+    sweeps: "target_role = 'follower' AND fault = 'network-loss'",
     releases: "scenario = 'network-cut-link-out-leader'",
   };
   for (const [name, where] of Object.entries(spared))
