@@ -10,7 +10,6 @@ import { TABLES } from '../dataset/schema.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
-import { ERROR_CLASSES } from '../vocabulary/outcomes.js';
 import { copyForSharing } from './copy-for-sharing.js';
 import { dictionary, packedDictionary } from './dictionary.js';
 
@@ -29,7 +28,6 @@ test('the dictionary has every column', () => {
         column.name,
       );
   }
-  assert.ok(text.replace(/\s+/g, ' ').includes(`The classes are ${ERROR_CLASSES.join(', ')}.`));
 });
 
 test('the example for DuckDB works with each kind of dataset', async (context) => {

@@ -7,7 +7,7 @@ export const MAX_LOAD_LAG_MS = 100;
 /** Reasons to doubt a run. A flagged run still counts in the results. */
 export const FLAGS = {
   other_cpu:
-    'other programs used more than 5 % of the host’s CPU time; more than 50 % if the tool of the fault uses CPU itself',
+    'other programs used more than 5 % of the host’s CPU time; more than 12 % with a study’s CPU limit on the leader, or with disks on FUSE; more than 50 % if the tool of the fault uses CPU itself',
   writes_disagree: 'the number of rows after the run does not fit the number of writes',
   clock_error: 'the clock of a node’s host was measured with an error of more than 10 ms',
   clock_stepped_back:
