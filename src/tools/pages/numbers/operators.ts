@@ -1,14 +1,10 @@
-import { countRuns, queryNumber, rangeOf } from '../../testing/committed-datasets.js';
+import { queryNumber, rangeOf } from '../../testing/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
-
-const KILLED_ON_TRIXIE = "scenario = 'killed' AND debian_release = 'trixie'";
 
 export const OPERATORS_NUMBERS: PageNumbers = {
   'dial-timeout': () => shortTimeout('dial_timeout_s'),
   'probe-timeout': () => shortTimeout('probe_timeout_s'),
   'attempt-timeout': () => shortTimeout('attempt_timeout_s'),
-  'elections-over-8s': () => countRuns('leader-lost', `${KILLED_ON_TRIXIE} AND new_leader_s > 8`),
-  elections: () => countRuns('leader-lost', KILLED_ON_TRIXIE),
   'frozen-for': async () => `${await rangeOf('leader-lost', 'until_s', 'recovery', "scenario = 'frozen'")} s`,
 };
 
