@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { groupBy } from '../../common/group.js';
 import { packagePath } from '../../common/paths.js';
-import { createRandom } from '../../common/random.js';
+import { createRandom, shuffled } from '../../common/random.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../open/dataset.js';
 import { configurationKey } from '../../results/derived/configurations.js';
@@ -98,18 +98,24 @@ export function percentWithVerdict(
   change: (one: MeasuredValues) => MeasuredValues,
 ): number {
   const random = createRandom(blocks);
-  const draw = (pairs: readonly RunPair[], condition: string, block: string): Point[] => {
-    const pair = pairs[Math.floor(random() * pairs.length)]!;
-    const [a, b] = random() < 0.5 ? pair : [pair[1], pair[0]];
+  const pairCount = Math.min(...configurations.map(({ pairs }) => pairs.length));
+  const asPoints = (pair: RunPair | undefined, condition: string, block: string): Point[] => {
+    const [a = [], b = []] = shuffled(pair ?? [], random);
     return [
       ...a.map((one) => ({ ...one, side: 'A' as const, condition, block })),
       ...b.map((one) => ({ ...change(one), side: 'B' as const, condition, block })),
     ];
   };
-  const simulateCampaign = () =>
-    configurations.flatMap(({ pairs, perBlock }, index) =>
-      Array.from({ length: blocks * perBlock }, (_, i) => draw(pairs, `${index}`, `${i % blocks}`)).flat(),
+  // as in a campaign, all runs of a block are from the same time, and so share the machine's drift
+  const drawBlock = (block: string): Point[] => {
+    const time = Math.floor(random() * pairCount);
+    return configurations.flatMap(({ pairs, perBlock }, index) =>
+      Array.from({ length: perBlock }, (_, i) =>
+        asPoints(pairs[(time + i) % pairCount], `${index}`, block),
+      ).flat(),
     );
+  };
+  const simulateCampaign = () => Array.from({ length: blocks }, (_, i) => drawBlock(`${i}`)).flat();
   const comparisons = Array.from({ length: COMPARISONS }, () => judge(simulateCampaign(), MARGIN));
   const matches = comparisons.filter((answers) => answers.some(({ verdict }) => pattern.test(verdict)));
   return (100 * matches.length) / COMPARISONS;
