@@ -2,7 +2,8 @@
 
 import { groupBy } from '../common/group.js';
 import { orEmpty, type Queryable } from '../results/core/query.js';
-import { type Impact, leaderOutages, worstFirst } from '../results/derived/impacts.js';
+import { isTokenDelay } from '../results/derived/baseline.js';
+import { type Impact, impacts, leaderOutages, worstFirst } from '../results/derived/impacts.js';
 import { isBelowLimit } from '../results/performance/configurations.js';
 import { ROLES, roleOf } from '../results/performance/order.js';
 import type { RatioEstimate } from '../results/performance/ratio.js';
@@ -32,14 +33,19 @@ const MAX_NAMED_SYSTEMS = 4;
 /** Says what faults cost on the leader and on a follower, and how long the loss of the leader takes. A study of outages leads with that. */
 export async function answerOf(data: Queryable): Promise<string> {
   const summaries = await measuredSummaries(data);
-  const outages = (await orEmpty(leaderOutages(data))).toSorted(worstFirst);
+  // a limit that was never reached, or the injector alone, shows nothing about its fault
+  const faults = summaries.filter(
+    (summary) => hasRatios(summary) && !summary.trials.every(isBelowLimit) && !isTokenDelay(summary),
+  );
+  const ofLeader = await orEmpty(leaderOutages(data));
+  const lacksAnswer = ofLeader.length === 0 && faults.length === 0;
+  const others = lacksAnswer ? (await orEmpty(impacts(data))).filter(({ fault }) => fault !== NO_FAULT) : [];
+  const outages = [...ofLeader, ...others].toSorted(worstFirst);
   const labelOf = shortDatabaseLabels([...summaries, ...outages]);
   const hasSeveralSystems = new Set([...summaries, ...outages].map(labelOf)).size > 1;
   // in a list, a comma would split a name
   const systemOf: SystemNamer = (system) =>
     hasSeveralSystems ? labelOf(system).replace(/, (.*)/, ' ($1)') : '';
-  // a limit that was never reached shows nothing about its fault
-  const faults = summaries.filter((summary) => hasRatios(summary) && !summary.trials.every(isBelowLimit));
   const byRole = groupBy(faults, roleOf);
   const slowdowns = ROLES.map((role) => slowdownSentence(byRole.get(role) ?? [], systemOf));
   const outage = outageSentence(outages, systemOf);

@@ -127,7 +127,7 @@ export function isOutdated(entry: Entry, { sourceOf }: PagesJob): boolean {
 }
 
 const INDEX_STYLE = `td:first-child { width: 65%; max-width: none; }
-#main-result { font-size: 1.15rem; font-weight: 600; }
+#main-result { font-size: 1.1rem; }
 nav { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); gap: 1.5rem; }
 nav img { display: block; width: 100%; height: 13rem; object-fit: contain; background: #fff; border: 1px solid var(--line); }
 #diagnostics > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; cursor: pointer; }`;

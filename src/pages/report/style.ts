@@ -4,7 +4,7 @@ export const PAGE_STYLE = `
 body { max-width: 78rem; }
 h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 #page-error:empty, #found:empty, #main-result:empty { display: none; }
-#main-result, #main-result:empty + #viewer #found { font-size: 1.15rem; font-weight: 600; }
+#main-result, #main-result:empty + #viewer #found { font-size: 1.1rem; }
 #viewer:has(#view:empty) > h2, body:has(#view:empty) .hint { display: none; }
 .static { max-width: 56rem; }
 .static img { display: block; width: 100%; }
