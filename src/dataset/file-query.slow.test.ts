@@ -69,19 +69,30 @@ test.for([
 });
 
 test.for([
-  ['select a.v from a.csv order by v limit 1 offset 1', '1.10'],
-  ['select max(x) as v from (select v as x from a.csv)', 10.5],
-] as const)(
-  '1.1 and 1.10 stay apart, unless the query computes with them: %s',
-  async ([text, v], context) => {
-    const files = { 'a.csv': 'v\n1.1\n1.10\n9.5\n10.5\n' };
-    assert.deepEqual(await rowsOf(context, files, text), [{ v }]);
-  },
-);
+  ['select a.v from a.csv order by a.v desc limit 1', ['10.5']],
+  ['select max(x) as v from (select v as x from a.csv)', [10.5]],
+  ['select v from a.csv where v = 1', ['1']],
+  ['select avg(v) as v from a.csv where v in (1, 9.5)', [5.25]],
+  ["select v from a.csv where v = '1.10'", ['1.10']],
+  ['select "v" from a.csv where "v" > 1 and v between 0 and 2 group by v order by len(v)', ['1.1', '1.10']],
+  ['select case when v < 2 then coalesce(v, 0) else v end as v from a.csv offset 2', [9.5, 10.5, 1]],
+  ["select format('v{}', v) as v from a.csv order by v limit 3", ['v1', 'v1.1', 'v1.10']],
+  ['from b.csv union all from c.csv', ['1.1', '1.10']],
+] as const)('1.1 and 1.10 stay apart, and still count as numbers: %s', async ([text, values], context) => {
+  const files = { 'a.csv': 'v\n1.1\n1.10\n9.5\n10.5\n1\n', 'b.csv': 'v\n1.1\n', 'c.csv': 'v\n1.10\n' };
+  assert.deepEqual(
+    await rowsOf(context, files, text),
+    values.map((v) => ({ v })),
+  );
+});
 
-test('a preamble is no data', async (context) => {
-  const files = { 'a.csv': 'Run 3\nthreads,8\nname,n,m\na,1,2\nb,3,4\n' };
-  assert.deepEqual(await rowsOf(context, files, 'select avg(n) as n from a.csv'), [{ n: 2 }]);
+test.for([
+  ['Run 3\nthreads,8\nname,n,m\na,1,2\nb,3,4', 'select avg(n) as n from a.csv', 2],
+  ['2027-01-04,12:00,8\nname,n,m,x\na,1,2,1\nb,3,4,1', 'select avg(n) as n from a.csv', 2],
+  ['n\n1\nNA\n3', 'select median(n) as n from (select try_cast(n as double) as n from a.csv)', 2],
+  ['n\n1.2.3\n1.2.4', 'select max(n) as n from a.csv', '1.2.4'],
+] as const)('%j is not refused', async ([content, text, n], context) => {
+  assert.deepEqual(await rowsOf(context, { 'a.csv': content }, text), [{ n }]);
 });
 
 test.for([
@@ -91,6 +102,7 @@ test.for([
   ['t,n\n1,"12,000"', 'n::double', /"12,000".*thousands/],
   ['t,n,m\n1,2,3\n2,3,4\n3,4', 'n', /line 4: “3,4” does not have the 3 fields.*null_padding/],
   [`${'1,2\n'.repeat(20)}${'3,4,late\n'.repeat(10)}`, '*', /line 1: “1,2” has 2 fields.*null_padding/],
+  ['1,2,3\nt,n,m,x\n1,2,3,4\n2,3,4,5', 'n', /line 1: “1,2,3” has 3 fields/],
   ['t,n\n1,2\n2,n/a\n3,4', 'm', /column m is not in .*a\.csv, which has: t, n/],
 ] as const)('in %j, %s is refused with the cause', async ([content, column, message], context) => {
   await assertUserError(rowsOf(context, { 'a.csv': content }, `select ${column} from 'a.csv'`), message);

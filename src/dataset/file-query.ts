@@ -58,9 +58,9 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
       if (inFile) throw new UserError(inFile, { cause });
       return throwQueryError(cause, advice);
     };
-    const dataSql = await readers.rewrite(ofData, given.readers);
+    const dataSql = await readers.rewrite(ofData, [], given.readers);
     if (usesData) await duck.connection.run(`CREATE VIEW data AS ${dataSql}`).catch(fail);
-    let sql = await readers.rewrite(text, own.readers);
+    let sql = await readers.rewrite(text, nodes, own.readers);
     for (const [name, pattern] of own.patterns) sql = sql.replaceAll(literal(name), () => literal(pattern));
     if (nodes.some(({ type }) => type === 'JOIN')) await rejectCrossProduct(duck, sql);
     return { duck, sql, files, fail, [Symbol.dispose]: duck.close };

@@ -45,7 +45,8 @@ export async function requireNoSkippedData({ file, delimiter, skipped, hasHeader
   for (const [i, line] of (await firstLines(file, skipped)).entries()) {
     const fields = line.split(delimiter);
     const numbers = fields.filter((_, column) => isNumberType(columns[column]?.type ?? ''));
-    const isData = numbers.length > 0 && numbers.every((field) => /^\s*[-+]?[\d.]/.test(field));
+    const isData =
+      numbers.length > 0 && numbers.every((field) => /^\s*[-+]?[\d.][\d.,e+-]*\s*$/i.test(field));
     if (isData && fields.length > (hasHeader ? 2 : 1) && !line.startsWith('#'))
       throw new UserError(
         `${file}, line ${i + 1}: “${line}” has ${fields.length} fields, but line ${skipped + 1} has ${columns.length}, so the rows before that would be left out. To read all rows, use read_csv(…, null_padding = true). To leave them out, use skip = ${skipped}`,
@@ -64,16 +65,22 @@ async function firstLines(file: string, count: number): Promise<string[]> {
 }
 
 /** Returns those of the columns in which different values are one number, as the versions 1.1 and 1.10 are. */
-export async function mergingColumns(duck: Duck, { files, options }: CsvSource, names: readonly string[]) {
+export async function mergingColumns(duck: Duck, sources: readonly CsvSource[], names: readonly string[]) {
   if (names.length === 0) return [];
   const merges = names.map((name) => {
     const text = `regexp_replace(trim(${quoteName(name)}), '\\.0*$', '')`;
     return `count(DISTINCT ${text}) > count(DISTINCT try_cast(${quoteName(name)} AS DOUBLE))`;
   });
-  const sql = `SELECT [${merges}] AS merges FROM ${readSql(files, `${options}, all_varchar = true`)}`;
+  const tables = sources.map(
+    ({ files, options }) => `FROM ${readSql(files, `${options}, all_varchar = true`)}`,
+  );
+  const sql = `SELECT [${merges}] AS merges FROM (${tables.join(' UNION ALL BY NAME ')})`;
   const [row] = await runSql<{ merges: boolean[] }>(duck, sql).catch(() => []);
   return names.filter((_, i) => row?.merges[i]);
 }
+
+const LIKE_NUMBER = /^\W*\d[\d.,'’\p{Z}]*\D*$/u;
+const LIKE_VERSION = /\.\d\d?\.|\.\d+\.\d\d?$/;
 
 /** Names the first cell that makes text of a column of numbers, among the columns for which `isUsed` holds. */
 export async function findTextCell(
@@ -85,7 +92,8 @@ export async function findTextCell(
   const texts = columns.filter(({ name, type }) => type === 'VARCHAR' && isUsed(name));
   for (const { name } of texts) {
     const asNumbers = readSql([file], `${options}, types = {${literal(name)}: 'DOUBLE'}`);
-    const mostly = `SELECT avg(regexp_matches(${quoteName(name)}, '^\\W*\\d[\\d.,''’\\pZ]*\\D*$')::INT) >= 0.5 AS isNumeric`;
+    const matches = (pattern: RegExp) => `regexp_matches(${quoteName(name)}, ${literal(pattern.source)})`;
+    const mostly = `SELECT avg((${matches(LIKE_NUMBER)} AND NOT ${matches(LIKE_VERSION)})::INT) >= 0.5 AS isNumeric`;
     const [row] = await runSql<{ isNumeric: boolean | null }>(
       duck,
       `${mostly} FROM ${readSql([file], options)}`,

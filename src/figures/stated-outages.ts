@@ -42,7 +42,7 @@ export default figure<StatedPlot>({
   namesDatabase: true,
   async query(data, options) {
     const all = inOrder(await statedOutages(data));
-    const measures = STATED_MEASURES.filter((measure) => all.some(({ times }) => times[measure]));
+    const measures = STATED_MEASURES.filter((measure) => all.some((row) => statedCell(row, measure)));
     return { all, measures, choices: textChoicesIn(options) };
   },
   spec,

@@ -82,7 +82,7 @@ nothing is measured.`,
       reportBroken(figures);
       if (options.failIfWorse && !isTested)
         throw new UserError(
-          'nothing could be tested: --fail-if-worse needs at least two trials on each side',
+          'nothing could be tested: --fail-if-worse needs at least two trials on each side, whose values are not just lower bounds',
         );
       if (options.failIfWorse && isWorse) throw new Exit(1);
     });

@@ -69,7 +69,8 @@ export function inSomeTrials(
   measure: StatedMeasure,
 ): string | false {
   const count = times[measure]?.trials ?? 0;
-  const isStated = count > 0 || (measure === 'disruption_s' && !times.failover_s);
+  const hasAllOutages = times.disruption_s?.trials === trials.length;
+  const isStated = count > 0 || (measure === 'disruption_s' ? !times.failover_s : hasAllOutages);
   if (unrecovered > 0 && isStated && count < trials.length)
     return `${count > 0 ? 'without ' : ''}${unrecovered} of ${trials.length} trials ${count > 0 ? 'that ' : ''}did not recover`;
   return count > 0 && count < trials.length && `in ${count} of ${trials.length} trials`;

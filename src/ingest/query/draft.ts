@@ -101,7 +101,9 @@ function findClock(columns: readonly FileColumn[]): FileColumn | undefined {
   );
   const steps = differencesOf(columns[0] && columns.length > 1 ? numbersOf(columns[0]) : []);
   const risesEvenly = steps.length >= MIN_UNNAMED_STEPS && evenness(steps) > 0.9;
-  return withRole(columns, 'start') ?? named ?? (risesEvenly ? columns[0] : undefined);
+  // a query does not run with a clock of text, which is better than one that reads each request as a run
+  const asText = columns.find(({ name }) => clockName(name));
+  return withRole(columns, 'start') ?? named ?? (risesEvenly ? columns[0] : asText);
 }
 
 function timeItem(name: string, column: FileColumn): Item {

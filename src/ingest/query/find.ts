@@ -13,7 +13,7 @@ import type { FoundRuns } from '../find-runs.js';
 import type { LogOptions } from '../logs/options.js';
 import type { RunOptions } from '../stated-run.js';
 import { flagOf } from '../unused-options.js';
-import { isNumberColumn, shapeOf } from './columns.js';
+import { isNumberColumn, MEASURES, shapeOf } from './columns.js';
 import { readerSql } from './file-columns.js';
 import { runsOfResult } from './runs.js';
 
@@ -112,9 +112,11 @@ async function storeResult({ duck: { connection }, sql, fail }: FileQuery): Prom
     return `${isNumber ? `if(${isValue}, ${number}, NULL)` : `${column}::VARCHAR`} AS ${column}`;
   });
   await connection.run(`CREATE TABLE raw_result AS ${sql}`).catch(fail);
-  // people part the rows of a table with empty ones
-  const isFilled =
-    names.length > 1 ? names.map((name) => `${quoteName(name)} IS NOT NULL`).join(' OR ') : 'true';
+  // people part the rows of a table with empty ones. Among results alone, such a row is a run that failed
+  const hasOnlyResults = names.every((name) => MEASURES.runs.includes(name));
+  const isFilled = hasOnlyResults
+    ? 'true'
+    : names.map((name) => `${quoteName(name)} IS NOT NULL`).join(' OR ');
   await connection
     .run(`CREATE TABLE result AS SELECT ${columns} FROM raw_result WHERE ${isFilled}`)
     .catch(fail);

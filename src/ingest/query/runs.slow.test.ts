@@ -103,6 +103,29 @@ test.for([
   },
 );
 
+test.for([
+  { fromS: 700, duration: 706 },
+  { fromS: 700, duration: 6 },
+])('a series from $fromS s on with --duration $duration lasts 6 s', async ({ fromS, duration }, context) => {
+  const query = `select ${fromS} + range as time_s, 9 as throughput_per_s, 'zero' as missing_rows from range(4)`;
+  const [run] = await runsOf(context, query, { duration });
+  assert.equal(Array.from(run?.series?.kinds[0]?.throughput_per_s ?? []).join(''), '999900');
+});
+
+test('a log without its warm-up ends at --duration', async (context) => {
+  const query = 'select range as sent_s, 4 as latency_ms from range(30, 120)';
+  const { runs } = await readRuns(context, { paths: [], query, duration: 120 });
+  assert.equal(runs[0]?.duration_s, 90);
+});
+
+test('a row of empty results is a failed run', async (context) => {
+  const runs = await runsOf(context, 'from (values (9, 1), (null, null)) rows(throughput_per_s, mean_ms)');
+  assert.deepEqual(
+    runs.map(({ row }) => row.status),
+    ['complete', 'failed'],
+  );
+});
+
 test('a stated width counts', async (context) => {
   const [run] = await runsOf(
     context,

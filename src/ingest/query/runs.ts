@@ -16,7 +16,7 @@ import type { RunOptions } from '../stated-run.js';
 import type { Shape } from '../unclear-file.js';
 import { MEASURES } from './columns.js';
 import { seriesOf, totalsOf } from './measurements.js';
-import { type QueryRow, settingsOf, textOf } from './settings.js';
+import { type QueryRow, type Span, settingsOf, textOf } from './settings.js';
 
 export interface QueryResult {
   duck: Duck;
@@ -30,8 +30,7 @@ interface QueryRun {
   name: string;
   /** The columns that describe it. */
   row: QueryRow;
-  /** Where it begins, on the clock of the query. */
-  zeroS: number;
+  span: Span;
 }
 
 export async function runsOfResult(
@@ -53,11 +52,11 @@ export async function runsOfResult(
     `SELECT ${runName} AS run_id, ${measures} FROM numbered ${order}`,
   );
   const rowsByRun = groupBy(rows, (row) => row['run_id']);
-  return runs.map(({ name, row, zeroS }) => {
+  return runs.map(({ name, row, span }) => {
     const own = rowsByRun.get(name) ?? [];
-    const settings = settingsOf(row, options, zeroS);
-    const durationS = settings.duration_s ?? options.duration;
-    const measured = shape === 'series' ? seriesOf(name, own, zeroS, durationS) : totalsOf(own);
+    const settings = settingsOf(row, options, span);
+    const measured =
+      shape === 'series' ? seriesOf(name, own, span.zeroS, settings.duration_s) : totalsOf(own);
     const run = { ...measured, settings };
     return { kind: 'totals', folder: path, root: '.', name, run };
   });
@@ -75,10 +74,10 @@ async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun
      FROM (SELECT *, rowid AS row_no, ${repeat} AS repeat_no, min(rowid) OVER (PARTITION BY ${keys}) AS first_row FROM result)
      ORDER BY row_no`,
   );
-  const groups = await runSql<QueryRow & { repeat_no: number; first_s: number; untimed: number }>(
+  const groups = await runSql<QueryRow & Record<'repeat_no' | 'first_s' | 'last_s' | 'untimed', number>>(
     duck,
     `SELECT ${describing.map((name) => `${quoteName(name)}, `).join('')}repeat_no::INTEGER AS repeat_no,
-       min(${clock})::DOUBLE AS first_s, (count(*) - count(${clock}))::INTEGER AS untimed
+       min(${clock})::DOUBLE AS first_s, max(${clock})::DOUBLE AS last_s, (count(*) - count(${clock}))::INTEGER AS untimed
      FROM numbered GROUP BY ALL ORDER BY min(run_no)`,
   );
   if (groups.length === 0) throw new UserError('the query returns no rows: check its conditions');
@@ -88,7 +87,7 @@ async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun
     throw new UserError(
       `the query has over ${MAX_GROUPS} runs. Aggregate its rows, or check the conditions of its joins. What separates runs: ${describing.join(', ') || 'nothing'}`,
     );
-  const rows = groups.map(({ repeat_no, first_s, untimed, ...row }) => row);
+  const rows = groups.map(({ repeat_no, first_s, last_s, untimed, ...row }) => row);
   const repeated = groups.find(({ repeat_no }) => repeat_no > 1);
   if (repeated && names.some((name) => name === 'trial' || name === 'run_id'))
     throw new UserError(
@@ -101,10 +100,13 @@ async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun
     new Set(rows.map((row) => nameOf(row, columns))).size === rows.length;
   const naming =
     [names.includes('run_id') ? ['run_id'] : withoutTimes, withoutTimes].find(areUnique) ?? varying;
-  return groups.map(({ repeat_no, first_s, untimed, ...row }) => ({
+  return groups.map(({ repeat_no, first_s, last_s, untimed, ...row }) => ({
     name: [nameOf(row, naming), repeated && `trial-${repeat_no}`].filter(Boolean).join('/') || 'query',
     row,
-    zeroS: first_s >= 0 && first_s < (shape === 'series' ? MAX_WARM_UP_S : 1) ? 0 : first_s,
+    span: {
+      zeroS: first_s >= 0 && first_s < (shape === 'series' ? MAX_WARM_UP_S : 1) ? 0 : first_s,
+      lastS: last_s,
+    },
   }));
 }
 
@@ -126,8 +128,8 @@ async function logsOf(
   const layout = layoutOfTable(await parquetTable(path), told);
   if ('refusal' in layout) throw new UserError(`the result of the query ${layout.refusal}`);
   const file = logFileOf(readHead(path), layout, told);
-  return runs.map(({ name, row, zeroS }) => {
-    const settings = settingsOf(row, options, zeroS);
+  return runs.map(({ name, row, span }) => {
+    const settings = settingsOf(row, options, span);
     const log = { files: [file], runName: name, isOneRun: true, settings };
     return { kind: 'log', folder: path, name, log };
   });

@@ -41,26 +41,32 @@ function countOf(row: QueryRow, name: string): number | null {
   throw wrongValue(name, 'a whole number above 0', count);
 }
 
-/**
- * @param row has only the columns that describe the run
- * @param zeroS where the run begins, on the clock of the query
- */
-export function settingsOf(row: QueryRow, options: RunOptions, zeroS: number): StatedRun {
+/** Where a run begins, and where its last row is, on the clock of the query. */
+export type Span = Record<'zeroS' | 'lastS', number>;
+
+/** A duration counts from the 0 of the query's clock, unless the rows go on beyond that time. */
+function lengthOf(durationS: number, { zeroS, lastS }: Span): number {
+  const isOnClock = zeroS > 0 && lastS <= durationS + 1;
+  return isOnClock ? Math.max(durationS, lastS) - zeroS : durationS;
+}
+
+/** @param row has only the columns that describe the run */
+export function settingsOf(row: QueryRow, options: RunOptions, span: Span): StatedRun {
   const parameters = Object.keys(row).filter((name) => !DESCRIPTIONS.includes(name));
   const facts = [...parameters, 'workload', 'variant'].map((name) => [name, textOf(row, name)]);
   const database = textOf(row, 'database');
   if (/^(grand )?totals?:?$/i.test(database))
     throw wrongValue('database', 'a system. Leave out a row of totals with where', database);
   const [workers, block] = [countOf(row, 'workers'), countOf(row, 'block')];
-  const [rate, duration_s] = [numberOf(row, 'offered_per_s'), numberOf(row, 'duration_s')];
+  const [rate, durationS] = [numberOf(row, 'offered_per_s'), numberOf(row, 'duration_s') ?? options.duration];
   const { stated } = settingsOfOptions(options).unmapped;
   return {
     ...(stated?.inject && { stated: { ...stated, areOnFileClock: true } }),
-    ...faultOf(row, options, zeroS),
+    ...faultOf(row, options, span.zeroS),
     ...(database && { database: databaseName(database) }),
     ...(workers && { workers }),
     ...(block && { block }),
-    ...(duration_s && { duration_s }),
+    ...(durationS && { duration_s: lengthOf(durationS, span) }),
     ...(rate && { arrivals: 'open', offered_per_s: rate }),
     facts: { ...Object.fromEntries(facts), rate: String(rate || '') },
     extraColumns: { parameters, unused: [], trailing: [], areStated: true },

@@ -22,7 +22,7 @@ import {
 } from './headings.js';
 import type { ExtraColumn } from './parameters.js';
 import { kindNamed } from './run.js';
-import { isStatusColumn, meansFailed } from './status.js';
+import { INFINITE, isStatusColumn, meansFailed } from './status.js';
 
 export interface MeasureColumn extends MetricHeading {
   heading: string;
@@ -86,7 +86,9 @@ export function columnsOf(grid: Grid, told: Told): Columns {
       measures.push({ ...measure, heading, unit: knownUnit, factor: own?.factor, isTold: true });
     } else if (role) described[role] = take(name);
     else if (word === 'parameters') toldParameters = name === NO_COLUMN ? [] : name.split('+').map(take);
-    else for (const ignored of name.split('+')) take(ignored);
+    else
+      for (const ignored of name.split('+'))
+        if (ignored !== 'folder' || headingNamed(grid.headings, ignored)) take(ignored);
   }
   const { baseline } = told.values;
   if (baseline && !described.fault && !described.severity) {
@@ -150,7 +152,9 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   const outages = [...free].filter(
     (heading) => isOutage(heading) && (!hasOtherResults || valuesIn(heading).every(mayBeSeconds)),
   );
-  if (!hasOtherResults) for (const heading of outages) take(heading);
+  // beside other results, an outage may be a parameter, but nobody injects an endless one
+  for (const heading of outages)
+    if (!hasOtherResults || valuesIn(heading).some((cell) => INFINITE.test(cell))) take(heading);
   const firstResult = grid.headings.findIndex(
     (heading) =>
       (outages.includes(heading) && !hasOtherResults) ||

@@ -25,7 +25,8 @@ export function splitRole(text: string): { name: string; role?: Role } {
 }
 
 /** `trail` is a common slip. */
-const TRIAL = /(^|[-_./ ])(trial|trail|run|rep|iter|round)[-_ ]?\d+(?=$|[-_./ ])/gi;
+const TRIAL =
+  /(^|[-_./ ])(trial|trail|run|rep|repeat|repetition|iter|iteration|round|seed)[-_ ]?\d+(?=$|[-_./ ])/gi;
 
 /** For `backup_trial2`, returns `backup`. */
 export function withoutTrial(name: string): string {

@@ -13,7 +13,7 @@ import type { MeasureColumn } from './columns.js';
 import type { Grid, GridRow } from './grid.js';
 import { OUTAGE_HEADINGS } from './headings.js';
 import { type StatedOutage, statedOutage, type Total, type TotalKind } from './run.js';
-import { meansFailed } from './status.js';
+import { INFINITE, meansFailed } from './status.js';
 
 /** Reads a number of at least 0. `text` is the part of the cell that has it. */
 export type NumberReader = (row: GridRow, heading: string, text?: string) => number | null;
@@ -40,7 +40,6 @@ export function numberReader({ rows }: Grid): NumberReader {
 }
 
 const RATE_SUFFIX = / ?((ops?|req|tx)?\/s(ec)?|[tqr]ps)$/i;
-const INFINITE = /^\+?inf(inity)?$/i;
 
 const hasNoNumber = (cell = ''): boolean => isMissingNumber(cell) || meansFailed(cell);
 

@@ -106,12 +106,11 @@ export function withoutSum(totals: readonly Total[]): Total[] {
 
 /** An infinite time means that service did not recover. Undefined if neither time is stated. */
 export function statedOutage(outageS: number | null, failoverS: number | null): StatedOutage | undefined {
-  const time = outageS ?? failoverS;
-  if (time === null) return undefined;
+  if ((outageS ?? failoverS) === null) return undefined;
   const finite = (seconds: number | null) => (seconds === Infinity ? null : seconds);
   return {
     outage_s: finite(outageS),
     failover_s: finite(failoverS),
-    recovered: time === Infinity ? false : null,
+    recovered: [outageS, failoverS].includes(Infinity) ? false : null,
   };
 }

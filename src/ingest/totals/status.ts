@@ -13,3 +13,6 @@ export function isStatusColumn(heading: string, values: readonly string[]): bool
 
 /** People also write these words in place of the numbers of a run. */
 export const meansFailed = (status = ''): boolean => FAILED.test(status);
+
+/** As the time of an outage, this means that service did not recover. */
+export const INFINITE = /^\+?inf(inity)?$/i;

@@ -140,6 +140,15 @@ test('an infinite outage did not recover, and passes no limit', async (context) 
   assert.match(problems.join(), /^line-3: .*did not recover/);
 });
 
+test.for([
+  ['fault,ops_per_sec,outage_s', 'crash,700,1.5', 'crash,710,1.5', 'crash,0,inf', 'crash,0,inf'],
+  ['fault,outage_s,failover_s', 'crash,1.2,inf', 'crash,1.3,inf'],
+  ['fault,outage_s', 'crash,inf', 'crash,inf'],
+])('with %s, two trials did not recover', async ([header = '', ...rows], context) => {
+  const text = await withDataset(await imported(context, header, ...rows), performanceText);
+  assert.match(text.replace(/\s+/g, ' '), /2 of \d trials (that )?did not recover/);
+});
+
 test('compare finds that more requests fail, at the same throughput', async (context) => {
   const side = (failed: number) =>
     imported(
@@ -157,7 +166,7 @@ test('for an earlier release, runs keep their totals and lose their stated outag
   const folder = await imported(context, 'fault,ops_per_sec,failover_s', 'crash,512,4.37', 'crash,498,5.12');
   await requireReadableBy('0.6.0', folder);
   const { format, resources } = await convertFor('0.6.0', folder);
-  const tables = resources.map(({ name }) => name).filter((name) => /totals|stated/.test(name));
+  const tables = resources.map(({ name }) => name).filter((name) => /totals|stated|impact/.test(name));
   assert.deepEqual([format, tables], [3, ['run_totals']]);
 });
 

@@ -66,7 +66,7 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   const unmatched = formatUnmatched(sides, findings);
   if (judgements.length + failures.length === 0)
     throw new UserError(
-      `${names.join(' and ')} cannot be compared: they need runs with the same fault, load, settings and metric${unmatched.trimEnd()}`,
+      `${names.join(' and ')} cannot be compared: they need runs with the same fault, load, settings and metric, for which the first has finite values${unmatched.trimEnd()}`,
     );
 
   const folder = options.out ?? join('figures', 'compare', names.join('-').replaceAll('/', '-'));

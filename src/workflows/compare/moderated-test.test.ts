@@ -47,3 +47,17 @@ test('five paired blocks show a 1.2-fold slowdown in spite of their drift', () =
   assert.ok(failuresIfSlower(1.2, 1) >= 95);
   assert.ok(failuresIfSlower(1, 0) <= 5);
 });
+
+test.for([
+  { trials: 5, stalled: 1, verdict: 'undecided' },
+  { trials: 9, stalled: 6, verdict: 'worse' },
+  { trials: 20, stalled: 8, verdict: 'worse' },
+])('if $stalled of $trials trials stall, B is $verdict', ({ trials, stalled, verdict }) => {
+  const points = ['A', 'B'].flatMap((side) =>
+    Array.from({ length: trials }, (_, i) => {
+      const served = (side === 'B' && i < stalled ? 130 : 1000) + 5 * i;
+      return { side, condition: '', kind: 'write', block: `${side}${i}`, served };
+    }),
+  );
+  assert.equal(judge(points as Point[], 0.1)[0]?.verdict, verdict);
+});

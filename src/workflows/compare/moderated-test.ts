@@ -10,8 +10,10 @@ import type { BlockValue } from '../../results/performance/ratio.js';
 const PRIOR_DEGREES_OF_FREEDOM = 6;
 /** Two trials of a single row say almost nothing about the noise, so 20% stands in for the other rows. */
 const LAST_RESORT = { variance: 0.2 ** 2, degrees: 2 };
-/** A trial counts as at most this many standard deviations worse than the best third of its side. */
+/** A trial counts as at most this many standard deviations worse than the better half of its side. */
 const OUTLIER_DEVIATIONS = 1.5;
+/** More bad trials than this are no outliers, even if they are a minority. */
+const MAX_OUTLIERS = 7;
 
 /** One row's scores, of which more is worse. */
 export interface Sample {
@@ -85,8 +87,9 @@ export function signedRankPValue(differences: readonly number[]): number {
 function contrastOf(sample: Sample, scatter: number, degreesOfFreedom: number): Contrast {
   const { suspect, reference, isPaired, minVariance, addedVariance } = sample;
   const variance = scatter + minVariance;
-  const bestThird = suspect.toSorted((a, b) => a - b).slice(0, Math.ceil(suspect.length / 3));
-  const limit = Math.max(...bestThird) + OUTLIER_DEVIATIONS * Math.sqrt(variance);
+  const usualCount = Math.max(Math.floor(suspect.length / 2), suspect.length - MAX_OUTLIERS);
+  const usual = suspect.toSorted((a, b) => a - b).slice(0, usualCount);
+  const limit = Math.max(...usual) + OUTLIER_DEVIATIONS * Math.sqrt(variance);
   const mean = meanOf(suspect.map((score) => Math.min(score, limit)));
   return {
     difference: isPaired ? mean : mean - meanOf(valuesOf(reference)),

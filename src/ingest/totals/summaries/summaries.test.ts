@@ -22,13 +22,24 @@ const ycsbOp = (name: string, count: number, us: number) =>
   `[${name}], Operations, ${count}\n[${name}], AverageLatency(us), ${us}\n[${name}], 99thPercentileLatency(us), 9000\n`;
 const YCSB_START = '[OVERALL], RunTime(ms), 10000\n[OVERALL], Throughput(ops/sec), 100.0\n';
 
+test('--columns ignore=folder makes trials of the tables in any folders', async (context) => {
+  const paths = [
+    writeFiles(context, { '1/runs.csv': 'throughput\n100\n', '2/runs.csv': 'throughput\n110\n' }),
+  ];
+  const { runs } = await discoverRuns({ paths, fault: 'none', columns: 'ignore=folder' });
+  assert.deepEqual(
+    runs.map(({ row }) => row.client_settings ?? undefined),
+    [undefined, undefined],
+  );
+});
+
 test.for([
   [
     ['alder/8', 'birch/8'],
     ['{"folder":"alder"}', '{"folder":"birch"}'],
   ],
   [
-    ['run1/8', 'run2/8'],
+    ['run1/seed-7/8', 'run2/seed-9/8'],
     [undefined, undefined],
   ],
 ] as const)('the folders %j are trials only if their names say so', async ([folders, settings], context) => {
