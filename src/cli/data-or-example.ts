@@ -28,7 +28,9 @@ export const STUDY_OR_OWN_HELP = `default: ${STUDY}, or ${REFERENCE} for --datab
 /** The dataset of a page, which is that of the main figures. Undefined if the choice is left to `dataOrExample`. */
 export function dataOfPage({ data, database }: { data?: string; database?: string }): string | undefined {
   if (data !== undefined || database !== undefined) return data;
-  return studyBeside(shippedPath(REFERENCE) ?? EXAMPLE) && studyByDefault('--data DIR');
+  const reference = findDataset(REFERENCE);
+  if (reference && reference !== packagePath(REFERENCE)) return undefined;
+  return findDataset(STUDY) && studyByDefault('--data DIR');
 }
 
 /**

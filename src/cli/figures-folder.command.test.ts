@@ -93,7 +93,10 @@ test('the terminal and the page present the main figures, and fold the diagnosti
   assert.match(printed, /^timeline +svg/m);
   assert.match(printed, /^Diagnostics: .*outage-anatomy/m);
   const [presented = '', folded = ''] = readFileSync(join(out, 'index.html'), 'utf8').split('>Diagnostics<');
-  assert.match(presented, /<nav.*<a href="#timeline"><img src="timeline\.svg".*<details id="diagnostics">/s);
+  assert.match(
+    presented,
+    /<figure><a href="#timeline"><img src="timeline\.svg".*<details id="diagnostics">/s,
+  );
   assert.doesNotMatch(presented, /outage-anatomy/);
   assert.match(folded, /<section id="outage-anatomy"/);
 });
@@ -102,4 +105,14 @@ test('the outages of several systems are presented', async (t) => {
   const out = temporaryFolder(t);
   await runCli(['figures', '--data', 'data/shipped/three-systems', '--only', 'databases', '--out', out]);
   assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /<a href="#databases"><img/);
+});
+
+test('the terminal and the page begin with the answer, in the user’s names, and only for its own data', async (t) => {
+  const { out, draw } = drawer(t);
+  const page = () => readFileSync(join(out, 'index.html'), 'utf8');
+  const answer = /Kill of the leader causes an outage of 5\.0 s\./;
+  assert.match(await draw(5, ...CRASH, '--labels', 'crash=Kill'), answer);
+  assert.match(page(), answer);
+  await draw(8, ...CRASH, '--only', 'errors');
+  assert.doesNotMatch(page(), /id="main-result"/);
 });

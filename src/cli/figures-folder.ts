@@ -34,8 +34,8 @@ export async function drawFolder(plan: FolderPlan, options: FiguresOptions): Pro
   };
   await checkChoices(plan.chosen, job.open, options, options.only !== undefined);
 
-  if (job.answer && job.hasAllFigures && !options.check && !plan.isBrief)
-    print(`${TABLE_FORMATS.table.remark(job.answer)}\n`);
+  if (job.answer?.text && job.hasAllFigures && !options.check && !plan.isBrief)
+    print(`${TABLE_FORMATS.table.remark(job.answer.text)}\n`);
 
   // The datasets are verified in the background, while the figures are drawn.
   const pendingWarnings = modifiedDataWarnings(datasetFolders(plan, options));

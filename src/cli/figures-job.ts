@@ -8,9 +8,11 @@ import type { DrawOptions } from '../figures/output/draw.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { added } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
+import { relabeller } from '../figures/parts/text/remaining-labels.js';
 import type { RenderOptions } from '../figures/render/render.js';
-import { answerOf } from '../format/answer.js';
+import { answerOf } from '../format/answer/answer.js';
 import { presentedFigures } from '../pages/presented.js';
+import { databasesOf } from '../results/core/one-database.js';
 import { shippedPath } from './data-or-example.js';
 import type { ChosenData } from './data-or-log.js';
 import type { DataPool } from './figure-data.js';
@@ -45,15 +47,19 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
   const datasetNoteOf = (figure: Figure) =>
     study && folderOf(figure) === data ? datasetNameUnless(study, figure) : undefined;
   const presented = await presentedNames(plan, options);
+  const labels = labelsWithBaseline(options);
+  const mainData = await datasets.open(study ?? data, database);
+  const relabel = labels && relabeller({ labels }, await databasesOf(mainData));
+  const answer = await answerOf(mainData);
 
   return {
     ...options,
-    labels: labelsWithBaseline(options),
+    labels,
     width: style.width,
     fonts: style.fonts,
     palette: style.palette,
     out: plan.out,
-    answer: await answerOf(await datasets.open(study ?? data, database)),
+    answer: { text: relabel?.(answer) ?? answer, source: sourceOf(study ?? data, resultsFile) },
     chosen: plan.chosen,
     dataset: datasetName(data, database),
     parent: resultsFile ? undefined : parentName(data),

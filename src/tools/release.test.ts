@@ -19,7 +19,7 @@ const FILES = {
 test('a release sets the version and the date, and records the columns, but only once', async (context) => {
   const root = writeFiles(context, FILES);
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
-  await assert.rejects(prepareRelease(root, '0.8.1', '2030-05-06'), /a version after 0.9.0/);
+  await assert.rejects(prepareRelease(root, '0.8.1', '2030-05-06'), /three numbers after 0.9.0/);
   await prepareRelease(root, '0.10.0', '2030-05-06');
   await assert.rejects(prepareRelease(root, '0.11.0', '2030-05-07'), /CHANGELOG.md has nothing/);
   assert.deepEqual(read('package-lock.json').match(/[\d.]+/g), ['0.10.0', '0.10.0', '0.9.0']);

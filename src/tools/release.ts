@@ -11,7 +11,7 @@ export async function prepareRelease(root: string, version: string, date: string
   const read = (file: string) => readFile(join(root, file), 'utf8');
   const { version: previous } = JSON.parse(await read('package.json'));
   if (!/^\d+\.\d+\.\d+$/.test(version) || naturalOrder(version, previous) <= 0)
-    throw new UserError(`expected a version after ${previous}, received ${version}`);
+    throw new UserError(`expected a version of three numbers after ${previous}, received ${version}`);
   const ownVersion = /("name": "dqlite-reliability",\s+"version": ")[^"]+/g;
   const columns = JSON.stringify({ [version]: currentColumns() }, null, 2).slice(0, -2);
   const edits: [file: string, old: RegExp, replacement: string][] = [

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { answerOf } from '../format/answer.js';
+import { answerOf } from '../format/answer/answer.js';
 import { ingest } from '../ingest/ingest.js';
 import { withDataset } from '../open/dataset.js';
 import { pageFromData } from '../pages/readme/dataset-page.js';
 import { packedPage } from '../pages/readme/packed-page.js';
 import { writeFiles } from '../tools/testing/logs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 const HEADER = 'fault,role,throughput';
 
@@ -29,12 +30,58 @@ test.for([
   [
     'without faults, the baseline is the answer',
     `${HEADER}\nnone,,60\nnone,,140`,
-    'Without a fault, the system serves up to 100 requests/s (mean of 2 trials).',
+    'Without a fault, throughput reaches 100 requests/s (mean of 2 trials).',
+  ],
+  [
+    'a far larger loss of latency is stated, and so are failures',
+    `${HEADER},p95_ms,failed_per_s\nnone,,100,10,0\nflood,leader,50,900,150`,
+    'Flood on the leader leaves 50% of the throughput. Flood on the leader makes the p95 latency 90× as long. Up to 75% of the requests fail.',
+  ],
+  [
+    'systems under different faults are not simply compared',
+    `system,${HEADER}\nA,none,,100\nB,none,,100\nA,flood,leader,90\nB,cpu-limit,leader,10`,
+    'Faults on the leader leave 90% of the throughput in A and 10% in B. The systems were not tested with the same faults and levels.',
+  ],
+  [
+    'the longest stated outage is the answer',
+    'fault,role,outage_s\ncrash,leader,5\ncrash,follower,70',
+    'Crash, follower (the worst of 2 configurations): outage of 70 s, as stated.',
+  ],
+  [
+    'a gap in a time series is the answer',
+    `time_s,ops_per_sec\n${[9, 9, 9, 0, 0, 9, 9, 9].map((rate, i) => `${i},${rate}`).join('\n')}`,
+    'Throughput is at zero for 2 s.',
   ],
 ] as const)('%s', async ([, table, expected], context) => {
   const folder = writeFiles(context, { 'runs.csv': `${table}\n` });
   await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
   assert.equal(await withDataset(join(folder, 'data'), answerOf), expected);
+});
+
+test.for([
+  [
+    "'crash' as fault, role as target_role, 10 as inject_at_s",
+    "('leader', 2), ('follower', 15)",
+    /^Crash of a follower \(the worst of 2 configurations\): down for 15 s/,
+  ],
+  ["'none' as fault", "('', 6)", /^No fault stated: down for 6\.0 s/],
+] as const)(
+  'the longest outage of any log is the answer: %s',
+  async ([columns, outages, expected], context) => {
+    const out = join(temporaryFolder(context), 'data');
+    const query = `select ${columns}, range / 50 as sent_s, 5 as latency_ms, if(sent_s >= 10 and sent_s < 10 + down, 'error', 'ok') as outcome
+    from range(2000), (values ${outages}) outages(role, down)`;
+    await ingest({ paths: [], query, out });
+    assert.match(await withDataset(out, answerOf), expected);
+  },
+);
+
+test('a lost write is never left out of the answer', async (context) => {
+  const out = join(temporaryFolder(context), 'data');
+  const query = `select range / 50 as sent_s, 5 as latency_ms, if(sent_s >= 10 and sent_s < 12, 'error', 'ok') as outcome,
+    range = 1999 as final, if(final, 'read', 'write') as kind, range % 1999 as key, if(final, null, range) as value from range(2000)`;
+  await ingest({ paths: [], query, out, fault: 'crash', role: 'leader', injectAt: 10 });
+  assert.match(await withDataset(out, answerOf), /^Crash of the leader: .*1 write lost, .*down for 2\.0 s/);
 });
 
 test('a new page starts with its answer, also in a package', async (context) => {

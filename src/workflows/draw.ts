@@ -4,7 +4,7 @@ import { figuresOf } from '../figures/index.js';
 import { chooseFigures, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { misleadingNames } from '../figures/parts/aliases.js';
-import { answerOf } from '../format/answer.js';
+import { answerOf } from '../format/answer/answer.js';
 import { openDataset } from '../open/dataset.js';
 import { orEmpty } from '../results/core/query.js';
 import { exampleRuns } from '../results/runs/examples.js';
@@ -21,7 +21,7 @@ export async function drawDataset(
     const shown = await orEmpty(exampleRuns(data).then(({ runs }) => runs.map(({ fault }) => fault)));
     return await renderFigures({
       chosen: chooseFigures(await figuresOf(data), []),
-      answer: await answerOf(data),
+      answer: { text: await answerOf(data) },
       hasAllFigures: true,
       includesAliases: true,
       exceptNames: formerNames === 'all' ? [] : misleadingNames(shown),

@@ -70,7 +70,7 @@ A dataset with stated outages also has the columns outage_s and failover_s.`,
 };
 
 async function tablesText(data: Dataset, format: TableFormat): Promise<string> {
-  const { answerOf } = await import('../../format/answer.js');
+  const { answerOf } = await import('../../format/answer/answer.js');
   const { TABLE_FORMATS } = await import('../../format/tables/formats.js');
   const { performanceText } = await import('../../format/tables/performance-text.js');
   const tables = await performanceText(data, format);

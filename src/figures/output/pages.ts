@@ -45,8 +45,8 @@ export interface PagesJob extends DrawOptions {
   otherDatasetOf?(figure: Pick<Figure, 'name'>): string | undefined;
   /** Whether index.html folds a figure away. Default: none is. */
   isDiagnostic?(figure: Figure): boolean;
-  /** The main result of the dataset, with which index.html begins. */
-  answer?: string;
+  /** The main result of a dataset. index.html begins with it if its main figure is from that dataset. */
+  answer?: { text: string; source?: Source };
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
@@ -145,9 +145,10 @@ export function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const leftOut = groupByReason(entries).map(
     ([reason, group]) => html`<li>${reason}: ${group.map((entry) => entry.title).join('; ')}</li>\n`,
   );
+  const answer = job.answer?.source?.checksum === main?.source?.checksum && job.answer?.text;
   const title = `Figures of ${main?.source?.name ?? job.dataset}`;
   const body = html`<h1>${title}</h1>
-${job.answer ? html`<p id="main-result">${job.answer}</p>` : ''}
+${answer ? html`<p id="main-result">${answer}</p>` : ''}
 ${main ? html`<figure><a href="#${main.name}">${images(main).slice(0, 1)}</a><figcaption>${main.short}</figcaption></figure>` : ''}
 <nav aria-label="Contents">${thumbnails}</nav>
 ${presented.map((entry) => section(entry, job))}${diagnostics.length > 0 ? folded : ''}

@@ -137,7 +137,7 @@ test('a figure that only some datasets have is found', async () => {
 
 test('the answer of a study of outages starts with the outage', async () => {
   const made = await withDataset(packagePath('data/shipped/databases'), datasetPage);
-  assert.match(made, /<!-- answer -->\nFreeze of the leader for cowsql .*: not recovered in 1 of 10 trials/);
+  assert.match(made, /<!-- answer -->\nFreeze of the leader in cowsql .*: not recovered in 1 of 10 trials/);
 });
 
 test('a section that another tool has filled stays as it is', async () => {

@@ -12,7 +12,7 @@ import type { Dataset } from '../../dataset/open.js';
 import { figuresFolder, REFERENCE } from '../../dataset/places.js';
 import { figures, figuresOf, shippedDataOf } from '../../figures/index.js';
 import { captionsOf, type Figure } from '../../figures/parts/figure.js';
-import { answerOf } from '../../format/answer.js';
+import { answerOf } from '../../format/answer/answer.js';
 import { formatSomeLost } from '../../format/impact.js';
 import { isAboutSpeed } from '../../format/subject.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';

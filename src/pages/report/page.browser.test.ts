@@ -59,7 +59,7 @@ test('the page of several databases opens with their matrix, even without JavaSc
   const plain = await page.context().browser()!.newPage({ javaScriptEnabled: false });
   await plain.goto(page.url());
   assert.equal(await plain.title(), 'How long is your database down when its leader dies?');
-  const rows = await plain.locator('main > section:first-child tbody tr').allInnerTexts();
+  const rows = await plain.locator('#main-result + section tbody tr').allInnerTexts();
   const [etcd, mine, postgres] = rows.map((row) => row.replace(/\s+/g, ' ').trim());
   // the two dropped requests at the end of etcd's freeze are stray errors
   assert.equal(etcd, 'etcd 2.5 s 2.0–3.0 3.1 s');

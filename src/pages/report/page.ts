@@ -5,7 +5,7 @@ import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
 import { defaultTitle, isDefaultTitle, titleInFolder } from '../../dataset/title.js';
 import { exampleFindings } from '../../figures/every-request.js';
-import { answerOf } from '../../format/answer.js';
+import { answerOf } from '../../format/answer/answer.js';
 import type { Cell } from '../../format/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../format/matrix/matrix.js';
 import { isAboutSpeed } from '../../format/subject.js';

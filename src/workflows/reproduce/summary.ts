@@ -1,6 +1,6 @@
 import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
-import { answerOf } from '../../format/answer.js';
+import { answerOf } from '../../format/answer/answer.js';
 import { systemLabels } from '../../format/labels.js';
 import { outageTable } from '../../format/outage-table.js';
 import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
