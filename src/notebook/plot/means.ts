@@ -9,7 +9,7 @@ import { type BlockValue, ratioOfMeans } from '../../results/performance/ratio.j
 import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
 import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns, DataRow } from '../data/rows.js';
-import { differences } from '../data/trial-lookup.js';
+import { CONFIGURATION_COLUMNS, differences } from '../data/trial-lookup.js';
 import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, spreadFields } from './encoding.js';
@@ -190,9 +190,11 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
 }
 
 function mixedNotes(marks: string, groups: DrawnRows['groups'], columns: Columns): string[] {
-  const differs = (field: string) =>
-    groups.some((rows) => new Set(rows.map((row) => columns.get(field)?.[row])).size > 1);
-  const mixed = differences(differs);
+  const differsIn = (rows: (typeof groups)[number], field: string) =>
+    new Set(rows.map((row) => columns.get(field)?.[row])).size > 1;
+  const differs = (field: string) => groups.some((rows) => differsIn(rows, field));
+  const ofMarks = groups.flatMap((rows) => differences((field) => differsIn(rows, field)));
+  const mixed = CONFIGURATION_COLUMNS.filter((name) => ofMarks.includes(name));
   // A limit that is relative has another severity on each machine. Without faults, `label` is the user's.
   const parts =
     columns.has('setting') && !differs('setting') ? mixed.filter((name) => name === 'kind') : mixed;

@@ -185,7 +185,7 @@ describe.for([
       labels: true,
     });
     assert.match(svg, /mark-text role-mark.*>50\s?%/s);
-    assert.equal(svg.includes('mix rows that differ in setting'), form === 'two-machines');
+    assert.equal(/mix rows that differ in .*setting/.test(svg), form === 'two-machines');
   });
 
   test('compare', async () => {
