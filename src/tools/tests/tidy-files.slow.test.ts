@@ -67,7 +67,7 @@ test.for([
     /performance.csv, row 2, column throughput_per_s: is stale/,
   ],
   [
-    (text: string) => text.replace(/No fault,imported\n/, 'Healthy,imported\n'),
+    (text: string) => text.replace(',No fault,imported,', ',Healthy,imported,'),
     /row 1, column label: is stale/,
   ],
   [(text: string) => text.replace(/.*\n$/, ''), /is stale: it has 6 rows, but the runs give 7/],
@@ -83,7 +83,7 @@ test.for([
 });
 
 test('the files of 0.7.0 are no error, even if it had other labels', async (context) => {
-  const folder = await edited(context, (text) => text.replace(/,(source|imported)$/gm, ''));
+  const folder = await edited(context, (text) => text.replace(/,(source|imported)(,[^,\n]*){3}$/gm, ''));
   const summary = join(folder, 'performance_summary.csv');
   writeFileSync(summary, readFileSync(summary, 'utf8').replace(/Crash$/m, 'Former label'));
   await writeDataPackage(folder, await readDataPackage(folder), STORED_TABLES);

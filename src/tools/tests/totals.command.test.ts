@@ -86,13 +86,14 @@ test.for<[string, string, string[]]>([
   ],
   ['tps,avg\n10,2000\n', 'mean=avg:us', ['No fault||1|10|2']],
 ])(
-  '%j is refused with a query, and is also read with --columns %s',
+  '%j is refused with advice, and is also read with --columns %s',
   async ([table, columns, bars], context) => {
     const cwd = writeFiles(context, { 'a.csv': table });
-    assert.match(
-      await run(cwd, 'ingest a.csv --out data', 1),
-      /^npm run ingest -- a.csv --out data --query "select/m,
-    );
+    const refusal = await run(cwd, 'ingest a.csv --out data', 1);
+    assert.match(refusal, /Say what they mean in a query/);
+    // without a known result, no draft would run
+    const hasDraft = /^npm run ingest -- a.csv --out data --query "select/m.test(refusal);
+    assert.equal(hasDraft, table.startsWith('tps'));
     await run(cwd, `ingest a.csv --columns ${columns} --out data`);
     assert.deepEqual(await barsOf(join(cwd, 'data')), bars);
   },
