@@ -1,6 +1,7 @@
 // Turns the command line's choices into the job that src/figures/output/ draws.
 
 import { basename, dirname, resolve } from 'node:path';
+import { UserError } from '../common/errors.js';
 import { sourceOf } from '../dataset/source.js';
 import { shippedDataOf } from '../figures/index.js';
 import { cacheKey } from '../figures/output/cache.js';
@@ -48,9 +49,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     study && folderOf(figure) === data ? datasetNameUnless(study, figure) : undefined;
   const presented = await presentedNames(plan, options);
   const labels = labelsWithBaseline(options);
-  const mainData = await datasets.open(study ?? data, database);
-  const relabel = labels && relabeller({ labels }, await databasesOf(mainData));
-  const answer = await answerOf(mainData);
+  const answer = await labelledAnswer(datasets, study ?? data, { database, labels });
 
   return {
     ...options,
@@ -59,7 +58,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     fonts: style.fonts,
     palette: style.palette,
     out: plan.out,
-    answer: { text: relabel?.(answer) ?? answer, source: sourceOf(study ?? data, resultsFile) },
+    answer: { text: answer, source: sourceOf(study ?? data, resultsFile) },
     chosen: plan.chosen,
     dataset: datasetName(data, database),
     parent: resultsFile ? undefined : parentName(data),
@@ -77,6 +76,22 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
       return cacheKey(subject, optionsInCacheKey(options, style));
     },
   };
+}
+
+/** Empty if the dataset is damaged: each figure then says what it lacks. */
+async function labelledAnswer(
+  datasets: DataPool,
+  folder: string,
+  { database, labels }: Pick<FolderPlan, 'database'> & Pick<FigureJob, 'labels'>,
+): Promise<string> {
+  try {
+    const data = await datasets.open(folder, database);
+    const answer = await answerOf(data);
+    return labels ? relabeller({ labels }, await databasesOf(data))(answer) : answer;
+  } catch (error) {
+    if (error instanceof UserError) return '';
+    throw error;
+  }
 }
 
 async function presentedNames(plan: FolderPlan, options: FiguresOptions): Promise<string[]> {

@@ -25,13 +25,15 @@ def ratio(x, y):
 
 
 def values(setting, row):
-    return trials.get_group((setting, row.kind)).set_index("block_id")[row.metric].dropna()
+    return trials.get_group((setting, row.kind)).set_index("block_id")[row.metric]
 
 
 for row in summary.itertuples():
     x = values(row.setting, row)
     expected = interval(x.mean(), x.sem(), len(x) - 1)
     expected += [np.nan] * 3 if pd.isna(row.baseline) else ratio(x, values(row.baseline, row))
+    if x.isna().any():  # a percentile that falls on failed requests
+        expected = [np.nan] * 6
     actual = [row.mean, row.ci_low, row.ci_high, row.ratio, row.ratio_ci_low, row.ratio_ci_high]
     np.testing.assert_allclose(actual, expected, rtol=1e-5, err_msg=str(row))
     np.testing.assert_allclose(row.mean / row.baseline_mean, row.ratio, rtol=1e-5, err_msg=str(row))
