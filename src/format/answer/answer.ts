@@ -8,9 +8,9 @@ import { seriesSummaryRows } from '../../results/runs/series-summary.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { formatTrials } from '../impact.js';
 import { number } from '../phrases.js';
-import { isAboutSpeed } from '../subject.js';
 import { outageSentence, seriesSentence, statedOutageSentence } from './outages.js';
 import { slowdownSentences } from './slowdowns.js';
+import { isAboutSpeed } from './subject.js';
 import { type InSystem, systemPhrases } from './systems.js';
 
 /** Says what faults cost on the leader and on a follower, and how long their outages are. A study of outages leads with that. */

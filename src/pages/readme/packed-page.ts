@@ -6,7 +6,7 @@ import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
 import { FIVE_PLOTS, openingFigures } from '../../figures/index.js';
-import { isAboutSpeed } from '../../format/subject.js';
+import { isAboutSpeed } from '../../format/answer/subject.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';

@@ -92,7 +92,7 @@ test('each step has its own rate and its target, and reproduce prints an outage 
   const data = await openDatasetOfLoads(afterFile, { steps: { ...inSteps('follower'), failing } });
   const text = await summarise(data);
   assert.match(text, /step 1: 2 ms on the leader +1 +\S* *100.*\nstep 2: 50 ms on a follower +1 +\S* *50/);
-  assert.match(text, /^Outages.*Network delay[^\n]* 5\.0.s/s);
+  assert.match(text, /\nOutages.*Network delay[^\n]* 5\.0.s/s);
 });
 
 test('rates say so if only some trials have a stored timeline', () =>

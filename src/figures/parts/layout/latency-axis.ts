@@ -13,8 +13,10 @@ export function latencyAxis(latenciesMs: readonly number[], height: number): Axi
   const highest = round(1.5 * (quantileOf(measured, 1) || 1), 2);
   const decades = powersOfTen([...measured, highest, highest / 10]).filter((ms) => ms <= highest);
   const [lowest = MIN_MS] = decades;
-  const stride = Math.ceil((Math.log10(highest / lowest) * LINE_PX) / height);
-  const labelled = decades.filter((_, i) => i % stride === 0);
+  const factors = decades.length < 3 ? [1, 3] : [1];
+  const ticks = decades.flatMap((ms) => factors.map((factor) => round(factor * ms)));
+  const stride = Math.ceil((factors.length * Math.log10(highest / lowest) * LINE_PX) / height);
+  const labelled = ticks.filter((ms, i) => ms <= highest && i % stride === 0);
   return {
     domain: [lowest, highest],
     isLog: true,
