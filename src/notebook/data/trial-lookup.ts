@@ -5,6 +5,7 @@ import { groupBy } from '../../common/group.js';
 import type { Dataset } from '../../dataset/open.js';
 import { isMissing } from '../../frames/values.js';
 import { METRICS, PERFORMANCE } from '../../results/performance/table.js';
+import { allQueried, type QueriedTrials } from './queried.js';
 import type { Columns, DataRow } from './rows.js';
 
 /** What rows must share to be trials of the same thing. `setting` covers all but `kind`, so it comes last. */
@@ -24,16 +25,6 @@ export const NAME_COLUMNS: readonly string[] = ['setting', 'label', 'fault_label
 const READS_PERFORMANCE = /\bperformance(_summary)?\b/i;
 const COLUMN_NAMES: readonly string[] = PERFORMANCE.columns.map(({ name }) => name);
 
-/** What the queries of a dataset have read. */
-export interface QueriedTrials {
-  trials: readonly DataRow[];
-  /** The names of the columns in their results. */
-  columns: Set<string>;
-  isClosed?: true;
-}
-
-/** The newest first. They outlive their dataset, as the results of its queries do. */
-const allQueried: QueriedTrials[] = [];
 const queriedByDataset = new WeakMap<Dataset, QueriedTrials>();
 
 /** Keeps a dataset's trials for later lookups. Undefined if the query did not read them. */
@@ -120,7 +111,9 @@ function originOf(
 ): string | undefined {
   if (values.every(isMissing)) return undefined;
   const candidates = COLUMN_NAMES.includes(name) ? [name] : [];
-  if (columns.has(name)) candidates.push(...METRICS, ...NAME_COLUMNS);
+  // every query with * has a column such as `rate`, and whole numbers may equal a metric by chance
+  const mayBeChance = candidates.length > 0 && values.every(Number.isInteger);
+  if (columns.has(name) && !mayBeChance) candidates.push(...METRICS, ...NAME_COLUMNS);
   return candidates.find((candidate) => {
     const known = new Set(trials.map((trial) => trial[candidate]));
     const isKnown = (value: unknown) => known.has(orNull(value));

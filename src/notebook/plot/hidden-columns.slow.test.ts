@@ -84,6 +84,15 @@ test('means get a note after JavaScript computed them, a row was added, or names
     );
 });
 
+test('whole numbers that equal a metric by chance do not make rows into trials', async (context) => {
+  const files = writeFiles(context, { 'a.csv': 'fault,role,throughput\nnone,,1\ncrash,leader,2\n' });
+  const other = await openDataset(join(files, 'a.csv'));
+  await other.sql('from performance');
+  other.close();
+  const rows = [1, 2].map((rate) => ({ group: 'mine', rate }));
+  assert.doesNotMatch((await plot(rows, { ...BARS, y: 'group', x: 'rate' })).svg, /mix/);
+});
+
 test('reads and writes of one setting get a warning and a note', async (context) => {
   const files = writeFiles(context, { 'a.csv': 'trial,read_tps,write_tps\n1,900,30\n2,800,40\n' });
   const mixed = await openDataset(join(files, 'a.csv'));
