@@ -24,7 +24,10 @@ const YCSB_START = '[OVERALL], RunTime(ms), 10000\n[OVERALL], Throughput(ops/sec
 
 test('--columns ignore=folder makes trials of the tables in any folders', async (context) => {
   const paths = [
-    writeFiles(context, { '1/runs.csv': 'throughput\n100\n', '2/runs.csv': 'throughput\n110\n' }),
+    writeFiles(context, {
+      '1/runs.csv': 'workers,throughput\n4,100\n',
+      '2/runs.csv': 'workers,throughput\n4,110\n',
+    }),
   ];
   const { runs } = await discoverRuns({ paths, fault: 'none', columns: 'ignore=folder' });
   assert.deepEqual(
