@@ -5,6 +5,7 @@ import { formatMeanParts } from '../format/mean.js';
 import { headingOf, headingWithUnit } from '../format/measures.js';
 import { capitalize, joinWithCommas } from '../format/phrases.js';
 import { inOrder, inSomeTrials, quantileCells, statedCell } from '../format/tables/stated-outages.js';
+import { MissingData } from '../results/core/query.js';
 import {
   hasManyTrials,
   STATED_MEASURES,
@@ -42,6 +43,11 @@ export default figure<StatedPlot>({
   namesDatabase: true,
   async query(data, options) {
     const all = inOrder(await statedOutages(data));
+    if (
+      all.some(({ unrecovered }) => unrecovered) &&
+      all.every(({ times }) => Object.keys(times).length === 0)
+    )
+      throw new MissingData('no stated outage to draw, because no trial recovered (see summary)');
     const measures = STATED_MEASURES.filter((measure) => all.some((row) => statedCell(row, measure)));
     return { all, measures, choices: textChoicesIn(options) };
   },

@@ -16,17 +16,20 @@ const countLoads = (all: readonly ConfigurationSummary[]) => new Set(all.map(loa
 
 /**
  * The means without a fault, by load: a curve for each system, which may have a single load. Of several, that with the workload of 2022
- * is taken, or else that with the most loads. A user's own study keeps all of its curves.
+ * is taken, or else that with the most loads, and then the workload that most systems have. A user's own study keeps all of its curves.
  */
 export const loadCurves = cached(async (data): Promise<ConfigurationSummary[][]> => {
   const healthy = (await measuredSummaries(data)).filter(({ fault }) => fault === NO_FAULT);
   const rank = (curve: readonly ConfigurationSummary[]) =>
     countLoads(curve) + (countLoads(curve) > 1 && curve.some(repeats2022) ? 1000 : 0);
+  const systemsSharing = ([first]: readonly ConfigurationSummary[]) =>
+    bySystem(healthy.filter(({ workload }) => workload === first?.workload)).length;
   const curves = bySystem(healthy).flatMap((system) => {
     const candidates = [
       ...groupBy(system, (mean) => (loadOf(mean) > 0 ? loadCurveKey(mean) : mean.setting)).values(),
     ];
-    return system.every(isOwnLoad) ? candidates : candidates.sort((a, b) => rank(b) - rank(a)).slice(0, 1);
+    if (system.every(isOwnLoad)) return candidates;
+    return candidates.sort((a, b) => rank(b) - rank(a) || systemsSharing(b) - systemsSharing(a)).slice(0, 1);
   });
   return curves.map(oneForEachLoad);
 });

@@ -6,6 +6,7 @@ import { runsWithoutKeys } from '../../consistency/read-attempts.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { figuresOf } from '../../figures/index.js';
+import statedFigure from '../../figures/stated-outages.js';
 import { judgeLimits, type Limits } from '../../format/limits.js';
 import { performanceText } from '../../format/tables/performance-text.js';
 import { ingest } from '../../ingest/ingest.js';
@@ -147,6 +148,14 @@ test.for([
 ])('with %s, two trials did not recover', async ([header = '', ...rows], context) => {
   const text = await withDataset(await imported(context, header, ...rows), performanceText);
   assert.match(text.replace(/\s+/g, ' '), /2 of \d trials (that )?did not recover/);
+});
+
+test('if no trial recovered, there is no mean to draw', async (context) => {
+  const folder = await imported(context, 'fault,outage_s', 'crash,inf', 'crash,inf');
+  await assert.rejects(
+    withDataset(folder, (data) => statedFigure.query(data, {})),
+    /no trial recovered/,
+  );
 });
 
 test('compare finds that more requests fail, at the same throughput', async (context) => {
