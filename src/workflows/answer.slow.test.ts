@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { packagePath } from '../common/paths.js';
 import { answerOf } from '../format/answer/answer.js';
 import { ingest } from '../ingest/ingest.js';
 import { withDataset } from '../open/dataset.js';
@@ -64,6 +65,16 @@ test.for([
     "('leader', 2), ('follower', 15)",
     /^Crash of a follower \(the worst of 2 configurations\): down for 15 s/,
   ],
+  [
+    "role as database, 'pause' as fault, 'leader' as target_role, down as severity, 10 as inject_at_s",
+    "('A', 3), ('B', 15)",
+    /^Freeze of the leader in B \(the worst of 2 configurations\)/,
+  ],
+  [
+    "'crash' as fault, role as target_role, 10 as inject_at_s",
+    "('follower', 0)",
+    /^Crash of a follower: no outage/,
+  ],
   ["'none' as fault", "('', 6)", /^No fault stated: down for 6\.0 s/],
 ] as const)(
   'the longest outage of any log is the answer: %s',
@@ -75,6 +86,12 @@ test.for([
     assert.match(await withDataset(out, answerOf), expected);
   },
 );
+
+test('a delay that measures the injector alone is no fault of the answer', async () => {
+  const answer = await withDataset(packagePath('data/shipped/three-systems'), answerOf);
+  // with it, the range would reach 88%
+  assert.match(answer, /^Faults on the leader leave 5\.2 to 24% of the throughput in dqlite/);
+});
 
 test('a lost write is never left out of the answer', async (context) => {
   const out = join(temporaryFolder(context), 'data');
