@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { isCheckout, packagePath } from '../common/paths.js';
+import { packagePath } from '../common/paths.js';
 import { datasetToRead, EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
 import { STUDY } from '../vocabulary/shipped-data.js';
 import { printAside } from './terminal.js';
@@ -31,21 +31,4 @@ export function dataOfPage({ data, database }: { data?: string; database?: strin
   const reference = findDataset(REFERENCE);
   if (reference && reference !== packagePath(REFERENCE)) return undefined;
   return findDataset(STUDY) && studyByDefault('--data DIR');
-}
-
-/**
- * Returns the folder of the study to draw beside the default dataset. The study in an installed package is
- * not used if the user's project has its own data/reference.
- */
-export function studyBeside(defaultData: string): string | undefined {
-  const isStudyInPackage = !isCheckout && findDataset(STUDY) === packagePath(STUDY);
-  if (isStudyInPackage && defaultData !== EXAMPLE) return undefined;
-  return shippedPath(STUDY);
-}
-
-/** Returns the path of a shipped dataset, relative to the working directory, if the dataset exists. */
-export function shippedPath(dataset: string): string | undefined {
-  const folder = findDataset(dataset);
-  if (!folder) return undefined;
-  return relative('.', folder) || '.';
 }

@@ -2,10 +2,12 @@
 // Figures that it has no runs for come from the reference dataset. An installed package lacks that dataset,
 // and uses a small example instead.
 
+import { relative } from 'node:path';
+import { isCheckout, packagePath } from '../common/paths.js';
 import { EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
 import { shippedDataOf } from '../figures/index.js';
 import type { Figure } from '../figures/parts/figure.js';
-import { shippedPath, studyBeside } from './data-or-example.js';
+import { STUDY } from '../vocabulary/shipped-data.js';
 import type { FiguresOptions } from './figures-options.js';
 
 /**
@@ -22,6 +24,23 @@ export function silentDefaultData(files: readonly string[], options: FiguresOpti
 export function isPackageDefault(files: readonly string[], options: FiguresOptions): boolean {
   const usesDefaults = options.data === undefined && !options.out && !options.run && files.length === 0;
   return usesDefaults && !findDataset(REFERENCE);
+}
+
+/**
+ * Returns the folder of the study to draw beside the default dataset. The study in an installed package is
+ * not used if the user's project has its own data/reference.
+ */
+export function studyBeside(defaultData: string): string | undefined {
+  const isStudyInPackage = !isCheckout && findDataset(STUDY) === packagePath(STUDY);
+  if (isStudyInPackage && defaultData !== EXAMPLE) return undefined;
+  return shippedPath(STUDY);
+}
+
+/** Returns the path of a shipped dataset, relative to the working directory, if the dataset exists. */
+export function shippedPath(dataset: string): string | undefined {
+  const folder = findDataset(dataset);
+  if (!folder) return undefined;
+  return relative('.', folder) || '.';
 }
 
 /** Names the figures that are drawn from the example. Empty if there are none. */

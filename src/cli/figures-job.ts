@@ -14,10 +14,10 @@ import type { RenderOptions } from '../figures/render/render.js';
 import { answerOf } from '../format/answer/answer.js';
 import { presentedFigures } from '../pages/presented.js';
 import { databasesOf } from '../results/core/one-database.js';
-import { shippedPath } from './data-or-example.js';
 import type { ChosenData } from './data-or-log.js';
 import type { DataPool } from './figure-data.js';
 import { labelsWithBaseline } from './figure-labels.js';
+import { shippedPath } from './figures-default-data.js';
 import { type FiguresOptions, wantsAllFigures } from './figures-options.js';
 import type { FigureSelection } from './figures-select.js';
 

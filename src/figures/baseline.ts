@@ -2,6 +2,7 @@
 
 import { capitalize } from '../common/capitalize.js';
 import { formerLabels, withoutCampaignNames } from '../compat/figure-labels.js';
+import { NO_FAULT_STATED } from '../format/phrases.js';
 import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
 import { COLUMN_PX, figure, type Spec } from './parts/figure.js';
@@ -35,7 +36,6 @@ import { axisNames, formatStatistic } from './parts/statistic.js';
 import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
 import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
-import { NO_FAULT_STATED } from './parts/timeline/text.js';
 
 export default figure<LoadPlot>({
   name: 'baseline',

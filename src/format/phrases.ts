@@ -97,6 +97,8 @@ export function labelOnRole(label: string, role: string): string {
   );
 }
 
+export const NO_FAULT_STATED = 'No fault stated';
+
 /** Returns a fault with its severity and role: `Freeze of the leader` or `Memory limit, 24 MB, on a follower`. */
 export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';

@@ -8,7 +8,7 @@ import { formatMeanOutcome, formatMeanTrials, formatSomeLost } from '../impact.j
 import { configurationLabel } from '../labels.js';
 import { headingOf } from '../measures.js';
 import { asOutage, formatMeanOutage } from '../outage.js';
-import { faultOnRole, joinWithCommas, number } from '../phrases.js';
+import { faultOnRole, joinWithCommas, NO_FAULT_STATED, number } from '../phrases.js';
 import { gapText } from '../series.js';
 import { listAll } from '../setup/values.js';
 import { inSomeTrials } from '../tables/stated-outages.js';
@@ -35,7 +35,7 @@ export function outageSentence(outages: readonly Impact[], inSystem: InSystem): 
   if (hasCause && hasOneEach && lengths.length === outages.length && lengths.length <= MAX_NAMED_SYSTEMS)
     return `${faultOnRole(worst)} causes an outage of ${listAll(lengths)}.`;
   const outcome = formatMeanOutcome(worst);
-  const cause = !hasCause && worst.source === 'imported' ? 'No fault stated' : faultOnRole(worst);
+  const cause = !hasCause && worst.source === 'imported' ? NO_FAULT_STATED : faultOnRole(worst);
   return (
     outcome && `${cause}${inSystem(worst)}${rankAmong(outages)}: ${outcome}${formatMeanTrials([worst])}.`
   );

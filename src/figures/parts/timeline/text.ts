@@ -13,7 +13,7 @@ import {
   withThreshold,
 } from '../../../format/outage.js';
 import { formatPhaseRates } from '../../../format/phase-rates.js';
-import { faultOnRole, joinWithCommas, onRole } from '../../../format/phrases.js';
+import { faultOnRole, joinWithCommas, NO_FAULT_STATED, onRole } from '../../../format/phrases.js';
 import { bareText, runReading } from '../../../format/readings.js';
 import { isOwnLoad, isStated } from '../../../results/core/run-filters.js';
 import type { Configuration } from '../../../results/derived/configurations.js';
@@ -60,8 +60,6 @@ export function faultHeading(configuration: Configuration, choices: Choices): st
   const name = label ? `${label} ${onRole(configuration.target_role)}` : faultOnRole(configuration);
   return joinWithCommas(name, isStated(configuration) && 'as stated');
 }
-
-export const NO_FAULT_STATED = 'No fault stated';
 
 /** A user's file counts as a run without a fault unless its owner states one, but that does not prove that there was none. */
 export function formatNoFault(run: Pick<Configuration, 'source' | 'workload' | 'fault'>): string | undefined {
