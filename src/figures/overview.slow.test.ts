@@ -157,3 +157,22 @@ test.for([
   const figures = await figuresOf(data);
   assert.equal(figures.find((figure) => figure.isMain || figure.name === 'overview')?.name, name);
 });
+
+test.for(['read', 'write'])(
+  'to fit two systems and ten faults, the overview keeps the harm to each %s',
+  async (harmed, t) => {
+    const rows = ['A', 'B'].flatMap((system) =>
+      ['read', 'write'].flatMap((kind) => [
+        `${system},${kind},none,,100`,
+        ...[...'abcdefghij'].flatMap((fault) => [
+          `${system},${kind},fault-${fault},leader,${kind === harmed ? 13 : 98}`,
+          `${system},${kind},fault-${fault},follower,98`,
+        ]),
+      ]),
+    );
+    const data = await openTotals(t, ['database,kind,fault,role,throughput', ...rows].join('\n'));
+    const spec = await specOf(data, 'overview');
+    assert.match(String(cellTextsIn(spec)), /13%/);
+    assert.match(textOf(spec), /Not drawn: \d+ faults? with less effect/);
+  },
+);

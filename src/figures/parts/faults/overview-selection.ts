@@ -9,14 +9,13 @@ import { isMeasured } from '../../../results/performance/summaries.js';
 import { labelFor } from '../choices.js';
 import { type DrawnStatistic, formatStatistic, THROUGHPUT } from '../statistic.js';
 import { faultNames } from '../text/names.js';
-import { kindsIn } from '../text/operation-types.js';
 import { type ChosenFaults, everyFault } from './choice.js';
 import { mostHarmful } from './most-harmful.js';
 
 export interface Selection {
   faults: ChosenFaults;
   statistics: readonly DrawnStatistic[];
-  /** The statistics and operation types that have no room, and failed runs at other levels. */
+  /** The statistics that have no room, and failed runs at other levels. */
   omittedParts: readonly string[];
   omittedFaults: readonly string[];
 }
@@ -51,13 +50,6 @@ export function selectionThatFits(
   const hasOtherFailures = withoutFailures.means.length < selection.faults.means.length;
   if (hasOtherFailures && !fits(selection))
     omit('other levels and loads at which runs failed', { faults: withoutFailures });
-
-  const [, ...otherKinds] = kindsIn(chosen.means);
-  if (sharesRows && otherKinds.length > 0 && !fits(selection)) {
-    const means = chosen.means.filter(({ kind }) => !otherKinds.includes(kind));
-    const faults = reduce({ ...chosen, means }, selection.statistics, !hasOtherFailures);
-    omit(otherKinds.map((kind) => `${kind}s`).join(' and '), { faults });
-  }
   return chosen.choices.faults || fits(selection) ? selection : withWorstFaults(selection, fits);
 }
 
