@@ -24,9 +24,9 @@ const parent = await ingestLogs(
 );
 await runCli(['dataset', 'describe', parent, '--data-version', '2.1.0', '--doi', '10.5281/zenodo.1']);
 
-async function subset(where: string) {
+async function subset(where: string, from = parent) {
   const out = join(temporaryFolder(afterFile), 'Leader Writes');
-  return { out, ...(await runCli(['dataset', 'subset', parent, '--where', where, '--out', out])) };
+  return { out, ...(await runCli(['dataset', 'subset', from, '--where', where, '--out', out])) };
 }
 
 test('--where selects by the columns of runs and performance, and counts the runs that it cannot judge', async () => {
@@ -42,6 +42,20 @@ test('--where warns of a dropped baseline, and explains a mistake', async () => 
   assert.match((await subset("target_role = 'leader'")).stderr, /to --where: or fault = 'none'/);
   assert.match((await subset("role = 'leader'")).stderr, /--where: .*"role".*Expected: a condition/s);
   assert.match((await subset('false')).stderr, /no run matches/);
+});
+
+test('in a merged dataset, --where asks which source is meant, and each answer works', async () => {
+  const theirs = await ingestLogs(afterFile, { 'theirs.csv': 'fault,tps\nnone,7\n' });
+  const both = join(temporaryFolder(afterFile), 'both');
+  await runCli(['dataset', 'merge', parent, theirs, '--names', 'ours,theirs', '--out', both]);
+  const runCount = async (where: string, from: string) =>
+    withDataset((await subset(where, from)).out, async (data) => (await data.query('from runs')).length);
+
+  assert.match((await subset("SOURCE <> 'theirs'", both)).stderr, /which source.*campaign.*runs\.source/);
+  assert.equal(await runCount("campaign <> 'theirs'", both), 5);
+  assert.equal(await runCount("performance.source = 'theirs'", both), 1);
+  assert.equal(await runCount("runs.source = 'imported' and run_id <> 'source'", both), 6);
+  assert.equal(await runCount("source = 'imported'", parent), 5);
 });
 
 test('the package of a subset has its own name, and cites its parent once, even if it is packed again', async () => {

@@ -12,26 +12,30 @@ const FURTHER_COLUMNS = PERFORMANCE.columns
   .map(({ name }) => name)
   .filter((name) => !RUN_COLUMNS.includes(name));
 
-/** Older runs leave `database` empty for dqlite. */
-const CANDIDATES = `
-  SELECT runs.* REPLACE (coalesce(database, 'dqlite') AS database), measured.* EXCLUDE (run_id)
-  FROM runs LEFT JOIN (SELECT run_id, ${FURTHER_COLUMNS.join(', ')} FROM performance) measured USING (run_id)`;
+/** Older runs leave `database` empty for dqlite. With several campaigns, `source` is ambiguous on purpose. */
+const candidatesSql = (hasCampaigns: boolean): string => `
+  (SELECT * REPLACE (coalesce(database, 'dqlite') AS database) FROM runs) runs LEFT JOIN
+  (SELECT run_id, ${hasCampaigns ? 'source, ' : ''}${FURTHER_COLUMNS.join(', ')} FROM performance) performance USING (run_id)`;
+
+function adviceOn({ message }: Error): string {
+  if (/Ambiguous reference to column name "source"/i.test(message))
+    return "which source do you mean? Write campaign for the name of a merged dataset, which performance calls source, or runs.source for 'measured' and 'imported'";
+  return `${message.split('\nLINE')[0]?.trim()}\nExpected: a condition on columns of runs or performance, such as "target_role <> 'follower' and kind = 'write'"`;
+}
 
 /** Returns the IDs of the runs for which a condition on the columns of `runs` and `performance` holds. */
 export async function runsWhere(folder: string, condition: string): Promise<string[]> {
-  // the line break ends a comment in the condition
-  const sql = `SELECT run_id, bool_or(${condition}\n) AS matches, count(kind) = 0 AS is_unmeasured
-    FROM (${CANDIDATES}) GROUP BY run_id`;
-  const runs = await withDataset(folder, (data) =>
-    data
+  const runs = await withDataset(folder, async (data) => {
+    const campaigns = await data.query('SELECT DISTINCT campaign FROM runs');
+    // the line break ends a comment in the condition
+    const sql = `SELECT run_id, bool_or(${condition}\n) AS matches, count(kind) = 0 AS is_unmeasured
+      FROM ${candidatesSql(campaigns.length > 1)} GROUP BY run_id`;
+    return await data
       .query<{ run_id: string; matches: boolean | null; is_unmeasured: boolean }>(sql)
       .catch((cause: Error) => {
-        throw new UserError(
-          `--where: ${cause.message.split('\nLINE')[0]?.trim()}\nExpected: a condition on columns of runs or performance, such as "target_role <> 'follower' and kind = 'write'"`,
-          { cause },
-        );
-      }),
-  );
+        throw new UserError(`--where: ${adviceOn(cause)}`, { cause });
+      });
+  });
   const undecided = runs.filter(({ matches, is_unmeasured }) => matches === null && is_unmeasured);
   if (undecided.length > 0)
     say(
