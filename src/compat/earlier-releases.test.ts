@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { ALL_TABLES, PACKED_TABLES } from '../open/tables.js';
-import { releasedColumns } from '../tools/testing/released-columns.js';
+import { releasedColumns, TABLES } from '../tools/testing/released-columns.js';
 import { EARLIER_RELEASES, isUpTo, unknownTo } from './earlier-releases.js';
 
 test.for(EARLIER_RELEASES)(
@@ -32,3 +32,31 @@ test.for(EARLIER_RELEASES)(
     }
   },
 );
+
+/** The columns added since a release whose names another table with `run_id` has. Each makes a join of the two ambiguous. */
+function clashesSince(release: string): string[] {
+  const tables = PACKED_TABLES.filter(({ columns }) => columns.some(({ name }) => name === 'run_id'));
+  return tables.flatMap((table) => {
+    const released = TABLES[release]?.[table.file]?.split(',').map((text) => text.replace(/[?=].*/, ''));
+    const others = tables.filter((other) => other !== table).flatMap(({ columns }) => columns);
+    return table.columns
+      .filter(
+        ({ name }) => released && !released.includes(name) && others.some((other) => other.name === name),
+      )
+      .map(({ name }) => `${table.name}.${name}`);
+  });
+}
+
+test('no new column has a name that exists in a table that joins on run_id', () => {
+  assert.ok(TABLES['0.8.0']);
+  assert.deepEqual(clashesSince('0.8.0'), []);
+});
+
+test('the columns of 0.8.0 that made joins ambiguous are found', () => {
+  const percentiles = ['p90_ms', 'p95_ms', 'p999_ms'];
+  assert.deepEqual(clashesSince('0.7.0').sort(), [
+    ...[...percentiles, 'source'].map((name) => `performance.${name}`),
+    ...percentiles.map((name) => `run_totals.${name}`),
+    'stated_outages.recovered',
+  ]);
+});
