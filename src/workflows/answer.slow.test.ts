@@ -39,6 +39,11 @@ test.for([
     'Flood on the leader leaves 50% of the throughput. Flood on the leader makes the p95 latency 90× as long. Up to 75% of the requests fail.',
   ],
   [
+    'the largest fraction of failed requests is stated',
+    `${HEADER},failed_per_s\nnone,,100,0\nflood,leader,50,150\nflood,follower,80,20`,
+    'Flood on the leader leaves 50% of the throughput. Flood on a follower leaves 80% of the throughput. Up to 75% of the requests fail.',
+  ],
+  [
     'systems under different faults are not simply compared',
     `system,${HEADER}\nA,none,,100\nB,none,,100\nA,flood,leader,90\nB,cpu-limit,leader,10`,
     'Faults on the leader leave 90% of the throughput in A and 10% in B. The systems were not tested with the same faults and levels.',

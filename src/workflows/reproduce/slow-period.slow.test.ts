@@ -6,6 +6,7 @@ import { performanceText } from '../../format/tables/performance-text.js';
 import { withDataset } from '../../open/dataset.js';
 import { impacts } from '../../results/derived/impacts.js';
 import { configurationSummaries } from '../../results/performance/summaries.js';
+import { phaseRatesByRun } from '../../results/runs/phase-rates.js';
 import { typicalConfigurations } from '../../results/runs/timeline-choice.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { assertTells } from '../../tools/testing/facts.js';
@@ -93,6 +94,16 @@ test('each step has its own rate and its target, and reproduce prints an outage 
   const text = await summarise(data);
   assert.match(text, /step 1: 2 ms on the leader +1 +\S* *100.*\nstep 2: 50 ms on a follower +1 +\S* *50/);
   assert.match(text, /\nOutages.*Network delay[^\n]* 5\.0.s/s);
+});
+
+test('“after” begins when the last of two faults has ended', async () => {
+  const failing = { fromS: 10, toS: 15, only: 'write' } as const;
+  const data = await openDatasetOfLoads(afterFile, { steps: { ...inSteps('same'), failing } });
+  const rates = (await phaseRatesByRun(data)).values().next().value;
+  assert.deepEqual(
+    [rates?.before, rates?.during, rates?.after].map((rate = 0) => Math.round(rate)),
+    [100, 75, 100],
+  );
 });
 
 test('rates say so if only some trials have a stored timeline', () =>
