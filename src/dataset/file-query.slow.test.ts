@@ -68,36 +68,20 @@ test.for([
   assert.deepEqual(await rowsOf(context, files, `select max(n) as n from ${source}`), [{ n: 0.4 }]);
 });
 
-test.for([
-  ['select a.v from a.csv order by a.v desc limit 1', ['10.5']],
-  ['select max(x) as v from (select v as x from a.csv)', [10.5]],
-  ['select v from a.csv where v = 1', ['1']],
-  ['select avg(v) as v from a.csv where v in (1, 9.5)', [5.25]],
-  ["select v from a.csv where v = '1.10'", ['1.10']],
-  ['select "v" from a.csv where "v" > 1 and v between 0 and 2 group by v order by len(v)', ['1.1', '1.10']],
-  ['select case when v < 2 then coalesce(v, 0) else v end as v from a.csv offset 2', [9.5, 10.5, 1]],
-  ["select format('v{}', v) as v from a.csv order by v limit 3", ['v1', 'v1.1', 'v1.10']],
-  ['from b.csv union all from c.csv', ['1.1', '1.10']],
-] as const)('1.1 and 1.10 stay apart, and still count as numbers: %s', async ([text, values], context) => {
-  const files = { 'a.csv': 'v\n1.1\n1.10\n9.5\n10.5\n1\n', 'b.csv': 'v\n1.1\n', 'c.csv': 'v\n1.10\n' };
-  assert.deepEqual(
-    await rowsOf(context, files, text),
-    values.map((v) => ({ v })),
-  );
+test('a text that is spelled like a path stays as it is', async (context) => {
+  const rows = await rowsOf(context, FILES, "select 'a.csv' as name, n::int as n from 'a.csv'");
+  assert.deepEqual(rows, [{ name: 'a.csv', n: 1 }]);
 });
 
 test.for([
   ['Run 3\nthreads,8\nname,n,m\na,1,2\nb,3,4', 'select avg(n) as n from a.csv', 2],
   ['2027-01-04,12:00,8\nname,n,m,x\na,1,2,1\nb,3,4,1', 'select avg(n) as n from a.csv', 2],
-  ['n\n1\nNA\n3', 'select median(n) as n from (select try_cast(n as double) as n from a.csv)', 2],
-  ['n\n1.2.3\n1.2.4', 'select max(n) as n from a.csv', '1.2.4'],
 ] as const)('%j is not refused', async ([content, text, n], context) => {
   assert.deepEqual(await rowsOf(context, { 'a.csv': content }, text), [{ n }]);
 });
 
 test.for([
   ['t,n\n1,2\n2,n/a\n3,4', 'avg(n)', /a\.csv, line 3, column n: "n\/a" is no number.*nullstr/],
-  ['t,n\n1,10\n2,-\n3,9', 'median(n)', /line 3, column n: "-"/],
   ['t;n\n1;2,5\n2;3,5', 'n / 2', /line 2, column n: "2,5".*decimal_separator/],
   ['t,n\n1,"12,000"', 'n::double', /"12,000".*thousands/],
   ['t,n,m\n1,2,3\n2,3,4\n3,4', 'n', /line 4: “3,4” does not have the 3 fields.*null_padding/],
@@ -108,16 +92,11 @@ test.for([
   await assertUserError(rowsOf(context, { 'a.csv': content }, `select ${column} from 'a.csv'`), message);
 });
 
-test('a join without a condition is refused before it runs', async (context) => {
-  const files = { 'a.csv': `n\n${'1\n'.repeat(200_000)}` };
-  await assertUserError(
-    rowsOf(context, files, 'select avg(a.n * b.n) from a.csv, a.csv b'),
-    /pairs each row/,
-  );
-  assert.equal(
-    (await rowsOf(context, files, 'select avg(n / m) from a.csv, (select max(n) m from a.csv)')).length,
-    1,
-  );
+test('a join may have many pairs, but not more rows than fit in the memory limit', async (context) => {
+  const files = { 'a.csv': `n\n2\n${'1\n'.repeat(200_000)}` };
+  const withMarker =
+    'select avg(n / m) as n from a.csv, (select n as m from a.csv where n % 2 = 0) where n = 1';
+  assert.deepEqual(await rowsOf(context, files, withMarker), [{ n: 0.5 }]);
   await assertUserError(
     rowsOf(context, files, 'select list(n) from a.csv join a.csv b using (n)'),
     /more space/,

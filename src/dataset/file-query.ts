@@ -6,7 +6,8 @@ import { isAbsolute, join, relative, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { registerInputs } from '../common/inputs.js';
 import { type Duck, escapeGlob, literal, openDuck, runSql } from './duck.js';
-import { type Reader, Readers } from './query-readers.js';
+import { type CsvFile, explainFailure, type QueryOverCsv, sniff } from './query-csv.js';
+import { callOf, type ReaderCall, withCalls } from './query-readers.js';
 import { nodesOf, type SyntaxNode } from './query-syntax.js';
 
 export interface FileQueryOptions {
@@ -18,8 +19,7 @@ export interface FileQueryOptions {
   scratch?: string;
 }
 
-export interface FileQuery extends Disposable {
-  duck: Duck;
+export interface FileQuery extends QueryOverCsv, Disposable {
   /** The query, with paths that count from the working directory. */
   sql: string;
   files: string[];
@@ -41,46 +41,48 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
     const nodes = nodesOf(await parseSelect(duck, text));
     const usesData = data && nodes.some(({ table_name }) => table_name?.toLowerCase() === 'data');
     const ofData = usesData ? `FROM ${data}` : 'SELECT 1';
-    const own = await findReaders(duck, nodes, folders);
-    const given = await findReaders(duck, nodesOf(await parseSelect(duck, ofData)), ['.']);
-    const all = [...given.readers, ...own.readers];
+    const own = await findReaders(duck, text, nodes, folders);
+    const given = await findReaders(duck, ofData, nodesOf(await parseSelect(duck, ofData)), ['.']);
+    const all = [...given, ...own];
     const files = all.flatMap((reader) => reader.files);
     registerInputs(files);
+    const patterns = all.flatMap(({ paths }) => paths.map(({ pattern }) => pattern));
     await duck.connection.run(
       `${limitsSql(files)}
-       SET allowed_paths = [${[...all.flatMap(({ patterns }) => patterns), ...files].map(literal)}];
+       SET allowed_paths = [${[...patterns, ...files].map(literal)}];
        SET allowed_directories = [${scratch ? literal(scratch) : ''}];
        SET enable_external_access = false`,
     );
-    const readers = new Readers(duck, nodes);
+    const csvFiles: CsvFile[] = [];
+    for (const call of all) if (call.format === 'csv') csvFiles.push(...(await sniff(duck, call)));
+    const query = { duck, nodes, csvFiles };
     const fail = async (cause: Error, advice?: string): Promise<never> => {
-      const inFile = await readers.explain(cause);
+      const inFile = await explainFailure(query, cause);
       if (inFile) throw new UserError(inFile, { cause });
       return throwQueryError(cause, advice);
     };
-    const dataSql = await readers.rewrite(ofData, [], given.readers);
-    if (usesData) await duck.connection.run(`CREATE VIEW data AS ${dataSql}`).catch(fail);
-    let sql = await readers.rewrite(text, nodes, own.readers);
-    for (const [name, pattern] of own.patterns) sql = sql.replaceAll(literal(name), () => literal(pattern));
-    if (nodes.some(({ type }) => type === 'JOIN')) await rejectCrossProduct(duck, sql);
-    return { duck, sql, files, fail, [Symbol.dispose]: duck.close };
+    if (usesData) await duck.connection.run(`CREATE VIEW data AS ${withCalls(ofData, given)}`).catch(fail);
+    return { ...query, sql: withCalls(text, own), files, fail, [Symbol.dispose]: duck.close };
   } catch (error) {
     duck.close();
     throw error;
   }
 }
 
-async function findReaders(duck: Duck, nodes: readonly SyntaxNode[], folders: readonly string[]) {
-  const readers: Reader[] = [];
-  const patterns = new Map<string, string>();
+async function findReaders(
+  duck: Duck,
+  text: string,
+  nodes: readonly SyntaxNode[],
+  folders: readonly string[],
+) {
+  const calls: ReaderCall[] = [];
   for (const node of nodes) {
-    const found = [];
-    for (const name of pathsIn(node)) found.push({ name, ...(await findFiles(duck, name, folders)) });
-    for (const { name, pattern } of found) patterns.set(name, pattern);
-    const files = found.flatMap(({ matches }) => matches);
-    if (found.length > 0) readers.push({ node, patterns: found.map(({ pattern }) => pattern), files });
+    const paths = [];
+    for (const name of pathsIn(node)) paths.push({ name, ...(await findFiles(duck, name, folders)) });
+    const files = paths.flatMap(({ matches }) => matches);
+    if (paths.length > 0) calls.push(callOf(text, { node, paths, files }));
   }
-  return { readers, patterns };
+  return calls;
 }
 
 /** Compressed files grow a lot when they are read. */
@@ -95,27 +97,6 @@ function limitsSql(files: readonly string[]): string {
 }
 
 const JOIN_ADVICE = 'If it joins tables, check that each join has a condition that matches few rows';
-const MAX_PAIRS = 1e9;
-
-interface PlanStep {
-  name: string;
-  children: PlanStep[];
-  extra_info: { 'Estimated Cardinality'?: string };
-}
-
-/** Only the sizes of whole files are estimated well enough. */
-async function rejectCrossProduct(duck: Duck, sql: string): Promise<void> {
-  const [row] = await runSql<{ explain_value: string }>(duck, `EXPLAIN (FORMAT json) ${sql}`).catch(() => []);
-  const pairsOf = ({ name, children, extra_info }: PlanStep): number => {
-    const sizes = children.map(pairsOf);
-    if (children.length === 0) return Number(extra_info['Estimated Cardinality'] ?? 1);
-    const pairs = /^(CROSS_PRODUCT|PROJECTION)$/.test(name) ? sizes.reduce((a, b) => a * b) : 1;
-    if (name === 'CROSS_PRODUCT' && pairs > MAX_PAIRS)
-      throw new UserError(`the query pairs each row with each other, over a billion times. ${JOIN_ADVICE}`);
-    return pairs;
-  };
-  for (const step of JSON.parse(row?.explain_value ?? '[]')) pairsOf(step);
-}
 
 /** Keeps DuckDB's message, which shows the position. */
 function throwQueryError(cause: Error, advice = ''): never {

@@ -10,13 +10,12 @@ export interface SyntaxNode {
   schema_name?: string;
   table_name?: string;
   column_names?: string[];
+  /** The names that `t(a, b)` gives to a table's columns. */
+  column_name_alias?: string[];
   function?: SyntaxNode;
   function_name?: string;
   children?: SyntaxNode[];
   value?: unknown;
-  /** The sort keys of a select, a window or an aggregate. */
-  orders?: { expression: SyntaxNode }[];
-  case_checks?: { then_expr: SyntaxNode }[];
 }
 
 export function nodesOf(tree: unknown): SyntaxNode[] {
@@ -45,29 +44,8 @@ export function mayBeComputed(use: SyntaxNode, all: readonly SyntaxNode[]): bool
   return computed.some((node) => !nodesOf(node).includes(use));
 }
 
-/** These take text as it is written. */
-const TEXT_FUNCTION =
-  /^(\|\||!?~~\*?|concat\w*|count|starts_with|ends_with|contains|regexp_\w+|split_part|string_\w+|replace|trim|substr\w*|left|right|len\w*|format|any_value|first|last)$/;
-
-const isText = (node: SyntaxNode): boolean =>
-  node.class === 'CONSTANT' && nodesOf(node).some(({ value }) => typeof value === 'string');
-
-/** Returns the direct parts of a node that have to be numbers. */
-export function operandsOf(node: SyntaxNode, all: readonly SyntaxNode[]): SyntaxNode[] {
-  const sortKeys = (node.orders ?? [])
-    .map(({ expression }) => expression)
-    .filter((key) => !mayBeComputed(key, all));
-  if (node.function_name)
-    return [...sortKeys, ...(TEXT_FUNCTION.test(node.function_name) ? [] : (node.children ?? []))];
-  if (!/COMPARISON|BETWEEN|OPERATOR|CASE/.test(node.class ?? '')) return sortKeys;
-  const results = node.case_checks?.map(({ then_expr }) => then_expr) ?? [];
-  const parts = [...Object.values(node).flat(), ...results].filter((part) => part?.class);
-  const comparesNames = !/THAN|BETWEEN/.test(node.type ?? '') && parts.every(columnOf);
-  return comparesNames || parts.some(isText) ? [] : parts;
-}
-
 const TOKEN = /(?:'[^']*')+|"[^"]*"|--.*|\/\*[\s\S]*?\*\/|[()[\],]/g;
-const PATH = /^(?:(?:'[^']*')+|"[^"]*"|[\p{L}\p{N}_.])+/u;
+const PATH = /^(?:(?:'[^']*')+|"[^"]*"|\$\$.*?\$\$|[\p{L}\p{N}_.])+/u;
 
 /** Finds a path or a table function in the query. `options` are its arguments after the first, each behind a comma. */
 export function placeOf(text: string, node: SyntaxNode): { start: number; end: number; options: string } {
@@ -82,4 +60,13 @@ export function placeOf(text: string, node: SyntaxNode): { start: number; end: n
       return { start, end: start + index + 1, options: rest.slice(optionsAt, index) };
   }
   throw new Error(`a table function has no end: ${rest}`);
+}
+
+/** Finds the word before a place in the query, in lower case. Comments do not count. */
+export function wordBefore(text: string, place: number): { word: string; start: number } {
+  const before = text
+    .slice(0, place)
+    .replace(TOKEN, (token) => (/^[-/]/.test(token) ? ' ' : '#').repeat(token.length));
+  const [word = ''] = /\w*$/.exec(before.trimEnd()) ?? [];
+  return { word: word.toLowerCase(), start: before.trimEnd().length - word.length };
 }

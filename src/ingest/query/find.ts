@@ -56,7 +56,7 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
     );
   const names = await storeResult(query);
   rejectOverriddenOptions(names, options);
-  const result = { duck: query.duck, shape: shapeOf(names), names, path: join(scratch, 'query') };
+  const result = { ...query, shape: shapeOf(names), names, path: join(scratch, 'query') };
   const locations = await runsOfResult(result, options);
   const [firstFile, ...otherFiles] = new Set(query.files);
   const note = `read ${firstFile} and ${counted(otherFiles.length, 'other file')}`;

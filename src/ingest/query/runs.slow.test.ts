@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { readRuns } from '../../tools/testing/logs.js';
+import { readRuns, writeFiles } from '../../tools/testing/logs.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 import { eachPercentile } from '../../vocabulary/percentiles.js';
@@ -202,3 +202,33 @@ test.for([{ fault: 'pause' }, { liftAt: 30 }, { values: 'baseline=crash' }])(
     await assertUserError(runsOf(context, query, options), /^--(fault|lift-at|values) /);
   },
 );
+
+const VERSIONS = { 'runs.csv': 'version,cpus,trial,tps\n1.1,0.5,1,2.5\n1.10,0.50,1,2.50\n' };
+
+test('an import stops before it pools 1.1 with 1.10, and the option that it names separates them', async (context) => {
+  const options = { queryFolders: [writeFiles(context, VERSIONS)] };
+  const select =
+    "select version, trial, 'cpu-limit' as fault, cpus as severity, tps as throughput_per_s from";
+  await assertUserError(
+    runsOf(context, `${select} 'runs.csv'`, options),
+    /runs\.csv, column version: 1\.1 and 1\.10 .*types = \{'version': 'VARCHAR'\}/,
+  );
+  const runs = await runsOf(
+    context,
+    `${select} read_csv('runs.csv', types = {'version': 'VARCHAR'})`,
+    options,
+  );
+  assert.deepEqual(
+    runs.map(({ row, totals }) => [row.run_id, row.severity, totals?.[0]?.throughput_per_s]),
+    [
+      ['version-1.1', 0.5, 2.5],
+      ['version-1.10', 0.5, 2.5],
+    ],
+  );
+});
+
+test('an import stops before it takes the median of numbers that are sorted as text', async (context) => {
+  const queryFolders = [writeFiles(context, { 'log.csv': 'ms\n10\nNA\n9\n' })];
+  const importing = runsOf(context, "select median(ms) as p50_ms from 'log.csv'", { queryFolders });
+  await assertUserError(importing, /line 3, column ms: "NA" is no number/);
+});

@@ -2,7 +2,9 @@
 
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
-import { type Duck, literal, quoteName, runSql } from '../../dataset/duck.js';
+import { literal, quoteName, runSql } from '../../dataset/duck.js';
+import type { QueryOverCsv } from '../../dataset/query-csv.js';
+import { findDoubt } from '../../dataset/query-doubts.js';
 import type { RunLocation } from '../find-runs.js';
 import { readHead } from '../logs/head.js';
 import { namePart } from '../logs/log.js';
@@ -14,12 +16,11 @@ import { parquetTable } from '../logs/tables.js';
 import { MAX_WARM_UP_S } from '../series/table.js';
 import type { RunOptions } from '../stated-run.js';
 import type { Shape } from '../unclear-file.js';
-import { MEASURES } from './columns.js';
+import { isNumberColumn, MEASURES } from './columns.js';
 import { seriesOf, totalsOf } from './measurements.js';
 import { type QueryRow, type Span, settingsOf, textOf } from './settings.js';
 
-export interface QueryResult {
-  duck: Duck;
+export interface QueryResult extends QueryOverCsv {
   shape: Shape;
   names: readonly string[];
   /** Where to store it. This file is the source of its runs. */
@@ -38,6 +39,7 @@ export async function runsOfResult(
   options: LogOptions & RunOptions,
 ): Promise<RunLocation[]> {
   const { duck, shape, names, path } = result;
+  await requireNoDoubt(result);
   const runs = await numberRuns(result);
   const measures = names.filter((name) => MEASURES[shape].includes(name)).map(quoteName);
   const runName = `[${runs.map(({ name }) => literal(name))}][run_no]`;
@@ -60,6 +62,16 @@ export async function runsOfResult(
     const run = { ...measured, settings };
     return { kind: 'totals', folder: path, root: '.', name, run };
   });
+}
+
+/** A column such as `severity` is a number by definition, so 0.5 and 0.50 are the same there. */
+async function requireNoDoubt(result: QueryResult): Promise<void> {
+  const labels = result.names.filter(
+    (name) => !MEASURES[result.shape].includes(name) && !isNumberColumn(name),
+  );
+  const sql = `SELECT DISTINCT ${labels.map(quoteName)} FROM result LIMIT ${MAX_GROUPS}`;
+  const doubt = await findDoubt(result, labels.length > 0 ? await runSql<QueryRow>(result.duck, sql) : []);
+  if (doubt) throw new UserError(doubt);
 }
 
 /** Makes the table `numbered`, in which each row has the number of its run. In a table of runs, rows that are described alike are trials. */

@@ -3,6 +3,7 @@
 import { openFileQuery } from '../../dataset/file-query.js';
 import { queryRows } from '../../dataset/open.js';
 import { candidatePaths } from '../../dataset/places.js';
+import { findDoubt } from '../../dataset/query-doubts.js';
 import type { Rows } from './declarations.js';
 import { type NotebookParameters, toQueryParameters, unknownTableHint } from './parameters.js';
 import { MAX_ROWS, trackWhileRunning } from './queries.js';
@@ -20,7 +21,10 @@ export function sql(text: string, parameters?: NotebookParameters): Promise<Rows
 async function queryFiles(text: string, given?: NotebookParameters): Promise<object[]> {
   const parameters = toQueryParameters(given);
   using query = await openFileQuery(text, { folders: candidatePaths('.') });
-  return await queryRows(query.duck, { sql: query.sql, parameters, maxRows: MAX_ROWS }).catch(
+  const rows = await queryRows(query.duck, { sql: query.sql, parameters, maxRows: MAX_ROWS }).catch(
     (cause: Error) => query.fail(cause, unknownTableHint(cause.message)),
   );
+  const doubt = await findDoubt(query, rows);
+  if (doubt) console.warn(`warning: ${doubt}`);
+  return rows;
 }

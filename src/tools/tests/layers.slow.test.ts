@@ -78,6 +78,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/figures/',
     'src/dataset/places.ts',
     'src/dataset/file-query.ts',
+    'src/dataset/query-doubts.ts',
     'src/dataset/open.ts',
     'src/dataset/table-parameter.ts',
     'src/vocabulary/notes.ts',
