@@ -9,7 +9,7 @@ import type { Figure } from '../../figures/parts/figure.js';
 import type { ResultsOptions } from '../../ingest/temporary-dataset.js';
 import { withDataset } from '../../open/dataset.js';
 import { type Defaults, defaultsOf } from '../../results/performance/defaults.js';
-import { plainDatasets } from '../display/dataset.js';
+import { notebookDatasets } from '../display/dataset.js';
 import {
   type Drawing,
   type DrawingOptions,
@@ -22,7 +22,6 @@ import type { Frame } from './frame.js';
 import { openData } from './open-data.js';
 import type { NotebookParameters } from './parameters.js';
 import { notebookQueries } from './queries.js';
-import { markClosed } from './trial-lookup.js';
 
 /** The open datasets, so that stopping a cell can interrupt their queries. */
 export const openDatasets = new Set<Dataset>();
@@ -77,21 +76,20 @@ export async function openDataset(
     resultsOptions,
   );
   openDatasets.add(dataset);
-  const { query, frame } = notebookQueries(dataset);
+  const { query, sql, frame } = notebookQueries(dataset);
   const data: Data = {
     ...dataset,
     query,
-    sql: query as Data['sql'],
+    sql: sql as Data['sql'],
     defaults: () => defaultsOf(dataset),
     close: () => {
       openDatasets.delete(dataset);
-      markClosed(dataset);
       dataset.close();
     },
     frame: frame as Data['frame'],
     figure: (name, options = {}) => pendingDrawing(drawByName(dataset, name, options)),
   };
-  plainDatasets.set(data, dataset);
+  notebookDatasets.add(data);
   return data;
 }
 

@@ -7,7 +7,6 @@ import { leftOutWarning, noRowsWarning } from '../../results/derived/left-out.js
 import { type NotebookParameters, toQueryParameters } from './parameters.js';
 import { explainErrors } from './query-errors.js';
 import { type QueryResult, rowCountOf } from './rows.js';
-import { sharedNameWarning } from './shared-names.js';
 
 /** `sql` and `query` refuse results with more rows than this. A million rows take about a gigabyte. */
 export const MAX_ROWS = 1_000_000;
@@ -18,42 +17,48 @@ export const runningQueries = new Set<Promise<unknown>>();
 const TABLE_NAMES = QUERY_TABLES.map(({ name }) => name);
 
 interface NotebookQueries {
+  /** The library runs its own SQL with this, so it gives no hints about mistakes. */
   query<R extends object>(sql: string, parameters?: NotebookParameters): Promise<R[]>;
+  sql(sql: string, parameters?: NotebookParameters): Promise<object[]>;
   frame(sql: string, parameters?: NotebookParameters): ReturnType<Dataset['frame']>;
 }
 
-/** Returns the `query` and `frame` that a notebook uses in place of the dataset's own. */
+/** Returns the queries that a notebook uses in place of the dataset's own. */
 export function notebookQueries(dataset: Dataset): NotebookQueries {
   let hasWarnedOfLeftOutData = false;
 
-  async function withDiagnostics<T extends QueryResult>(
-    run: (values: QueryParameters) => Promise<T>,
+  async function run<T>(
+    execute: (values: QueryParameters) => Promise<T>,
     sql: string,
     parameters?: NotebookParameters,
   ): Promise<T> {
     const values = toQueryParameters(parameters, TABLE_NAMES);
-    const [result, leftOut, hint] = await Promise.all([
-      explainErrors(run(values), sql, values),
+    const [result, leftOut] = await Promise.all([
+      explainErrors(execute(values), sql, values),
       hasWarnedOfLeftOutData ? undefined : ignoreFailure(leftOutWarning(dataset, sql)),
-      ignoreFailure(faultHint(dataset, sql)),
     ]);
-    const checkResult = rowCountOf(result) === 0 ? noRowsWarning : sharedNameWarning;
-    const aboutResult = await ignoreFailure(checkResult(dataset, sql, result));
-
     // Another query may have printed the warning in the meantime.
-    const warnings = [!hasWarnedOfLeftOutData && leftOut, hint ?? aboutResult];
-    if (leftOut !== undefined) hasWarnedOfLeftOutData = true;
-    for (const warning of warnings) if (warning) console.warn(`warning: ${warning}`);
+    if (leftOut && !hasWarnedOfLeftOutData) console.warn(`warning: ${leftOut}`);
+    if (leftOut) hasWarnedOfLeftOutData = true;
     return result;
   }
 
+  async function withHint<T extends QueryResult>(sql: string, running: Promise<T>): Promise<T> {
+    const result = await running;
+    let hint = await ignoreFailure(faultHint(dataset, sql));
+    if (rowCountOf(result) === 0) hint ??= await ignoreFailure(noRowsWarning(dataset, sql));
+    if (hint) console.warn(`warning: ${hint}`);
+    return result;
+  }
+
+  const rows = <R extends object>(sql: string, parameters?: NotebookParameters) =>
+    run((values) => dataset.query<R>(sql, values, MAX_ROWS), sql, parameters);
+  const frame: NotebookQueries['frame'] = (sql, parameters) =>
+    run((values) => dataset.frame(sql, values), sql, parameters);
   return {
-    query: <R extends object>(sql: string, parameters?: NotebookParameters) =>
-      trackWhileRunning(
-        withDiagnostics((values) => dataset.query<R>(sql, values, MAX_ROWS), sql, parameters),
-      ),
-    frame: (sql, parameters) =>
-      trackWhileRunning(withDiagnostics((values) => dataset.frame(sql, values), sql, parameters)),
+    query: (sql, parameters) => trackWhileRunning(rows(sql, parameters)),
+    sql: (sql, parameters) => trackWhileRunning(withHint(sql, rows(sql, parameters))),
+    frame: (sql, parameters) => trackWhileRunning(withHint(sql, frame(sql, parameters))),
   };
 }
 

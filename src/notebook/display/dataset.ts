@@ -20,15 +20,14 @@ const MAIN_TABLES = {
   runs: 'configuration of each run',
 };
 
-/** For each of a notebook's datasets, the one that it wraps, whose queries print no hints. */
-export const plainDatasets = new WeakMap<object, Dataset>();
+/** The datasets that a notebook opened. */
+export const notebookDatasets = new WeakSet<object>();
 
 export function isDataset(value: unknown): value is Dataset {
-  return plainDatasets.has(Object(value));
+  return notebookDatasets.has(Object(value));
 }
 
-export async function datasetBundle(shown: Dataset): Promise<MimeBundle> {
-  const data = plainDatasets.get(shown) ?? shown;
+export async function datasetBundle(data: Dataset): Promise<MimeBundle> {
   const setup = (await setupTable.rows(data))
     .filter(({ item, value }) => MAIN_SETUP.test(String(item)) && value !== NOT_RECORDED)
     .map(({ item, value }) => ({ setup: item, value: formatValue(value) }));

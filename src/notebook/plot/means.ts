@@ -7,12 +7,14 @@ import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../..
 import { fewRequestsNote, hasFewRequests } from '../../results/performance/percentile-notes.js';
 import { type BlockValue, ratioOfMeans } from '../../results/performance/ratio.js';
 import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
+import { STATISTICS } from '../../results/performance/table.js';
 import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns, DataRow } from '../data/rows.js';
-import { CONFIGURATION_COLUMNS, differences } from '../data/trial-lookup.js';
+import { blockKey, mayPair } from './blocks.js';
 import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, spreadFields } from './encoding.js';
+import { mixedNotes, repeatedRunNotes } from './mixed-means.js';
 import { outOf } from './notes.js';
 import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions } from './options.js';
 import { valueAxisOf } from './panel.js';
@@ -25,7 +27,7 @@ const needsAggregate = (options: Options) =>
   needsMean(options) || (options.points && options.mark !== 'boxplot');
 
 /** Whether a mark stands for the typical value of several rows. */
-export function averagesRows(options: Options): boolean {
+function averagesRows(options: Options): boolean {
   const aggregates = AXES.map((axis) => channelOptions(options[axis]).aggregate);
   return aggregates.includes('mean') || aggregates.includes('median');
 }
@@ -76,7 +78,8 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
         continue;
       }
       if (numbersOf(own).length === 0) continue;
-      const { value, low, high } = baseline ? shareOf(own, baseline) : estimateOf(numbersOf(own));
+      const canPair = mayPair(columns, rows.groups[i] ?? [], rows.groups[baselines[i] ?? i] ?? []);
+      const { value, low, high } = baseline ? shareOf(own, baseline, canPair) : estimateOf(numbersOf(own));
       if (baseline) row[field] = value;
       if (options.interval) Object.assign(row, { [fields.low]: low, [fields.high]: high });
     }
@@ -94,8 +97,8 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
 }
 
 function valuesWithBlocks(columns: Columns, field: string, rows: readonly number[]): BlockValue[] {
-  const [values = [], blocks = []] = [columns.get(field), columns.get('block_id') ?? columns.get('block')];
-  return rows.map((row) => ({ value: numberOf(values[row]), block: String(blocks[row]) }));
+  const values = columns.get(field) ?? [];
+  return rows.map((row) => ({ value: numberOf(values[row]), block: blockKey(columns, row) }));
 }
 
 /** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */
@@ -132,18 +135,36 @@ function gapNotes(groups: DrawnRows['groups'], columns: Columns, options: Option
 const present = (sample: readonly BlockValue[]) => sample.filter(({ value }) => Number.isFinite(value));
 const numbersOf = (sample: readonly BlockValue[]) => present(sample).map(({ value }) => value);
 
-function shareOf(own: readonly BlockValue[], baseline: readonly BlockValue[]): Omit<Estimate, 'trials'> {
-  return own === baseline
-    ? { value: 1, low: null, high: null }
-    : ratioOfMeans(present(own), present(baseline));
+function shareOf(own: BlockValue[], baseline: BlockValue[], canPair: boolean): Omit<Estimate, 'trials'> {
+  if (own === baseline) return { value: 1, low: null, high: null };
+  const divisors = canPair ? baseline : baseline.map(({ value }) => ({ value, block: 'baseline' }));
+  return ratioOfMeans(present(own), present(divisors));
+}
+
+/** Says why rows of `performance` are not paired with their baseline. */
+function unpairedNotes(rows: DrawnRows, columns: Columns, options: Options): string[] {
+  if (options.baseline === undefined) return [];
+  const isUnpaired = baselinesOf(rows, options).some((baseline, mark) => {
+    const own = rows.groups[mark] ?? [];
+    return mark !== baseline && own.length > 1 && !mayPair(columns, own, rows.groups[baseline] ?? []);
+  });
+  if (!isUnpaired) return [];
+  if (columns.has('block_id')) return ['Not paired: block_id pairs only rows that differ in fault.'];
+  const isOfPerformance = ['setting', ...STATISTICS].some((name) => columns.has(name));
+  return isOfPerformance ? ['Not paired with the baseline: select block_id.'] : [];
+}
+
+/** The columns whose values tell the marks apart. */
+function groupingColumns({ values, x, y, color }: DrawnRows, options: Options): string[] {
+  const shown = [x, y, color].flatMap((channel) => (channel && !channel.aggregate ? channel.field : []));
+  const keys = [...shown, ...facetsOf(options), options.order ?? ''];
+  return keys.filter((key) => values.some((row) => key in row));
 }
 
 /** Returns, for each mark, the position of its baseline among the marks. */
-function baselinesOf({ values, x, y, color }: DrawnRows, options: Options): number[] {
-  const shown = [x, y, color].flatMap((channel) => (channel && !channel.aggregate ? channel.field : []));
-  const keys = [...shown, ...facetsOf(options), options.order ?? ''].filter((key) =>
-    values.some((row) => key in row),
-  );
+function baselinesOf(rows: DrawnRows, options: Options): number[] {
+  const { values } = rows;
+  const keys = groupingColumns(rows, options);
   const name = String(options.baseline);
   const field = keys.find((key) => values.some((row) => String(row[key]) === name));
   if (field === undefined)
@@ -171,60 +192,41 @@ function baselinesOf({ values, x, y, color }: DrawnRows, options: Options): numb
 
 /** Tells of means without an interval, and of those over rows of `performance` that are no trials of the same thing. */
 export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): string[] {
-  if (options.mark === 'boxplot') return mixedNotes('boxes', rowsOfBoxes(rows, options), columns);
+  const shown = groupingColumns(rows, options);
+  if (options.mark === 'boxplot') return mixedNotes('boxes', rowsOfBoxes(rows, options), columns, shown);
   const { groups } = rows;
   const gaps = gapNotes(groups, columns, options);
-  if (!needsMean(options))
-    return averagesRows(options) && columns.has('setting')
-      ? [...gaps, ...mixedNotes('marks', groups, columns)]
-      : gaps;
+  if (!averagesRows(options)) return gaps;
+  const mixed = mixedNotes(needsMean(options) ? 'means' : 'marks', groups, columns, shown);
   const averaged = AXES.map((axis) => channelOptions(options[axis])).filter(({ aggregate }) => aggregate);
   const isSingle = (group: readonly number[]) =>
     averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, group)).length === 1);
-  const single = options.interval ? groups.filter(isSingle).length : 0;
+  const single = options.interval && needsMean(options) ? groups.filter(isSingle).length : 0;
   return [
     ...gaps,
-    ...mixedNotes('means', groups, columns),
+    ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)),
+    ...unpairedNotes(rows, columns, options),
     ...(single > 0 ? [`No interval: ${single} of ${groups.length} means are of one value.`] : []),
   ];
 }
 
-function mixedNotes(marks: string, groups: DrawnRows['groups'], columns: Columns): string[] {
-  const differsIn = (rows: (typeof groups)[number], field: string) =>
-    new Set(rows.map((row) => columns.get(field)?.[row])).size > 1;
-  const differs = (field: string) => groups.some((rows) => differsIn(rows, field));
-  const ofMarks = groups.flatMap((rows) => differences((field) => differsIn(rows, field)));
-  const mixed = CONFIGURATION_COLUMNS.filter((name) => ofMarks.includes(name));
-  // A limit that is relative has another severity on each machine. Without faults, `label` is the user's.
-  const parts =
-    columns.has('setting') && !differs('setting') ? mixed.filter((name) => name === 'kind') : mixed;
-  const labels = columns.has('fault') && !columns.has('severity') && !columns.has('setting') ? ['label'] : [];
-  const names = [...parts, ...[...labels, 'metric'].filter(differs)];
-  return names.length > 0 ? [`Some ${marks} mix rows that differ in ${names.join(' and ')}.`] : [];
-}
-
 /** Reports percentiles of `performance` that rest on few requests. */
-export function fewRequestsNotes(
-  columns: Columns,
-  options: Options,
-  origins: ReadonlyMap<string, string>,
-): string[] {
+export function fewRequestsNotes(columns: Columns, options: Options): string[] {
   const valueAt = (name: string, row: number) => {
     const value = numberOf(columns.get(name)?.[row]);
     return Number.isFinite(value) ? value : null;
   };
   const fields = AXES.map((axis) => channelOptions(options[axis]).field ?? '');
   return fields.flatMap((field) => {
-    const percentile = origins.get(field) ?? field;
-    if (!isPercentile(percentile)) return [];
+    if (!isPercentile(field)) return [];
     const rows = [...(columns.get(field) ?? []).keys()].filter((row) => valueAt(field, row) !== null);
     const few = rows.filter((row) =>
       hasFewRequests(
         { ...eachStatistic((name) => valueAt(name, row)), seconds: valueAt('seconds', row) },
-        percentile,
+        field,
       ),
     );
-    return few.length > 0 ? `In ${outOf(few.length, rows.length)} rows, ${fewRequestsNote(percentile)}.` : [];
+    return few.length > 0 ? `In ${outOf(few.length, rows.length)} rows, ${fewRequestsNote(field)}.` : [];
   });
 }
 

@@ -23,11 +23,10 @@ import { cumulativeRows } from './cumulative.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { vegaName } from './encoding.js';
 import { withFacets, withIndependentAxes } from './facets.js';
-import { type CompletedTable, unknownColumnNotes, withHiddenColumns } from './hidden-columns.js';
 import { impliedIntervals, intervalNotes, withIntervalColumns } from './intervals.js';
 import { widthForCellLabels } from './labels.js';
 import { requireLogAggregates, requireLogValues } from './log-scale.js';
-import { averagesRows, fewRequestsNotes, impliedMean, meanNotes, withSpread } from './means.js';
+import { fewRequestsNotes, impliedMean, meanNotes, withSpread } from './means.js';
 import { renamed, sorted } from './names.js';
 import { caveatNotes, cutOffNotes, missingNotes } from './notes.js';
 import { channelOptions, type PlotOptions, plotWidth } from './options.js';
@@ -45,8 +44,6 @@ interface PlotInput {
   options: Options;
   /** Says how many rows were dropped because they lie beyond an axis with bins. */
   droppedRowNotes: string[];
-  /** What is known of the trials behind the user's table. */
-  completed: CompletedTable;
 }
 
 /** What `panels` needs to draw a plot again. */
@@ -99,8 +96,7 @@ function hasRows(columns: Columns): boolean {
 async function prepareInput(userColumns: Columns, userOptions: Options): Promise<PlotInput> {
   const pairedColumns = withPairedSources(userColumns, userOptions);
   checkColumns(userOptions, pairedColumns);
-  const completed = withHiddenColumns(pairedColumns, userOptions);
-  const withinAxes = withinBinnedDomains(completed.columns, userOptions);
+  const withinAxes = withinBinnedDomains(pairedColumns, userOptions);
   const optionsWithCategories = withTicksAtBars(
     pairedColumns,
     withTrialsAsCategories(pairedColumns, userOptions),
@@ -108,7 +104,7 @@ async function prepareInput(userColumns: Columns, userOptions: Options): Promise
   const { columns, options: renamedOptions } = renamed(withinAxes.columns, optionsWithCategories);
   const optionsWithIntervals = impliedIntervals(columns, renamedOptions);
   const options = await impliedMean(columns, optionsWithIntervals);
-  return { columns, options, droppedRowNotes: withinAxes.notes, completed };
+  return { columns, options, droppedRowNotes: withinAxes.notes };
 }
 
 /**
@@ -161,14 +157,11 @@ function buildSource(rows: DrawnRows, input: PlotInput): PlotSource {
   };
 }
 
-function notesOnData(rows: DrawnRows, { columns, options, droppedRowNotes, completed }: PlotInput): string[] {
-  const hasMeans = averagesRows(options) && rows.groups.some(({ length }) => length > 1);
-  const isBoxplot = options.mark === 'boxplot';
+function notesOnData(rows: DrawnRows, { columns, options, droppedRowNotes }: PlotInput): string[] {
   return [
     ...missingNotes(columns, options, rows),
     ...meanNotes(rows, columns, options),
-    ...(hasMeans || isBoxplot ? unknownColumnNotes(completed, options) : []),
-    ...fewRequestsNotes(columns, options, completed.origins),
+    ...fewRequestsNotes(columns, options),
     ...caveatNotes(columns, options),
     ...intervalNotes(rows),
     ...droppedRowNotes,

@@ -1,7 +1,6 @@
 // vitest runs this before each test file. Other modules are loaded once for many files, so a hook in them would serve only the first.
 import 'esbuild'; // it starts its service in the folder in which it was loaded, which must not be a test's temporary one
 import { afterAll, afterEach, vi } from 'vitest';
-import { allQueried } from '../../notebook/data/queried.js';
 import { cleanUpAfterFile } from './after-file.js';
 import { startMeasuring } from './file-cost.js';
 import { assertStayedOffline } from './offline.js';
@@ -16,8 +15,6 @@ afterEach(assertStayedOffline);
 // hooks run in reverse order, so this also covers the clean-up
 afterAll(assertStayedOffline);
 afterAll(cleanUpAfterFile);
-// like a notebook, a file plots only what it has queried itself
-afterAll(() => void allQueried.splice(0));
 // vitest does this before each test, which is too late for what the next file imports
 afterAll(() => void vi.unstubAllGlobals().unstubAllEnvs());
 

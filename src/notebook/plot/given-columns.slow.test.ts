@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { afterAll, type TestContext, test } from 'vitest';
+import { afterFile } from '../../tools/testing/after-file.js';
+import { writeFiles } from '../../tools/testing/logs.js';
+import { tickLabelsIn } from '../../tools/testing/tick-labels.js';
+import { type Data, openDataset } from '../data/data.js';
+import type { DataRow } from '../data/rows.js';
+import type { Drawing } from '../display/drawing.js';
+import { plot } from './plot.js';
+
+// The machine's speed drifts from block to block. The leader always keeps 1/4 of it, and a follower 9/10.
+const lines = [1001.5, 2002.5, 4003.5].flatMap((speed, i) => [
+  `none,none,${i + 1},8,${speed},${i + 0.5},2`,
+  `throttle,leader,${i + 1},8,${speed / 4},${i + 10.5},2`,
+  `throttle,follower,${i + 1},8,${0.9 * speed},${i + 20.5},2`,
+]);
+const folder = writeFiles(afterFile, {
+  'runs.csv': `fault,target_role,block,workers,throughput_per_s,p99_ms,seconds\n${lines.join('\n')}\n`,
+});
+const data = await openDataset(join(folder, 'runs.csv'));
+afterAll(() => data.close());
+
+const BARS = { mark: 'bar', y: 'label', interval: true } as const;
+const ON_LEADER = "from performance where target_role <> 'follower'";
+
+const RATIOS = { ...BARS, x: 'throughput_per_s', baseline: 'No fault' } as const;
+
+/** Returns the last bar's ratio and the ends of its interval. */
+async function lastBar(drawing: Drawing): Promise<number[]> {
+  await drawing.save(join(folder, 'bars.csv'));
+  const cells = parse(readFileSync(join(folder, 'bars.csv'))).at(-1) ?? [];
+  return cells.slice(-3).map((cell) => Number(Number(cell).toFixed(6)));
+}
+
+async function openTable(context: TestContext, csv: string): Promise<Data> {
+  const dataset = await openDataset(join(writeFiles(context, { 'runs.csv': csv }), 'runs.csv'));
+  context.onTestFinished(() => dataset.close());
+  return dataset;
+}
+
+test('a plot is the same whatever was queried before it', async (context) => {
+  const rows = [
+    ...[101.5, 202.5, 403.5].map((throughput_per_s) => ({ label: 'No fault', throughput_per_s })),
+    ...[51.5, 99.5, 204.5].map((throughput_per_s) => ({ label: 'hog', throughput_per_s })),
+  ];
+  const before = await plot(rows, RATIOS);
+  const runs = rows.map((row, i) => `${i < 3 ? 'none' : 'hog'},${(i % 3) + 1},${row.throughput_per_s}`);
+  const sameValues = await openTable(context, `fault,block,throughput_per_s\n${runs.join('\n')}\n`);
+  await sameValues.sql('from performance');
+  const after = await plot(rows, RATIOS);
+  assert.deepEqual(await lastBar(after), await lastBar(before));
+  assert.equal(after.svg, before.svg);
+});
+
+test.for([
+  '*',
+  'label, target_role, block_id, throughput_per_s',
+  'label, setting, trial as block, throughput_per_s',
+])('trials are paired with the columns %s', async (columns) => {
+  const drawing = await plot(await data.frame(`select ${columns} ${ON_LEADER}`), RATIOS);
+  assert.deepEqual(await lastBar(drawing), [0.25, 0.25, 0.25]);
+  assert.doesNotMatch(drawing.svg, /paired|mix/);
+});
+
+test('without a block column, trials are not paired, and a note names the column', async () => {
+  const drawing = await plot(await data.sql(`select label, setting, throughput_per_s ${ON_LEADER}`), RATIOS);
+  const [ratio, low] = await lastBar(drawing);
+  assert.deepEqual([ratio, low], [0.25, 0]);
+  assert.match(drawing.svg, /Not paired with the baseline: select block_id/);
+});
+
+test.for(['*', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_s'])(
+  'two imports with equal means have the ratio 1 with the columns %s',
+  async (columns, context) => {
+    // Paired, only the first two blocks would count. Friday's settings also name their workers.
+    const monday = await openTable(
+      context,
+      'block,fault,throughput_per_s\n1,none,70\n2,none,90\n3,none,140\n',
+    );
+    const friday = await openTable(
+      context,
+      'block,fault,workers,throughput_per_s\n1,none,8,99\n2,none,8,101\n1,none,1,5\n',
+    );
+    const query = `select ${columns} from performance where workers is distinct from 1`;
+    const rows = [
+      ...(await monday.sql(query)).map((row) => ({ ...row, day: 'monday' })),
+      ...(await friday.sql(query)).map((row) => ({ ...row, day: 'friday' })),
+    ];
+    const drawing = await plot(rows as DataRow[], { ...RATIOS, y: 'day', baseline: 'monday' });
+    assert.equal((await lastBar(drawing))[0], 1);
+    assert.match(drawing.svg, /Not paired: block_id/);
+  },
+);
+
+test('a fault is not paired with the baseline of another source', async () => {
+  const trials = (source: string, label: string, rates: number[]) =>
+    rates.map((throughput_per_s, block_id) => ({ source, label, block_id, throughput_per_s }));
+  const rows = [...trials('mine', 'No fault', [70, 90, 140]), ...trials('theirs', 'hog', [49, 51])];
+  assert.equal((await lastBar(await plot(rows, RATIOS)))[0], 0.5);
+});
+
+test.for([
+  { ...BARS, x: 'throughput_per_s' },
+  { mark: 'bar', y: 'label', x: { field: 'throughput_per_s', aggregate: 'mean' } },
+  { mark: 'boxplot', y: 'label', x: 'throughput_per_s' },
+] as const)('a label on two roles gets a note: %j', async (options) => {
+  const svgWith = async (columns: string) =>
+    (await plot(await data.sql(`select ${columns}, throughput_per_s from performance`), options)).svg;
+  assert.match(await svgWith('label'), /may mix configurations that share a label: select setting and kind/);
+  assert.match(await svgWith('label, target_role'), /mix rows that differ in target_role\./);
+  assert.match(await svgWith('label, setting'), /mix rows that differ in setting\./);
+});
+
+test.for(['release', 'workload', 'variant', 'rate', 'source'])(
+  'a mean over two values of %s gets a note',
+  async (name) => {
+    const rows = ['a', 'b'].map((value, ms) => ({ fault: 'none', [name]: value, ms }));
+    const { svg } = await plot(rows, { ...BARS, y: 'fault', x: 'ms' });
+    assert.match(svg, new RegExp(`mix rows that differ in ${name}\\.`));
+  },
+);
+
+test('a mean of two columns of each run gets a note, until a colour separates them', async () => {
+  const long = await data.frame('from performance unpivot (value for statistic in (seconds, p99_ms))');
+  const options = { ...BARS, y: 'setting', x: 'value' } as const;
+  assert.match((await plot(long, options)).svg, /have the same run more than once/);
+  assert.doesNotMatch((await plot(long, { ...options, color: 'statistic' })).svg, /more than once/);
+});
+
+test('a few bars on an axis of numbers have ticks at their own values', async () => {
+  const rows = [1, 9].map((threads) => ({ threads, tps: 100 * threads }));
+  assert.deepEqual(tickLabelsIn((await plot(rows, { mark: 'bar', x: 'threads', y: 'tps' })).svg)[0], [
+    '1',
+    '9',
+  ]);
+});
+
+test('a percentile of few requests gets a note', async () => {
+  const { svg } = await plot(await data.frame(ON_LEADER), { ...BARS, x: 'p99_ms' });
+  assert.match(svg, /In 1 of 6 rows, the p99 is of fewer than 1,000 requests/);
+});
+
+test('a plot says which outages are lower bounds, and where the leader was replaced', async () => {
+  const rows = [true, false].map((recovered, run) => ({ run, recovered, disruption_s: 5 + run }));
+  const options = { mark: 'point', x: 'run', y: 'disruption_s' } as const;
+  assert.match((await plot(rows, options)).svg, /Lower bounds: 1 of 2 runs did not recover/);
+  assert.match((await plot([{ run: 1, disruption_s: 5 }], options)).svg, /select recovered/);
+  const severity = await openDataset('data/shipped/severity');
+  const trials = await severity.sql('select label, note, throughput_per_s from performance');
+  await severity.close();
+  assert.match(
+    (await plot(trials, { ...BARS, x: 'throughput_per_s' })).svg,
+    /In 6 of 150 rows, the leader was replaced/,
+  );
+});
