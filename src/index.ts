@@ -26,16 +26,16 @@ export { type Figure, figure } from './figures/parts/figure.js';
 
 // Results as typed rows
 
+export { configurations, summary, trials } from './notebook/data/typed-rows.js';
 export { baselineOf } from './results/derived/baseline.js';
 export {
   type Configuration,
-  configurationsOrNone as configurations,
   estimate,
   hardest,
   inOneSession as inOneSitting, // existing notebooks know the function by this older name
 } from './results/derived/configurations.js';
-export { type SummaryRow, summary } from './results/derived/summary.js';
-export { type Trial, trials } from './results/derived/trials.js';
+export type { SummaryRow } from './results/derived/summary.js';
+export type { Trial } from './results/derived/trials.js';
 export { runWrites } from './results/derived/writes.js';
 export {
   type Comparison,
