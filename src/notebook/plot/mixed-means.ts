@@ -1,19 +1,21 @@
 // Notes on means and boxes whose rows may not be trials of the same configuration.
 
+import { isMissing } from '../../frames/values.js';
 import type { Columns } from '../data/rows.js';
 import type { DrawnRows } from './drawn-rows.js';
 
 type Groups = DrawnRows['groups'];
 
-const MAIN_PARTS_OF_SETTING = ['database', 'workers', 'fault', 'target_role', 'severity'];
+const MAIN_PARTS = ['database', 'workers', 'fault', 'target_role', 'severity'];
 /** A note names only the first of these that differs, and only if no main part does. */
-const OTHER_PARTS_OF_SETTING = ['setting', 'release', 'workload', 'variant', 'fault_label'];
+const OTHER_PARTS = ['setting', 'release', 'workload', 'variant', 'rate', 'fault_label', 'label'];
+const BESIDE_SETTING = ['source', 'kind', 'metric'];
+const CONFIGURATION_COLUMNS = [...MAIN_PARTS, ...OTHER_PARTS, ...BESIDE_SETTING];
 
 /** Names the configuration columns in which the rows of a mark differ. `shown` are the columns that group them. */
 export function mixedNotes(marks: string, groups: Groups, columns: Columns, shown: string[]): string[] {
-  const differs = (name: string) =>
-    columns.has(name) && groups.some((rows) => distinctIn(columns, name, rows) > 1);
-  const names = [...differingParts(columns, differs), ...['source', 'kind', 'metric'].filter(differs)];
+  const differing = new Set(groups.flatMap((rows) => differingColumns(columns, rows)));
+  const names = CONFIGURATION_COLUMNS.filter((name) => differing.has(name));
   if (names.length > 0) return [`Some ${marks} mix rows that differ in ${names.join(' and ')}.`];
 
   const isByLabelAlone = shown.includes('label') && !columns.has('setting') && !columns.has('target_role');
@@ -28,15 +30,21 @@ export function repeatedRunNotes(groups: Groups, columns: Columns): string[] {
   return ['Some means have the same run more than once.'];
 }
 
-function differingParts(columns: Columns, differs: (name: string) => boolean): string[] {
+function differingColumns(columns: Columns, rows: Groups[number]): string[] {
+  const differs = (name: string) =>
+    columns.has(name) && distinctIn(columns, name, rows) > 1 && describesConfiguration(columns, name);
+  const besideSetting = BESIDE_SETTING.filter(differs);
   // A relative limit is one setting, although it has another severity on each machine.
-  if (columns.has('setting') && !differs('setting')) return [];
-  const mainParts = MAIN_PARTS_OF_SETTING.filter(differs);
-  if (mainParts.length > 0) return mainParts;
-  // A user's own table may have measured values in `rate`, and anything in `label`.
-  const others = columns.has('fault') ? [...OTHER_PARTS_OF_SETTING, 'label'] : OTHER_PARTS_OF_SETTING;
-  const hasPlannedRates = columns.get('rate')?.some((rate) => typeof rate === 'string');
-  return [...others, ...(hasPlannedRates ? ['rate'] : [])].filter(differs).slice(0, 1);
+  if (columns.has('setting') && !differs('setting')) return besideSetting;
+  const mainParts = MAIN_PARTS.filter(differs);
+  const parts = mainParts.length > 0 ? mainParts : OTHER_PARTS.filter(differs).slice(0, 1);
+  return [...parts, ...besideSetting];
+}
+
+/** A user's own table may have measured numbers in `rate`, and anything in `label`. */
+function describesConfiguration(columns: Columns, name: string): boolean {
+  if (name === 'rate') return typeof columns.get(name)?.find((rate) => !isMissing(rate)) === 'string';
+  return name !== 'label' || columns.has('fault');
 }
 
 function distinctIn(columns: Columns, name: string, rows: Groups[number]): number {
