@@ -36,6 +36,12 @@ test('values come back as they went in, also after a late change of type', async
   assert.deepEqual(await sql('from t', { t: frame(rows) }), rows);
 });
 
+test('NaN is null, so aggregates skip it', async () => {
+  const rows = [{ ms: 2 }, { ms: Number.NaN }, { ms: 4 }];
+  for (const t of [rows, frame(rows)])
+    assert.deepEqual(await sql('select count(ms) as n, avg(ms) as mean from t', { t }), [{ n: 2, mean: 3 }]);
+});
+
 test('a dataset joins a frame for one query, and forgets it even if the query fails', async () => {
   const names = [{ run_id: 'crash-1', mine: 'x' }];
   const query = 'select mine, fault from runs join names using (run_id)';

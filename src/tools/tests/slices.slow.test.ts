@@ -67,6 +67,22 @@ test('a stall that outlasts its slice is counted in full', () => {
   assertNear(summaryOf('memory-limit').means.p99_ms!.value, 770);
 });
 
+test('one stalled request in about 500 is the p99.9, and not the p99', async (context) => {
+  const folder = temporaryFolder(context);
+  const stall: MadeUpSetting = {
+    setting: withoutFault(9),
+    only: 'read',
+    latencyMs: (_kind, atMs, round, worker) => (round === 2 && atMs === 50 && worker === 0 ? 30 : 5),
+  };
+  await writeStudyTrial(folder, [stall], { trial: 1 });
+  await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
+  const stalled = await openDataset(join(folder, 'data'));
+  context.onTestFinished(() => stalled.close());
+  assert.deepEqual(await stalled.query('SELECT p99_ms, p999_ms FROM performance'), [
+    { p99_ms: 5, p999_ms: 30 },
+  ]);
+});
+
 test('the time spent on a request that times out lowers the throughput', () => {
   const { throughput_per_s, failed_per_s } = summaryOf('cpu-limit', 'write').means;
   assertNear(throughput_per_s!.value, (9 * 4) / 1.04);
