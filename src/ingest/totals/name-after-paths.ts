@@ -3,12 +3,15 @@
 import { dirname, resolve, sep } from 'node:path';
 import { groupBy } from '../../common/group.js';
 import type { RunToIngest } from '../run.js';
+import { datedFoldersIn } from './dated-folders.js';
 import { withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 
 const alikeGroups = (runs: readonly RunToIngest[]) => [
   ...groupBy(runs, ({ told }) => JSON.stringify({ ...told, extraColumns: undefined })).values(),
 ];
+
+const foldersAbove = ({ folder: file }: RunToIngest): string[] => dirname(resolve(file)).split(sep);
 
 function addSetting({ told }: RunToIngest, name: string, value: string): void {
   if (!told) return;
@@ -22,13 +25,20 @@ export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly
   const fileNames = new Map(
     locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
   );
+  const dated = datedFoldersIn(runs.map(foldersAbove));
+  const nameOf = ({ row }: RunToIngest) => {
+    const parts = (fileNames.get(row.run_id) ?? '').split('/');
+    return withoutTrial(parts.filter((part) => !dated.has(part)).join('/'));
+  };
   for (const alike of alikeGroups(runs).filter((own) => own.some(({ folder }) => folder !== own[0]?.folder)))
-    for (const run of alike) addSetting(run, 'file', withoutTrial(fileNames.get(run.row.run_id) ?? ''));
+    for (const run of alike) addSetting(run, 'file', nameOf(run));
 }
 
 /** For totals. Only the levels of folders in which alike runs differ are named, so that a fault keeps its baseline. */
 export function nameAfterFolders(runs: readonly RunToIngest[]): void {
-  const foldersOf = ({ folder: file }: RunToIngest) => dirname(resolve(file)).split(sep).map(withoutTrial);
+  const dated = datedFoldersIn(runs.map(foldersAbove));
+  const foldersOf = (run: RunToIngest) =>
+    foldersAbove(run).map((name) => (dated.has(name) ? '' : withoutTrial(name)));
   const levels = new Set(
     alikeGroups(runs).flatMap((alike) => {
       const paths = alike.map(foldersOf);
@@ -39,6 +49,6 @@ export function nameAfterFolders(runs: readonly RunToIngest[]): void {
   if (levels.size === 0) return;
   for (const run of runs) {
     const differing = foldersOf(run).filter((_, level) => levels.has(level));
-    addSetting(run, 'folder', differing.join('/'));
+    addSetting(run, 'folder', differing.filter(Boolean).join('/'));
   }
 }

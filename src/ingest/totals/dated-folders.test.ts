@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'vitest';
+import { writeFiles } from '../../tools/testing/logs.js';
+import { discoverRuns } from '../ingest.js';
+
+const TABLE = 'workers,throughput\n4,100\n';
+const SERIES = 'time_s,throughput\n0,900\n1,910\n2,890\n3,905\n';
+
+async function read(context: TestContext, folders: readonly string[], text = TABLE) {
+  const files = Object.fromEntries(folders.map((folder) => [`${folder}/results.csv`, text]));
+  const { runs, notes } = await discoverRuns({ paths: [writeFiles(context, files)], fault: 'none' });
+  return {
+    configurations: new Set(runs.map(({ row }) => row.client_settings)).size,
+    notes: notes.map(({ note }) => note).join('\n'),
+  };
+}
+
+test.for([
+  ['20261103-141002', '20261103-141702'],
+  ['2026-11-03', '2026-11-04'],
+  ['20261103', '20261104'],
+  ['2026-11-03T14-10-02Z', '2026-11-03T14-17-02Z'],
+  ['2026-11-03/14-10-02', '2026-11-04/09-00-00'],
+  ['03.11.2026', '04.11.2026'],
+  ['141000', '141702'],
+  ['1793715002', '1793715400'],
+])('the folders %s and %s hold trials', async (folders, context) => {
+  assert.equal((await read(context, folders)).configurations, 1);
+  assert.equal((await read(context, folders, SERIES)).configurations, 1);
+});
+
+test.for([
+  ['1000', '2048'],
+  ['2000', '2024'],
+  ['100000', '200000'],
+  ['102400', '204800'],
+  ['20000000', '20971520'],
+  ['1610612736', '1879048192'],
+  ['1500000000', '1600000000'],
+  ['22.04.10', '22.04.11'],
+  ['4-16-2000', '8-16-2000'],
+  ['ssd/2026-11-03', 'hdd/2026-11-04'],
+  ['2026-11-03-ssd', '2026-11-03-hdd'],
+])('the folders %s and %s hold configurations', async (folders, context) => {
+  const { configurations, notes } = await read(context, folders);
+  assert.equal(configurations, 2);
+  assert.match(notes, /add --columns ignore=folder\./);
+});
