@@ -11,6 +11,7 @@ import { parseYaml } from '../common/parse-yaml.js';
 import { datasetToRead, isQueryFile, isShippedName } from '../dataset/places.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
 import { checkOptions, STYLE_OPTIONS } from '../figures/parts/options.js';
+import { ImportRefusal } from '../ingest/import-refusal.js';
 import type { Style } from '../notebook/display/style.js';
 import { recordInputs, recordOutputFolder } from './figures-repeat.js';
 
@@ -137,7 +138,8 @@ function dataPath(file: string, data: string): string {
 export async function locateErrors<T>(file: string, name: string, work: () => T | Promise<T>): Promise<T> {
   try {
     return await work();
-  } catch (cause) {
+  } catch (error) {
+    const cause = error instanceof ImportRefusal ? error.withField() : error;
     const message = cause instanceof UserError ? cause.message : fileErrorMessage(cause);
     throw message ? new UserError(`${file}: ${name}: ${message}`, { cause }) : cause;
   }

@@ -166,7 +166,7 @@ function leftOutNotes(inputs: readonly InputFile[], readPaths: readonly string[]
   });
 }
 
-function unreadableFile(input: Exclude<InputFile, { kind: 'log' }>, prefix = '', folder?: string): UserError {
+function unreadableFile(input: Exclude<InputFile, { kind: 'log' }>, prefix = ''): UserError {
   const { path } = input;
   if (input.kind === 'summary')
     return new UnclearFile(
@@ -175,7 +175,7 @@ function unreadableFile(input: Exclude<InputFile, { kind: 'log' }>, prefix = '',
     );
   const message = `${prefix}${path} ${whyNoLog(input)}`;
   const isBinary = input.kind === 'unreadable' && input.isBinary;
-  return isBinary ? new UserError(message) : new UnclearFile(path, message, { folder });
+  return isBinary ? new UserError(message) : new UnclearFile(path, message);
 }
 
 /** Explains the file that most likely has results: one of a load tool, or else the largest. */
@@ -187,7 +187,7 @@ function noRunError(folder: string, files: readonly string[], inputs: readonly I
     return input.isOfTool ? Infinity : statSync(input.path).size;
   };
   const [likeliest] = inputs.filter((input) => input.kind !== 'log').sort((a, b) => rankOf(b) - rankOf(a));
-  return likeliest ? unreadableFile(likeliest, `${problem}\n`, folder) : new UserError(problem);
+  return likeliest ? unreadableFile(likeliest, `${problem}\n`) : new UserError(problem);
 }
 
 const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, tables with a row for each run, time series, summaries of load tools, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;

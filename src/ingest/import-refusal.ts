@@ -1,31 +1,54 @@
 import { UserError } from '../common/errors.js';
 import { shellWord } from './logs/shell-word.js';
 
-const ADVICE = 'Say what they mean in a query (--query), with the standard names of docs/measurements.md';
-const EDIT = `${ADVICE}. Check and edit this one:`;
+export const NAMES_TO_GIVE = `# a row for each run:       throughput_per_s, mean_ms, p50_ms, p99_ms or outage_s
+# a row for each interval:  time_s and throughput_per_s
+# a row for each request:   sent_s, latency_ms, outcome
+# which run a row is of:    database, workers, fault, target_role, severity, trial
+# Any other column separates runs too. docs/measurements.md has all standard names`;
 
-/** Such a query replaces these options. */
+const ADVICE = `Say what they mean in a query. Keep only the columns that you need, and rename them with “as”:\n${NAMES_TO_GIVE}`;
+
+/** A query replaces these options. */
 const REPLACED_OPTION = /^--(columns|values|mapping|time-zone|split|one-run)(=|$)/;
 
-/** The refusal of an unclear file, with a query that reads it from `source` if there is a likely one. */
+/** The refusal of an unclear file. It ends with a query that selects the file's columns, as the library takes it. */
 export class ImportRefusal extends UserError {
+  /**
+   * @param given the path that the user gave
+   * @param data the path to give with the query: the same, or the one file in that folder
+   */
   constructor(
     readonly problem: string,
-    readonly query: string | undefined,
-    readonly source: string,
+    readonly query: string,
+    readonly given: string | undefined,
+    readonly data: string,
   ) {
-    super(`${problem}\n${query ? `${EDIT}\n${query}` : ADVICE}`);
+    super(
+      `${problem}\n${ADVICE}\nawait openDataset(${JSON.stringify(data)}, { query: ${JSON.stringify(query)} })`,
+    );
   }
 
   /** @param commandLine the words that the user typed, from the command's name on */
   withCommand([command, ...args]: readonly string[]): UserError {
-    if (!this.query) return this;
     const isValue = (i: number) => /^--(columns|values|mapping|time-zone)$/.test(args[i - 1] ?? '');
-    const kept = args.filter((arg, i) => !REPLACED_OPTION.test(arg) && !isValue(i)).map(shellWord);
-    const query = command === 'compare' ? this.query.replace(this.source, 'data') : this.query;
-    // in double quotes, the query's own single quotes stay readable
-    const quoted = query.includes('!') ? shellWord(query) : `"${query.replace(/["$`\\]/g, '\\$&')}"`;
-    const line = `npm run ${command} -- ${[...kept, '--query', quoted].join(' ')}`;
-    return new UserError(`${this.problem}\n${EDIT}\n${line}`, { cause: this });
+    const kept = args
+      .filter((arg, i) => !REPLACED_OPTION.test(arg) && !isValue(i))
+      .flatMap((arg) => (arg === `--data=${this.given}` ? ['--data', this.data] : arg))
+      .map((arg) => (arg === this.given ? this.data : arg));
+    // in double quotes, the single quotes that the user adds stay as they are
+    const quoted = this.query.includes('!')
+      ? shellWord(this.query)
+      : `"${this.query.replace(/["$`\\]/g, '\\$&')}"`;
+    return this.endingWith(`npm run ${command} -- ${[...kept.map(shellWord), '--query', quoted].join(' ')}`);
+  }
+
+  /** For an entry of a paper's file. */
+  withField(): UserError {
+    return this.endingWith(`query: ${JSON.stringify(this.query)}`);
+  }
+
+  private endingWith(line: string): UserError {
+    return new UserError(`${this.problem}\n${ADVICE}\n${line}`, { cause: this });
   }
 }

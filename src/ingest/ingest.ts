@@ -113,7 +113,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   } catch (error) {
     if (error instanceof UserError && error.message.includes(scratch.path))
       throw new UserError(withoutScratch(error.message), { cause: error });
-    throw error instanceof UnclearFile ? await refusalFor(error) : error;
+    throw error instanceof UnclearFile ? await refusalFor(error, options.paths, scratch.path) : error;
   }
 }
 

@@ -1,39 +1,39 @@
-// The one message for an unclear file: the problem, its columns with a few values, and a query to edit if one runs.
+// The one message for an unclear file: the problem, its columns with a few values, and a query that selects them.
 
-import { UserError } from '../common/errors.js';
-import { scratchFolder } from '../common/files.js';
+import { resolve } from 'node:path';
+import type { UserError } from '../common/errors.js';
+import { isInside } from '../common/paths.js';
 import { ImportRefusal } from './import-refusal.js';
-import { draftQuery } from './query/draft.js';
-import { type FileColumn, viewFile } from './query/file-columns.js';
-import { findRunsOfQuery } from './query/find.js';
+import { dataFilesIn } from './query/data-files.js';
+import { dataTableOf } from './query/data-table.js';
+import type { FileColumn } from './query/file-columns.js';
 import type { UnclearFile } from './unclear-file.js';
 
 const SHOWN_COLUMNS = 40;
 const SHOWN_VALUES = 4;
 const SHOWN_CHARACTERS = 110;
 
-export async function refusalFor(file: UnclearFile): Promise<UserError> {
-  const view = await viewFile(file.path, file.likely.folder);
-  if (!view?.columns.some(({ values }) => values.length > 0)) return file;
-  const shown = view.columns.slice(0, SHOWN_COLUMNS);
-  const width = Math.max(...shown.map(({ name }) => name.length));
-  const lines = shown.map((column) => `  ${column.name.padEnd(width)}  ${valuesText(column)}`);
-  const omitted =
-    view.columns.length > shown.length ? [`  and ${view.columns.length - shown.length} more`] : [];
+/** @param paths the files and folders that the user gave */
+export async function refusalFor(
+  file: UnclearFile,
+  paths: readonly string[],
+  scratch: string,
+): Promise<UserError> {
+  const given = paths.find((path) => resolve(path) === resolve(file.path) || isInside(path, file.path));
+  const files = paths.flatMap(dataFilesIn);
+  const isInData = files.some((path) => resolve(path) === resolve(file.path));
+  const { columns } = await dataTableOf(file.path, scratch);
+  if (!columns.some(({ values }) => values.length > 0)) return file;
+  const ofFiles: FileColumn[] = isInData && files.length > 1 ? [{ sql: 'filename', values: files }] : [];
+  const all = [...ofFiles, ...columns];
+  const shown = all.slice(0, SHOWN_COLUMNS);
+  const width = Math.max(...shown.map(({ sql }) => sql.length));
+  const lines = shown.map((column) => `  ${column.sql.padEnd(width)}  ${valuesText(column)}`);
+  const omitted = all.length > shown.length ? [`  and ${all.length - shown.length} more`] : [];
   const problem = [file.message, 'Its columns, with some values:', ...lines, ...omitted].join('\n');
-  const query = draftQuery(view, file);
-  return new ImportRefusal(problem, (await doesRun(query)) ? query : undefined, view.source);
-}
-
-async function doesRun(query: string): Promise<boolean> {
-  using scratch = await scratchFolder();
-  try {
-    await findRunsOfQuery({ paths: [], query }, scratch.path);
-    return true;
-  } catch (error) {
-    if (error instanceof UserError) return false;
-    throw error;
-  }
+  const items = shown.map(({ sql, alias }) => (alias ? `${sql} as ${alias}` : sql));
+  const query = `select ${items.join(', ')} from data`;
+  return new ImportRefusal(problem, query, given, (isInData && given) || file.path);
 }
 
 function valuesText({ values }: FileColumn): string {

@@ -1,4 +1,5 @@
 import { UserError } from '../../common/errors.js';
+import { UnclearFile } from '../unclear-file.js';
 import { findColumn, isSameName } from './column-names.js';
 import { type Head, objectIn } from './head.js';
 import type { Layout, Refusal } from './layout.js';
@@ -88,6 +89,7 @@ function doubtRareKeys(path: string, [commonest = {}, ...others]: Rows, { fields
   const [key, value] = failure ?? rare[0] ?? [];
   if (key === undefined) return [];
   const doubt = `no key tells the outcome, but only some rows have the key ${key}, such as ${JSON.stringify(value).slice(0, 60)}. If it marks failures, add --columns ${shellWord(`error=${key}`)}`;
-  if (failure) throw new UserError(`${path}: ${doubt}. If all requests succeeded, add --columns error=none`);
+  if (failure)
+    throw new UnclearFile(path, `${path}: ${doubt}. If all requests succeeded, add --columns error=none`);
   return [doubt];
 }

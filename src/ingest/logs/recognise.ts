@@ -65,7 +65,7 @@ export function plainLayoutOf(head: Head, told: Told): Layout | Refusal {
     headerless?.columns.some(({ examples: [first = ''] }) => /^[\d.,]+$/.test(first) || ISO_TIME.test(first))
   )
     return {
-      refusal: 'has no header',
+      refusal: 'has no header (--columns takes numbers from 1, as in time=1,throughput=2)',
     };
   return widest ?? NO_READING;
 }

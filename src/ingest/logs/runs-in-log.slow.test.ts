@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { offeredQuery, readLog, writeFiles } from '../../tools/testing/logs.js';
+import { readLog, writeFiles } from '../../tools/testing/logs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 
 const UNIX_S = 1_800_000_000;
@@ -132,13 +132,10 @@ const sortedByTime = (heading: string, cellOf: (row: number) => number) =>
 test.for(['iteration', 'threads', 'version'])(
   'runs that differ in %s are not overlaid in a log sorted by time',
   async (heading, context) => {
-    const query = await offeredQuery(
-      readLog(
-        context,
-        sortedByTime(heading, (row) => 1 + (row % 3)),
-      ),
-    );
-    assert.equal((await readLog(context, '', { paths: [], query })).runs.length, 3);
+    const log = sortedByTime(heading, (row) => 1 + (row % 3));
+    await assertUserError(readLog(context, log), /cover the same seconds/);
+    const query = `select ${heading} as setting, sent_s, latency_ms from data`;
+    assert.equal((await readLog(context, log, { query })).runs.length, 3);
   },
 );
 

@@ -114,6 +114,5 @@ function askForRuns(
   return new UnclearFile(
     path,
     `${path}: requests that differ in ${names.join(' or ')} cover the same seconds. They may be separate runs (--columns ${shellWord(`run=${namesOf([...keys, ...columns])}`)}), or concurrent clients (--columns ${shellWord(`ignore=${namesOf(columns)}`)})`,
-    { shape: 'requests', parameters: [...keys.map(({ label }) => label), ...names] },
   );
 }

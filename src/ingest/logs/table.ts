@@ -210,7 +210,6 @@ function timeField(
     throw new UnclearFile(
       path,
       `${path}, column ${name}: its unit is not known (see --columns ${shellWord(`${role}=${name}:UNIT`)})${orDate}`,
-      { shape: 'requests' },
     );
   }
   const isLarge = unit !== 'iso' && Number.parseFloat(examples[0] ?? '') * UNIT_NS[unit] > 1e15;

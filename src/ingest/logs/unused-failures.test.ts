@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { offeredQuery, readLog } from '../../tools/testing/logs.js';
+import { readLog } from '../../tools/testing/logs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 
 /** The last 50 of 300 rows have the second word. */
@@ -19,12 +19,10 @@ test.for([
   ['done', 'Timeout ', 'reply'],
   ['put', 'err', 'op'],
 ] as const)(
-  'a column with %j and %j stops the import, and the offered query finds the failures',
+  'a column with %j and %j stops the import, unless the user says that all succeeded',
   async ([usual, late, heading], context) => {
     const log = logOf(usual, late, heading);
     await assertUserError(readLog(context, log), /word for failure in 50 rows/);
-    const query = await offeredQuery(readLog(context, log));
-    assert.equal(successesOf(await readLog(context, '', { paths: [], query })), 250);
     assert.equal(successesOf(await readLog(context, log, { columns: 'outcome=none' })), 300);
   },
 );
@@ -34,8 +32,7 @@ test('similar words, and the phases of an experiment, are no failures', async (c
   assert.equal(successesOf(await readLog(context, logOf('before', 'failure', 'phase'))), 300);
 });
 
-test('beside a word for success, the offered query counts any other value as a failure', async (context) => {
-  const log = `${logOf('ok', 'timeout')}30,4,503\n30.1,4,busy\n`;
-  const query = await offeredQuery(readLog(context, log));
-  assert.equal(successesOf(await readLog(context, '', { paths: [], query })), 250);
+test('a query says which requests succeeded with a condition', async (context) => {
+  const query = "select sent_s, latency_ms, reply = 'fine' as outcome from data";
+  assert.equal(successesOf(await readLog(context, logOf('fine', 'timeout'), { query })), 250);
 });

@@ -9,7 +9,6 @@ import { wholeFile } from './survey.js';
 interface WordCounts {
   example: string;
   failures: number;
-  words: string[];
 }
 
 /** These say in which part of an experiment a request was sent. */
@@ -30,16 +29,14 @@ export async function requireNoHiddenFailures(duck: Duck, file: PlainFile, copyP
     if (!counts?.failures) continue;
     throw new UnclearFile(
       file.path,
-      `${file.path} has no column outcome, but ${label} has a word for failure in ${counted(counts.failures, 'row')}, such as ${JSON.stringify(counts.example.slice(0, 40))}. If all requests succeeded, add --columns outcome=none`,
-      { shape: 'requests', failure: { heading: label, words: counts.words } },
+      `${file.path} has no column outcome, but ${label} has a word for failure in ${counted(counts.failures, 'row')}, such as ${JSON.stringify(counts.example.slice(0, 40))}. If all requests succeeded, add --columns outcome=none. If not, select a condition that is true for a success as outcome`,
     );
   }
 }
 
 function countWords(duck: Duck, file: PlainFile, column: string): Promise<WordCounts[]> {
   return wholeFile(duck, file, 'columns').query<WordCounts>(
-    `SELECT arg_max(word, n) FILTER (is_failure) AS example, sum(n * is_failure::INTEGER)::DOUBLE AS failures,
-       list(word ORDER BY n DESC, word)[:100] AS words
+    `SELECT arg_max(word, n) FILTER (is_failure) AS example, sum(n * is_failure::INTEGER)::DOUBLE AS failures
      FROM (SELECT coalesce(lower(trim(cell)), '') AS word, n, regexp_matches(word, ${literal(FAILURE_WORD.source)}) AS is_failure
        FROM (SELECT (${column})::VARCHAR AS cell, count(*) AS n FROM file GROUP BY 1))`,
   );

@@ -3,6 +3,7 @@
 import { closestName, UserError } from '../../common/errors.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
+import { NAMES_TO_GIVE } from '../import-refusal.js';
 import { findColumn, plainName, unitIn } from '../logs/column-names.js';
 import { meaningOf } from '../series/headings.js';
 import { descriptionIn } from '../totals/headings.js';
@@ -75,10 +76,15 @@ export function shapeOf(names: readonly string[]): Shape {
   let shape: Shape = names.includes('time_s') ? 'series' : 'runs';
   if (names.includes('sent_s') || names.includes('due_s')) shape = 'requests';
   const { words, needs } = SHAPES[shape];
+  const isMeasured = needs.some((name) => names.includes(name));
+  if (shape === 'runs' && !isMeasured)
+    throw new UserError(
+      `no result of the query has a standard name. Rename its columns, as in “… as throughput_per_s”:\n${NAMES_TO_GIVE}`,
+    );
   const problems = names.flatMap((name, i) =>
     names.indexOf(name) < i ? `${name} comes twice` : (problemOf(name, shape) ?? []),
   );
-  if (!needs.some((name) => names.includes(name))) problems.push(`it needs ${needs.join(' or ')}`);
+  if (!isMeasured) problems.push(`it needs ${needs.join(' or ')}`);
   if (problems.length === 0) return shape;
   throw new UserError(
     `the result of the query is ${words}, but ${problems.join('; and ')}
@@ -100,7 +106,7 @@ const ROLE_NAMES: Readonly<Record<string, string>> = { rate: 'offered_per_s' };
 const withoutUnit = (name: string): string => name.replace(/(_per)?_[a-z]+$/, '');
 
 /** Finds the standard name of which this is a usual synonym, a variant in another unit, or a misspelling. */
-export function standardNameNear(heading: string, shape: Shape): string | undefined {
+function standardNameNear(heading: string, shape: Shape): string | undefined {
   const name = plainName(heading);
   const known = [...MEASURES[shape], ...DESCRIPTIONS, 'time_s', 'sent_s'];
   const stem = unitIn(name) ? withoutUnit(name) : name;
@@ -114,5 +120,7 @@ export function standardNameNear(heading: string, shape: Shape): string | undefi
   // `failures` may count failed nodes, and `requests` may have been chosen
   if (meaning && meaning.form !== 'count' && known.includes(meaning.measure)) return meaning.measure;
   if ((meaning && meaning.form !== 'count') || /^p\d+$/.test(stem)) return 'to leave it out';
-  return closestName(name, known, name.length < 8 ? 1 : 2);
+  // `faulty` and `node` are words of their own
+  const longNames = known.filter((other) => other.includes('_') || other === 'severity');
+  return closestName(name, longNames, name.length < 8 ? 1 : 2);
 }

@@ -1,20 +1,20 @@
 // Runs the query of an import, in place of recognizing its files.
 
-import { statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import { readInput } from '../../common/inputs.js';
 import { isInside } from '../../common/paths.js';
 import { quoteName } from '../../dataset/duck.js';
-import { type FileQuery, openFileQuery } from '../../dataset/file-query.js';
+import { type FileQuery, type FileQueryOptions, openFileQuery } from '../../dataset/file-query.js';
 import { isQueryFile } from '../../dataset/places.js';
 import type { FoundRuns } from '../find-runs.js';
 import type { LogOptions } from '../logs/options.js';
 import type { RunOptions } from '../stated-run.js';
 import { flagOf } from '../unused-options.js';
 import { isNumberColumn, MEASURES, shapeOf } from './columns.js';
-import { readerSql } from './file-columns.js';
+import { dataFilesIn } from './data-files.js';
+import { asLines, dataSql, dataTableOf } from './data-table.js';
 import { runsOfResult } from './runs.js';
 
 export interface QueryOptions {
@@ -45,23 +45,48 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
     options.query === undefined ? options.paths : [options.query, ...options.paths];
   const text = isQueryFile(given) ? readInput(given) : given;
   const folders = [...(isQueryFile(given) ? [dirname(given)] : []), ...(options.queryFolders ?? ['.'])];
-  const areFiles = paths.length > 0 && paths.every((path) => statSync(path).isFile());
-  const data = areFiles ? readerSql(paths) : undefined;
-
-  using query = await openFileQuery(text, { folders, data, scratch });
-  const unread = paths.find((path) => !query.files.some((file) => isPartOf(path, file)));
+  const dataFiles = /\bdata\b/i.test(text) ? paths.flatMap(dataFilesIn) : [];
+  const { query, names } = await openResult(text, dataFiles, { folders, scratch });
+  using _ = query;
+  const files = query.files.flatMap((file) => (isInside(scratch, file) ? [] : file));
+  if (files.length < query.files.length) files.unshift(...dataFiles);
+  const unread = paths.find((path) => !files.some((file) => isPartOf(path, file)));
   if (unread)
-    throw new UserError(
-      `the query does not read ${unread}. Write “from ${areFiles ? 'data' : `'${join(unread, '*.csv')}'`}” in it, or give only the query`,
-    );
-  const names = await storeResult(query);
+    throw new UserError(`the query does not read ${unread}. Write “from data” in it, or give only the query`);
   rejectOverriddenOptions(names, options);
   const result = { ...query, shape: shapeOf(names), names, path: join(scratch, 'query') };
   const locations = await runsOfResult(result, options);
-  const [firstFile, ...otherFiles] = new Set(query.files);
+  const [firstFile, ...otherFiles] = new Set(files);
   const note = `read ${firstFile} and ${counted(otherFiles.length, 'other file')}`;
   const notes = otherFiles.length > 0 ? [{ about: 'query', note }] : [];
-  return { locations, ignored: [], notes, columns: [], query: { text, files: query.files } };
+  return { locations, ignored: [], notes, columns: [], query: { text, files } };
+}
+
+/** DuckDB's own reading of `data` comes first, so that a query that works on it keeps its meaning. */
+async function openResult(
+  text: string,
+  dataFiles: string[],
+  options: FileQueryOptions & { scratch: string },
+) {
+  const [first] = dataFiles;
+  try {
+    return await runQuery(text, { ...options, data: first && dataSql(dataFiles, text, options.scratch) });
+  } catch (error) {
+    if (!first || !(error instanceof UserError)) throw error;
+    const { rewrite, problem } = await dataTableOf(first, options.scratch);
+    if (!rewrite || (rewrite === asLines && !/\bline\b/i.test(text))) throw problem ?? error;
+    return await runQuery(text, { ...options, data: dataSql(dataFiles, text, options.scratch, rewrite) });
+  }
+}
+
+async function runQuery(text: string, options: FileQueryOptions) {
+  const query = await openFileQuery(text, options);
+  try {
+    return { query, names: await storeResult(query) };
+  } catch (error) {
+    query[Symbol.dispose]();
+    throw error;
+  }
 }
 
 /** The options that these columns leave without an effect. */
@@ -89,11 +114,16 @@ function rejectOverriddenOptions(names: readonly string[], options: Options): vo
 const isPartOf = (path: string, file: string): boolean =>
   resolve(path) === resolve(file) || isInside(path, file);
 
+const UNKNOWN_TABLE = /Table with name .* does not exist|No extension found/;
+const DATA_ADVICE = '\nFor a file with any ending, give its path beside the query, and write “from data”';
+
 const NUMBER_TYPE = /^(U?(TINY|SMALL|BIG|HUGE)?INT(EGER)?$|FLOAT|DOUBLE|DECIMAL)/;
 
 /** Makes the table `result`, whose columns are numbers or texts. Returns their names. */
 async function storeResult({ duck: { connection }, sql, fail }: FileQuery): Promise<string[]> {
-  const statement = await connection.prepare(sql).catch(fail);
+  const statement = await connection
+    .prepare(sql)
+    .catch((cause) => fail(cause, UNKNOWN_TABLE.test(cause.message) ? DATA_ADVICE : ''));
   const names = Array.from({ length: statement.columnCount }, (_, i) => statement.columnName(i));
   shapeOf(names); // before the query runs
   const columns = names.map((name, i) => {

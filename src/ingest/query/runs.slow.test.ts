@@ -158,7 +158,7 @@ test.for([
   ['select 1 as p50_ms, 2 as latency_ms', /has no latency_ms/],
   ['select 1 as p50_ms, 2 as p50_ms', /p50_ms comes twice/],
   ['select 1 as p50_ms, avg(2)', /needs a name/],
-  ['select 1 as nodes', /needs throughput_per_s or/],
+  ['select 1 as nodes', /no result of the query has a standard name.*throughput_per_s, mean_ms/s],
   ['select null as p50_ms, null as fault', /no rows/],
   ["select 1 as p50_ms, 'Total' as database", /row of totals/],
   ["select 1 as p50_ms, 'a' || chr(0) as database", /without a NUL/],

@@ -13,7 +13,7 @@ const MAX_STEP_IN_SECONDS = 16;
 const MAX_SPAN_IN_SECONDS = 7200;
 
 export const unclearSeries = ({ path }: SeriesTable, problem: string): UnclearFile =>
-  new UnclearFile(path, `${path} looks like a time series, but ${problem}`, { shape: 'series' });
+  new UnclearFile(path, `${path} looks like a time series, but ${problem}`);
 
 /** @throws UnclearFile if the unit of the clock or the form of the throughput is unclear */
 export function requireClearReading(table: SeriesTable, used: readonly MeasureColumn[]): void {
@@ -48,7 +48,7 @@ export function askAboutFault(table: SeriesTable, rows: Rows): FaultQuestion | u
   const faultCount = values.filter((value, i) => value !== values[i - 1] && !meansNoFault(value)).length;
   const error = unclearSeries(
     table,
-    `its column ${column.heading} changes in line ${table.lines[changeIn(column) ?? 0]}. If that is a fault within one run, state it with --fault NAME --inject-at ${faultCount > 1 ? `TIME,TIME, one for each of its ${faultCount} faults` : 'TIME'}. The query below makes a run of each value; without time_s, each row is a run`,
+    `its column ${column.heading} changes in line ${table.lines[changeIn(column) ?? 0]}. If that is a fault within one run, state it with --fault NAME --inject-at ${faultCount > 1 ? `TIME,TIME, one for each of its ${faultCount} faults` : 'TIME'}. In a query, each fault is a run; without time_s, each row is a run`,
   );
   return { error, faultCount };
 }

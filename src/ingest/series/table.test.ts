@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { offeredQuery, writeFiles } from '../../tools/testing/logs.js';
+import { writeFiles } from '../../tools/testing/logs.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 import { discoverRuns, type IngestOptions } from '../ingest.js';
+import { UnclearFile } from '../unclear-file.js';
 import type { Intervals } from './run.js';
 
 type Files = string | Record<string, string>;
@@ -28,9 +29,10 @@ async function read(context: TestContext, files: Files, options: Partial<IngestO
   };
 }
 
-/** Reads a file that is refused, with the query that the refusal offers. */
-async function readAsOffered(context: TestContext, files: Files) {
-  return read(context, '', { paths: [], query: await offeredQuery(read(context, files)) });
+/** Reads a file that is refused without a query. */
+async function readWithQuery(context: TestContext, files: Files, columns: string) {
+  await assert.rejects(read(context, files), UnclearFile);
+  return read(context, files, { query: `select ${columns} from data` });
 }
 
 const RATES = [100, 120, 0, 0, 80, 110];
@@ -137,7 +139,7 @@ test('a missing row or cell is neither a zero nor part of its neighbour', async 
 
 test('values that keep rising may be running totals, and a reset is no outage', async (context) => {
   const text = 't,requests\n0,5000\n1,5100\n2,5100\n3,5180\n4,5300\n';
-  assert.deepEqual((await readAsOffered(context, text)).rates, [[100, 0, 80, 120]]);
+  await assertUserError(read(context, text), /may have rates, counts or running totals/);
   const { rates } = await read(context, `${text}5,0\n6,70\n`, { columns: 'time=t,cumulative=requests' });
   assert.deepEqual(rates, [[100, 0, 80, 120, 70]]);
 });
@@ -162,42 +164,28 @@ test('ops may be rates or counts, unless the step is a second', async (context) 
 });
 
 test.for([
-  ['no header', rows((i, rate) => `${i} ${rate}`, 24), 24],
-  ['aligned columns', rows((i, rate) => `  ${i}    ${rate}`, 24), 24],
-  ['no unit', `time,tps\n${rows((i, rate) => `${i * 1000},${rate}`)}`, 6],
-  ['counts and no unit', `time,commits\n${rows((i, rate) => `${i * 1000},${rate}`)}`, 6],
-  ['one unknown heading', `time,etcd\n${rows((i, rate) => `${i},${rate}`)}`, 6],
-] as const)('a series with %s is read by the query that is offered', async ([, text, length], context) => {
-  const { rates, column } = await readAsOffered(context, text);
-  assert.deepEqual([rates[0]?.slice(0, 6), column('width_s')], [RATES, [Array(length).fill(1)]]);
-});
-
-test('counts of interleaved systems are divided by their step', async (context) => {
-  const seconds = [0, 2, 4, 6, 8, 10];
-  const text = `system,time_s,requests,errors\n${seconds.map((s) => `a,${s},200,20\nb,${s},400,0\n`).join('')}`;
-  assert.deepEqual((await readAsOffered(context, text)).rates, [Array(6).fill(90), Array(6).fill(200)]);
-});
-
-test('running totals of two systems are not subtracted from each other', async (context) => {
-  const totals = (name: string, step: number) => rows((i) => `${name},${i},${step * i}`, 250);
-  const { rates } = await readAsOffered(context, `system,t,requests\n${totals('a', 7)}${totals('b', 9)}`);
-  assert.deepEqual(
-    rates.map((own) => [...new Set(own)]),
-    [[7], [9]],
-  );
-});
-
-test('thousands of operations are offered as operations', async (context) => {
-  const { rates } = await readAsOffered(
+  ['no header', rows((i, rate) => `${i} ${rate}`), 'column0', 'column1'],
+  ['aligned columns', rows((i, rate) => `  ${i}    ${rate}`), 'col1', 'col2'],
+  ['no unit', `time,tps\n${rows((i, rate) => `${i * 1000},${rate}`)}`, 'time / 1000', 'tps'],
+  [
+    'counts and no unit',
+    `time,commits\n${rows((i, rate) => `${i * 1000},${rate}`)}`,
+    'time / 1000',
+    'commits',
+  ],
+  ['one unknown heading', `time,etcd\n${rows((i, rate) => `${i},${rate}`)}`, 'time', 'etcd'],
+] as const)('a series with %s needs a query', async ([, text, time, rate], context) => {
+  const { rates, column } = await readWithQuery(
     context,
-    `time,kops_per_sec\n${rows((i, rate) => `${i * 1000},${rate / 1000}`)}`,
+    text,
+    `${time} as time_s, ${rate} as throughput_per_s`,
   );
-  assert.deepEqual(rates, [RATES]);
+  assert.deepEqual([rates, column('width_s')], [[RATES], [Array(6).fill(1)]]);
 });
 
-test('no column is offered as the throughput if several are equally likely', async (context) => {
+test('no column is taken for the throughput if several are equally likely', async (context) => {
   const text = `time,etcd,tikv\n${rows((i, rate) => `${i},${rate},${2 * rate}`)}`;
-  await assert.rejects(offeredQuery(read(context, text)), /tikv +200, 240.*measurements\.md$/s);
+  await assert.rejects(read(context, text), UnclearFile);
   assert.deepEqual((await read(context, text, { columns: 'time=time,throughput=etcd+tikv' })).rates, [
     RATES,
     DOUBLED,
@@ -291,14 +279,15 @@ test('timestamped rows are a series if the fault is stated beyond the length of 
 const FAULT_HALFWAY = stamped('timestamp,fault', (i) => `${UNIX + 10 * i},${i < 18 ? 'none' : 'slow'}`);
 
 test('a fault column that changes gets a question, and each answer keeps the fault', async (context) => {
-  const query = await offeredQuery(read(context, FAULT_HALFWAY));
+  await assertUserError(read(context, FAULT_HALFWAY), /its column fault changes in line 20/);
+  const query = 'select fault, 100 as throughput_per_s';
   const faultsWith = async (options: Partial<IngestOptions>) =>
     (await read(context, FAULT_HALFWAY, options)).runs.map(({ row }) => row.fault).sort();
-  assert.deepEqual(await faultsWith({ paths: [], query: query.replace(/.* as time_s.*\n/, '') }), [
+  assert.deepEqual(await faultsWith({ query: `${query} from data` }), [
     ...Array(18).fill('none'),
     ...Array(18).fill('slow'),
   ]);
-  assert.deepEqual(await faultsWith({ paths: [], query }), ['none', 'slow']);
+  assert.deepEqual(await faultsWith({ query: `${query}, timestamp as time_s from data` }), ['none', 'slow']);
   assert.deepEqual(await faultsWith({ fault: 'slow', injectAt: 180 }), ['slow']);
 });
 
@@ -432,9 +421,13 @@ test.for([
   ['sent_GBps', 'GB/s'],
   ['Throughput (MiB/s)', 'MiB/s'],
   ['bytes_per_sec', 'bytes/s'],
-])('the throughput in %s keeps its unit %s', async ([heading, unit], context) => {
+])('the throughput in %s needs a query, which gives its unit %s', async ([heading, unit], context) => {
   const table = `time_ms,${heading}\n${rows((i, rate) => `${i * 100},${rate}`)}`;
-  const { rates, runs } = await readAsOffered(context, table);
+  const { rates, runs } = await readWithQuery(
+    context,
+    table,
+    `time_ms / 1000 as time_s, "${heading}" as throughput_per_s, '${unit}' as throughput_unit`,
+  );
   assert.deepEqual(rates, [RATES]);
   assert.equal(runs[0]?.row.client_settings, JSON.stringify({ throughput_unit: unit }));
 });
@@ -447,9 +440,9 @@ test.for(['2027/01/15 09:00:00', 'steady'])(
   },
 );
 
-test('numbered trials are no clock, and their requests are offered as a count', async (context) => {
+test('numbered trials are no clock, and their requests are no rate', async (context) => {
   const table = `trial,threads,duration_s,requests\n${rows((i) => `${i},4,20,${2000 + 7 * i}`)}`;
-  const { runs } = await readAsOffered(context, table);
+  const { runs } = await readWithQuery(context, table, 'requests / duration_s as throughput_per_s');
   assert.equal(runs[0]?.totals?.[0]?.throughput_per_s, 100);
 });
 
@@ -488,9 +481,9 @@ test('CSV rows below the banner of sysbench are read by their numbers', async (c
   assert.deepEqual((await read(context, output, { columns })).rates, [RATES]);
 });
 
-test('the latencies of numbered requests are not offered as a time series', async (context) => {
+test('the latencies of numbered requests are not read as a time series', async (context) => {
   const table = `request_seq,total_latency_ms\n${rows((i) => `${i + 1},1.${i % 3}`)}`;
-  assert.doesNotMatch(await offeredQuery(read(context, table)), /time_s/);
+  await assert.rejects(read(context, table), UnclearFile);
 });
 
 function uncountedYcsbLine(second: number, operations: readonly string[]): string {

@@ -83,8 +83,7 @@ test.for(Object.entries(LAYOUTS))(
         assert.ok(error instanceof UnclearFile, `${error}\n${text}`);
         assert.match(error.message, /differ only in retries,/, text);
         refusals++;
-        const parameters = error.likely.parameters?.filter((column) => column !== 'retries') ?? [];
-        return discoverRuns({ paths, columns: `parameters=${parameters.join('+') || 'none'}` });
+        return discoverRuns({ paths, columns: 'ignore=retries' });
       });
       const read = groupBy(runs, ({ row }) => [row.scenario, row.workers, row.client_settings].join());
       assert.deepEqual(

@@ -27,6 +27,5 @@ export function areBlocksConfigurations(
   throw new UnclearFile(
     path,
     `${path} has several blocks of rows, which may be configurations (--columns parameters=${DATA_BLOCK}) or trials (--columns trial=${DATA_BLOCK})`,
-    { shape: 'runs' },
   );
 }

@@ -46,7 +46,6 @@ function requirePossibleLatencies(
     throw new UnclearFile(
       path,
       `${row.place(column.heading)}: ${rule}, but it is ${ms} ms, and ${median.heading} is ${total.p50_ms} ms. Check their units and meanings`,
-      { shape: 'runs' },
     );
   }
 }
@@ -90,7 +89,7 @@ function doubtWholeOps({ path, rows, headings }: Grid, columns: Columns, read: N
   const reason = duration
     ? `${duration} may be a duration`
     : 'it is too high a rate for these workers and latencies';
-  throw new UnclearFile(path, `${path}: ${names} may be a count, because ${reason}`, { shape: 'runs' });
+  throw new UnclearFile(path, `${path}: ${names} may be a count, because ${reason}`);
 }
 
 function failureWordNotes(rows: readonly GridRow[], { unused }: Columns): string[] {

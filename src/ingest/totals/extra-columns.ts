@@ -42,7 +42,7 @@ export function withParameters(grid: Grid, columns: Columns): { columns: Columns
   );
   const ambiguous = unclear.filter((name) => !columns.outages.includes(name));
   requireMeasuredLatency(grid, columns, rows, parameters);
-  if (ambiguous.length > 0) throw askForParameters(grid.path, { parameters, ambiguous });
+  if (ambiguous.length > 0) throw askForParameters(grid.path, ambiguous);
   if (areBlocksConfigurations(grid, rows, parameters)) parameters.push(DATA_BLOCK);
   const used = measures.filter(({ heading }) => !parameters.includes(heading));
   const outages = columns.outages.filter((heading) => !parameters.includes(heading));

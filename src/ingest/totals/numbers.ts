@@ -65,10 +65,7 @@ export function totalsIn(
     const value = read(row, heading, ownUnit ? amount : cell);
     const unit = ownUnit ?? column.unit ?? (name === 'seconds' ? 's' : undefined);
     if (value === null) return null;
-    if (!unit)
-      throw new UnclearFile(row.path, `${row.place(heading)}: the unit of ${cell} is not known`, {
-        shape: 'runs',
-      });
+    if (!unit) throw new UnclearFile(row.path, `${row.place(heading)}: the unit of ${cell} is not known`);
     return scale(value, Number(UNIT_NS[unit]) / (name === 'seconds' ? 1e9 : 1e6));
   };
   const seconds = cellOf(measures.find(({ name }) => name === 'seconds')) || null;

@@ -176,10 +176,9 @@ function isMonotonic(numbers: readonly number[]): boolean {
 const formsBlocks = (values: readonly string[]): boolean =>
   values.filter((value, i) => value !== values[i - 1]).length === new Set(values).size;
 
-export function askForParameters(path: string, { parameters, ambiguous }: Classification): UnclearFile {
+export function askForParameters(path: string, ambiguous: readonly string[]): UnclearFile {
   return new UnclearFile(
     path,
     `${path}: some runs differ only in ${ambiguous.join(', ')}, which may be ${ambiguous.length > 1 ? 'parameters or results' : 'a parameter or a result'} (see --columns parameters=NAME, or parameters=none)`,
-    { shape: 'runs', parameters: [...parameters, ...ambiguous] },
   );
 }

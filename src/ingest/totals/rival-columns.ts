@@ -27,7 +27,6 @@ export function withoutRivals(grid: Grid, columns: Columns): Columns {
       throw new UnclearFile(
         grid.path,
         `${grid.path}: ${column.heading} and ${rival.heading} may each be the ${WORDS[column.name]}, but they differ`,
-        { shape: 'runs' },
       );
   }
   return {

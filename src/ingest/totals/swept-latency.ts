@@ -28,10 +28,6 @@ export function requireMeasuredLatency(
   throw new UnclearFile(
     path,
     `${path}: the values of ${heading} form a sweep, as those of an injected delay do`,
-    {
-      shape: 'runs',
-      parameters: [...parameters, heading],
-    },
   );
 }
 

@@ -8,8 +8,10 @@ import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { ColumnUse } from '../column-use.js';
 import { plainName } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
+import { MAX_GROUPS } from '../logs/row-groups.js';
 import type { Table } from '../logs/table.js';
 import type { StatedRun } from '../stated-run.js';
+import { UnclearFile } from '../unclear-file.js';
 import { type Columns, columnsOf, type MeasureColumn } from './columns.js';
 import { doubtNumbers } from './doubt-numbers.js';
 import { withParameters } from './extra-columns.js';
@@ -44,6 +46,8 @@ interface ReadRow {
 
 export function readTotalsTable(table: Table, told: Told): TableContent {
   const whole = pivoted(readGrid(table, told));
+  // a run may have a row for its reads, one for its writes, and one for their sum
+  requireFewRuns(whole.path, whole.rows.length / 3);
   const ofRuns = withoutSumRows(whole);
   const found = withoutRivals(ofRuns, withoutUnclearPercentiles(ofRuns, columnsOf(ofRuns, told)));
   const kept = { ...ofRuns, rows: ofRuns.rows.filter((row) => isRun(row, found)) };
@@ -70,6 +74,7 @@ export function readTotalsTable(table: Table, told: Told): TableContent {
   followBaselines(rows, columns);
 
   const runs = runsOf(rows, columns);
+  requireFewRuns(grid.path, runs.length);
   const overall = columns.described.kind
     ? []
     : measures.filter(
@@ -98,6 +103,14 @@ export function readTotalsTable(table: Table, told: Told): TableContent {
       `left out these lines, which have no throughput or latency, or sum up others: ${leftOut.join(', ')}`,
     );
   return { runs, notes, columns: columnUseOf(columns, shown) };
+}
+
+function requireFewRuns(path: string, count: number): void {
+  if (count > MAX_GROUPS)
+    throw new UnclearFile(
+      path,
+      `${path} has a row for each run, and over ${MAX_GROUPS} runs. If its rows are requests or intervals, name their time. Otherwise aggregate them with group by`,
+    );
 }
 
 /** A count is only needed for a missing rate. It must not contradict a throughput that the user named. */

@@ -7,19 +7,21 @@ import { NOT_KNOWN } from '../../dataset/schema.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSameName } from '../logs/column-names.js';
+import { optionName, shellWord } from '../logs/shell-word.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
 import { askForParameters, classifyColumns } from './parameters.js';
 
 type Use = 'setting' | 'fault' | 'result' | 'name';
 
-const NOTES: Record<Use, (names: string) => string> = {
+const NOTES: Record<Use, (names: readonly string[]) => string> = {
   setting: (names) =>
-    `runs that differ in ${names} are different configurations. If they are trials of one, add --columns ignore=NAME+NAME. If a column has faults, name its baseline: --values baseline=VALUE`,
+    `runs that differ in ${names.join(', ')} are different configurations. If they are trials of one, add --columns ${shellWord(`ignore=${names.map(optionName).join('+')}`)}. If a column has faults, name its baseline: --values baseline=VALUE`,
   fault: (names) =>
-    `faults that differ in ${names} are different configurations. If a column has their level, add --columns severity=NAME`,
-  name: (names) => `not used, because they only name what other columns say: ${names}`,
-  result: (names) => `not used: ${names}. If a column is a parameter, add --columns parameters=NAME`,
+    `faults that differ in ${names.join(', ')} are different configurations. If a column has their level, add --columns severity=NAME`,
+  name: (names) => `not used, because they only name what other columns say: ${names.join(', ')}`,
+  result: (names) =>
+    `not used: ${names.join(', ')}. If a column is a parameter, add --columns parameters=NAME`,
 };
 
 const factOf = (run: RunToIngest, name: string): string => run.told?.facts?.[name] ?? '';
@@ -64,7 +66,7 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
   }
   const areStated = all.some(({ told }) => told?.extraColumns?.areStated);
   return [
-    ...(areStated ? [] : [...byUse].map(([use, own]) => NOTES[use](own.join(', ')))),
+    ...(areStated ? [] : [...byUse].map(([use, own]) => NOTES[use](own))),
     ...joinedBaselineNotes(runs),
     ...missingBaselineNotes(runs),
   ];
@@ -160,12 +162,7 @@ function parametersAmong(names: readonly string[], runs: readonly RunToIngest[])
   );
   // a column that the user added to a mapping is meant as a parameter
   const doubtful = ambiguous.filter((name) => isListed('trailing', name));
-  const ofTables = known.filter((name) => isListed('parameters', name));
-  if (doubtful.length > 0)
-    throw askForParameters(runs[0]?.folder ?? '', {
-      parameters: [...ofTables, ...parameters],
-      ambiguous: doubtful,
-    });
+  if (doubtful.length > 0) throw askForParameters(runs[0]?.folder ?? '', doubtful);
   return [...known, ...parameters, ...ambiguous];
 }
 

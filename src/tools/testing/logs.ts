@@ -1,12 +1,8 @@
-import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Duck, openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
-import { ImportRefusal } from '../../ingest/import-refusal.js';
 import { discoverRuns, type IngestOptions, ingest } from '../../ingest/ingest.js';
 import { readLogs } from '../../ingest/logs/index.js';
-import { refusalFor } from '../../ingest/refusal.js';
-import { UnclearFile } from '../../ingest/unclear-file.js';
 import { afterFile } from './after-file.js';
 import { temporaryFolder } from './made-up-runs.js';
 
@@ -31,17 +27,6 @@ export async function ingestLogs(
   const out = join(folder, '../data');
   await ingest({ paths: [folder], out, ...options });
   return out;
-}
-
-/** Returns the query that the refusal of an unclear file offers. */
-export async function offeredQuery(reading: Promise<unknown>): Promise<string> {
-  const error = await reading.catch((thrown) => thrown);
-  const refusal = error instanceof UnclearFile ? await refusalFor(error) : error;
-  assert.ok(
-    refusal instanceof ImportRefusal && refusal.query,
-    `expected a refusal with a query, received ${refusal}`,
-  );
-  return refusal.query;
 }
 
 /** To open a DuckDB takes a third as long as to read a small log. */

@@ -140,34 +140,6 @@ test('a notebook queries files, and opens a query', async (context) => {
   data.close();
 });
 
-test.for([
-  [
-    'a total beside stages',
-    'config,inserts_per_s,total_p50_ms,write_p50_ms\nplain,50.5,20.4,12.1\nbatched,120.5,31.5,6.2\n',
-    /plain +50\.5 +20\.4/,
-  ],
-  [
-    'headings with signs',
-    'Threads;"Lat $ ""avg""";Requests/sec;p99\n1;1,5;900,5;7,5\n8;2,5;4000,5;9,5\n',
-    /1 +900\.5 +1\.5 +7\.5/,
-  ],
-  [
-    'a list of requests',
-    '[{"sent_s": 0, "latency_us": 1500},\n{"sent_s": 1, "latency_us": 2500}]',
-    /0 +1\.5 +ok/,
-  ],
-] as const)(
-  'the command that the refusal of %s prints runs in a shell',
-  async ([, text, firstRow], context) => {
-    const { cwd, run } = folderWith(context, { 'my results.txt': text });
-    const { stderr, exitCode } = await run('summary', '--data', 'my results.txt');
-    const [, command] = stderr.split('\nnpm run summary -- ');
-    assert.ok(exitCode === 1 && command, stderr);
-    const { all } = await execa(`node '${MAIN}' summary ${command}`, { cwd, all: true, shell: true });
-    assert.match(all, firstRow);
-  },
-);
-
 test('an import shows its first rows and its unused columns once', async (context) => {
   const rows = [1, 2, 3].flatMap((trial) =>
     [0, 1, 2, 3].map((i) => `${trial},${i},${1500 + i},${i < 3 ? 'ok' : 'fail'},${i % 2}\n`),
@@ -192,14 +164,6 @@ test.for([
   const { stdout } = await run('ingest', 'results.csv', '--fault', 'none', '--out', 'data');
   assert.match(stdout, /^Read a /);
   assert.equal(stdout.includes('\n  …\n'), hasMore);
-});
-
-test('the refusal of a folder offers a query over all similar files', async (context) => {
-  const series = (rate: number) => `Timestamp(ms),speed\n0,${rate}\n1000,${rate}\n2000,0\n3000,${rate}\n`;
-  const { cwd, run } = folderWith(context, { 'runs/a/t1.csv': series(5), 'runs/b/t2.csv': series(7) });
-  const [, command] = (await run('ingest', 'runs', '--out', 'data')).stderr.split('\nnpm run ingest -- ');
-  const { stdout } = await execa(`node '${MAIN}' ingest ${command}`, { cwd, shell: true });
-  assert.match(stdout, /^Read a time series: 2 runs, 8 intervals/);
 });
 
 const svgOf = async (context: TestContext, figure: string, query: string) => {

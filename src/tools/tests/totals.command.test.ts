@@ -91,9 +91,7 @@ test.for<[string, string, string[]]>([
     const cwd = writeFiles(context, { 'a.csv': table });
     const refusal = await run(cwd, 'ingest a.csv --out data', 1);
     assert.match(refusal, /Say what they mean in a query/);
-    // without a known result, no draft would run
-    const hasDraft = /^npm run ingest -- a.csv --out data --query "select/m.test(refusal);
-    assert.equal(hasDraft, table.startsWith('tps'));
+    assert.match(refusal, /^npm run ingest -- a.csv --out data --query "select .* from data"$/m);
     await run(cwd, `ingest a.csv --columns ${columns} --out data`);
     assert.deepEqual(await barsOf(join(cwd, 'data')), bars);
   },

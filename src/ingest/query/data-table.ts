@@ -1,0 +1,110 @@
+// The table that a query calls `data`, and whose columns the refusal of an unclear file lists.
+
+import { writeFileSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { rethrowBugs } from '../../common/environment-error.js';
+import { isInside } from '../../common/paths.js';
+import { readText } from '../../common/read-text.js';
+import { escapeGlob, literal, openDuck } from '../../dataset/duck.js';
+import { gnuplotTable } from '../logs/gnuplot.js';
+import { DATA_BLOCK, isNumeric, rowConverter } from '../logs/gnuplot-rows.js';
+import { EXAMPLE_ROWS, type Head, isParquet, readHead } from '../logs/head.js';
+import { parseLogOptions } from '../logs/options.js';
+import type { Table } from '../logs/table.js';
+import { cellsIn } from '../logs/tables.js';
+import { widestTable } from '../totals/recognise.js';
+import { columnsOf, type FileColumn } from './file-columns.js';
+
+/** Rewrites the lines of a file that DuckDB cannot read as it is. */
+type Rewrite = (head: Head, lines: readonly string[]) => string[];
+
+export interface DataTable {
+  columns: FileColumn[];
+  rewrite?: Rewrite | undefined;
+  /** Why aligned columns are only read as lines. */
+  problem?: Error;
+}
+
+const shortPath = (path: string): string => (isInside('.', path) ? relative('.', path) : path);
+const isJson = ({ lines }: Head): boolean =>
+  /^\s*(\{|\[\s*[{[])/.test(lines.slice(0, EXAMPLE_ROWS).join('\n'));
+
+/** Returns SQL that reads files of one format as they are. The first decides the format. */
+function readerSql(paths: readonly string[]): string {
+  const head = readHead(paths[0] ?? '');
+  const text = head.lines.slice(0, EXAMPLE_ROWS).join('\n');
+  const literals = paths.map((path) => literal(escapeGlob(shortPath(path))));
+  const files = paths.length > 1 ? `[${literals.join(', ')}], union_by_name = true` : literals.join();
+  if (isParquet(head)) return `read_parquet(${files})`;
+  if (isJson(head)) return `read_json(${files})`;
+  const decimals = text.includes(';') && /\d,\d/.test(text) ? ", delim = ';', decimal_separator = ','" : '';
+  const encoding = head.encoding === 'utf-16le' ? ", encoding = 'utf-16'" : '';
+  const widths = new Set(text.split('\n').map((line) => line.split(' ').length));
+  const spaces = !/[,;\t|]/.test(text) && widths.size === 1 && !widths.has(1) ? ", delim = ' '" : '';
+  return `read_csv(${files}${decimals}${spaces}${encoding})`;
+}
+
+function alignedTable(head: Head): Table | undefined {
+  if (isJson(head)) return undefined;
+  const unnamed = gnuplotTable(head, false);
+  const hasHeader = unnamed?.source.format === 'csv' && unnamed.source.hasHeader;
+  return hasHeader ? gnuplotTable(head, true) : unnamed;
+}
+
+const withTabs: Rewrite = (head, lines) => {
+  const { source, columns = [] } = alignedTable(head) ?? {};
+  if (source?.format !== 'csv' || !source.gnuplot) return [...lines];
+  const { linesAbove, names } = source.gnuplot;
+  const rows = lines.slice(linesAbove.length).map(rowConverter(head.path, source.gnuplot));
+  const header = [...columns.map(({ name }) => name.replace(/^\d+$/, 'col$&')), DATA_BLOCK];
+  const table = [header.join('\t'), ...rows.slice(names ? 1 : 0).filter(Boolean)];
+  const blocks = new Set(table.slice(1).map((row) => row.split('\t').at(-1)));
+  return blocks.size > 1 ? table : table.map((row) => row.slice(0, row.lastIndexOf('\t')));
+};
+
+/** A spreadsheet pads a title with empty cells, so DuckDB takes it for the header. */
+function countTitleLines(head: Head): number {
+  const table = isJson(head) ? undefined : widestTable(head, parseLogOptions({}));
+  if (table?.source.format !== 'csv' || table.columns.some(({ name }) => isNumeric(name))) return 0;
+  const titles = cellsIn(head.lines.slice(0, table.titleLines).join('\n'), table.source.separator);
+  const mostCells = Math.min(2, table.columns.length - 1);
+  return titles.every((cells) => cells.filter(Boolean).length <= mostCells) ? table.titleLines : 0;
+}
+
+const withoutTitle: Rewrite = (head, lines) =>
+  lines.slice(countTitleLines(head)).filter((line) => line.trim());
+
+export const asLines: Rewrite = (_, lines) => lines.map((line) => JSON.stringify({ line }));
+
+/** Finds the first way to read a file that gives a table. Only its beginning is read. */
+export async function dataTableOf(path: string, scratch: string): Promise<DataTable> {
+  using duck = await openDuck({ threads: '1' });
+  const head = readHead(path);
+  const read = async (rewrite?: Rewrite): Promise<DataTable> => {
+    const sample = join(scratch, 'sample');
+    if (rewrite) writeFileSync(sample, rewrite(head, head.lines).join('\n'));
+    return { rewrite, columns: await columnsOf(duck, readerSql([rewrite ? sample : path])) };
+  };
+  if (isParquet(head)) return await read();
+  const rewrites = countTitleLines(head) > 0 ? [withoutTitle] : [undefined, withoutTitle];
+  for (const rewrite of alignedTable(head) ? [withTabs] : rewrites) {
+    const table = await read(rewrite).catch(rethrowBugs);
+    if (table instanceof Error) return { ...(await read(asLines)), problem: table };
+    const [first, second] = table.columns;
+    if (first && (second || isJson(head) || typeof first.values[0] !== 'string')) return table;
+  }
+  return await read(asLines);
+}
+
+/** Returns the SQL of the table. As in DuckDB, it has the column `filename` only for a query that names it. */
+export function dataSql(paths: readonly string[], query: string, scratch: string, rewrite?: Rewrite): string {
+  const files = paths.map((path, i) => {
+    if (!rewrite) return shortPath(path);
+    const copy = join(scratch, `${basename(path)}.${i + 1}`);
+    writeFileSync(copy, rewrite(readHead(path), readText(path).replace(/\n$/, '').split('\n')).join('\n'));
+    return shortPath(copy);
+  });
+  if (!/\bfilename\b/i.test(query)) return readerSql(files);
+  const original = `[${paths.map(shortPath).map(literal)}][list_position([${files.map(literal)}], filename)]`;
+  return `(SELECT *, ${original} AS filename FROM ${readerSql(files)})`;
+}
