@@ -15,12 +15,17 @@ export function blockKey(columns: Columns, row: number): string {
 
 /**
  * Every dataset counts `block_id` from 1, and all imports have the same `source`. So unless two marks have
- * different faults, they may be two datasets, whose blocks have nothing in common.
+ * different faults, levels or roles, they may be two datasets, whose blocks have nothing in common.
  */
 export function mayPair(columns: Columns, own: Rows, baseline: Rows): boolean {
   if (!columns.has('block_id')) return columns.has('block');
   const names = columns.get(FAULT_COLUMNS.find((name) => columns.has(name)) ?? '') ?? [];
-  const faultOf = (row: number) => String(names[row]).split(',')[0];
+  const faultOf = (row: number) =>
+    [
+      String(names[row]).split(',')[0],
+      columns.get('severity')?.[row],
+      columns.get('target_role')?.[row],
+    ].join();
   const baselineFaults = new Set(baseline.map(faultOf));
   return !own.some((row) => baselineFaults.has(faultOf(row)));
 }

@@ -65,6 +65,19 @@ test.for([
   assert.doesNotMatch(drawing.svg, /paired|mix/);
 });
 
+test.for([
+  ['target_role', 'leader', 0.25],
+  ['severity', 1, 0.5],
+] as const)('one fault is paired across its values of %s', async ([column, baseline, ratio]) => {
+  const [first, second] = column === 'severity' ? [1, 2] : ['leader', 'follower'];
+  const rows = [100, 200, 400].flatMap((speed, block_id) => [
+    { fault: 'hog', [column]: first, block_id, throughput_per_s: speed },
+    { fault: 'hog', [column]: second, block_id, throughput_per_s: ratio * speed },
+  ]);
+  const drawing = await plot(rows, { ...RATIOS, x: column, y: 'throughput_per_s', baseline });
+  assert.deepEqual(await lastBar(drawing), [ratio, ratio, ratio]);
+});
+
 test('without a block column, trials are not paired, and a note names the column', async () => {
   const drawing = await plot(await data.sql(`select label, setting, throughput_per_s ${ON_LEADER}`), RATIOS);
   const [ratio, low] = await lastBar(drawing);
@@ -91,7 +104,7 @@ test.for(['*', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_
     ];
     const drawing = await plot(rows as DataRow[], { ...RATIOS, y: 'day', baseline: 'monday' });
     assert.equal((await lastBar(drawing))[0], 1);
-    assert.match(drawing.svg, /Not paired: block_id/);
+    assert.match(drawing.svg, /Not paired: .*two datasets/);
   },
 );
 

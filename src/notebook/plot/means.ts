@@ -149,7 +149,8 @@ function unpairedNotes(rows: DrawnRows, columns: Columns, options: Options): str
     return mark !== baseline && own.length > 1 && !mayPair(columns, own, rows.groups[baseline] ?? []);
   });
   if (!isUnpaired) return [];
-  if (columns.has('block_id')) return ['Not paired: block_id pairs only rows that differ in fault.'];
+  if (columns.has('block_id'))
+    return ['Not paired: these rows may be of two datasets. If not, select block_id as block.'];
   const isOfPerformance = ['setting', ...STATISTICS].some((name) => columns.has(name));
   return isOfPerformance ? ['Not paired with the baseline: select block_id.'] : [];
 }
