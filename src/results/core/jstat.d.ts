@@ -4,6 +4,7 @@ declare module 'jstat' {
     quantiles(values: readonly number[], fractions: number[], alpha: number, beta: number): number[];
     /** The logarithm of the binomial coefficient. */
     combinationln(n: number, k: number): number;
+    gammaln(x: number): number;
     /** The regularized incomplete beta function. */
     ibeta(x: number, a: number, b: number): number;
     normal: { cdf(x: number, mean: number, deviation: number): number };

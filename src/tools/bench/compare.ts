@@ -11,19 +11,35 @@ import { type MeasuredValues, runMetrics } from '../../results/performance/run-m
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { judge } from '../../workflows/compare/judge.js';
 import type { Point } from '../../workflows/compare/measures.js';
-import { type Slowdown, simulateStudies, slowedDown } from './compare-studies.js';
+import { type Experiment, percentFailing, readCampaign, slowedDown } from './compare-splits.js';
 import { reportMetric } from './measure-commands.js';
 
-const COMPARISONS = 1000;
+const COMPARISONS = 200;
 const MARGIN = 0.1;
 const SLOWDOWN = 0.1;
 /** The limits on false alarms and misses, in % of the comparisons. */
 const [MAX_FALSE_ALARMS, MAX_MISSES] = [5, 20];
-const STUDY_SLOWDOWNS: readonly Slowdown[] = [
-  { rows: 'all', factor: 1 },
-  { rows: 'one', factor: 2 },
-  { rows: 'one', factor: 3 },
-  { rows: 'all', factor: 1.25 },
+/** A true rate of 5% can measure as this in 200 splits. */
+const MAX_FAILING_SPLITS = 7;
+
+type Change = Pick<Experiment, 'change' | 'factor'>;
+const EQUAL: Change = { change: 'all rows', factor: 1 };
+const SMALL_SLOWDOWNS: readonly Change[] = [
+  { change: 'all rows', factor: 1.2 },
+  { change: 'one row', factor: 2 },
+];
+const SLOWDOWNS: readonly Change[] = [...SMALL_SLOWDOWNS, { change: 'one row', factor: 3 }];
+const OF_OUTAGE_CAMPAIGNS: readonly Change[] = [
+  { change: 'one row', factor: 3 },
+  { change: 'one outage', factor: 3 },
+];
+const CAMPAIGNS = [
+  { dataset: 'shipped/study', isPaired: false, changes: SLOWDOWNS },
+  { dataset: 'shipped/databases', isPaired: false, changes: OF_OUTAGE_CAMPAIGNS },
+  { dataset: 'leader-lost', isPaired: false, changes: OF_OUTAGE_CAMPAIGNS },
+  { dataset: 'shipped/study', isPaired: true, changes: SMALL_SLOWDOWNS },
+  { dataset: 'shipped/example', isPaired: true, changes: SMALL_SLOWDOWNS },
+  { dataset: 'slow-follower', isPaired: true, changes: SMALL_SLOWDOWNS },
 ];
 
 /** This dataset is used because it has the most blocks per configuration of all datasets that were made with the client. */
@@ -31,12 +47,32 @@ const DATASET = 'data/slow-follower';
 /** A configuration needs this many pairs of runs to be used. Otherwise the simulation would draw the same pairs too often. */
 const MIN_PAIRS = 10;
 
+export async function run(): Promise<void> {
+  await splitCampaigns(Number(process.env['BENCH_SEED'] ?? 1));
+  await simulateReleases();
+}
+
+async function splitCampaigns(seed: number): Promise<void> {
+  console.log(`How often the gate fails, in ${COMPARISONS} random splits (BENCH_SEED=${seed})`);
+  for (const { dataset, isPaired, changes } of CAMPAIGNS) {
+    const runs = await readCampaign(`data/${dataset}`);
+    for (const trials of isPaired ? [5] : [3, 5]) {
+      const label = `${dataset}, ${trials} ${isPaired ? 'paired blocks' : 'trials'}`;
+      const percent = (change: Change) =>
+        percentFailing(runs, { ...change, trials, isPaired }, COMPARISONS, seed);
+      reportMetric(`${label}, equal`, percent(EQUAL), '%', MAX_FAILING_SPLITS);
+      for (const change of changes)
+        reportMetric(`${label}, ${change.change} ${change.factor}×`, percent(change), '%');
+    }
+  }
+}
+
 /**
  * Measures how often `compare` is wrong. In a false alarm, `compare` finds a difference between a release and itself. In a miss, `compare`
  * does not find that requests take 10 % longer. The two releases, A and B, are simulated by runs of the same configuration from
  * neighbouring blocks. (In a real comparison, A and B run next to each other in one block.)
  */
-export async function run(): Promise<void> {
+async function simulateReleases(): Promise<void> {
   const campaign = parse(readFileSync(packagePath('collect/compare.yml'), 'utf8'));
   // in a campaign file, the setting `trials` is the number of blocks
   const { trials: plannedBlocks, scenarios } = campaign as { trials: number; scenarios: string[] };
@@ -60,17 +96,6 @@ export async function run(): Promise<void> {
   const planned = rows.find(({ blocks }) => blocks === plannedBlocks)!;
   reportMetric('false alarms', planned['false alarms, %'], '%', MAX_FALSE_ALARMS);
   reportMetric('missed', planned['missed, %'], '%', MAX_MISSES);
-  const studyRows = [];
-  for (const slowdown of STUDY_SLOWDOWNS) {
-    const row: Record<string, string | number> = { ...slowdown };
-    for (const trials of [3, 5])
-      row[`${trials} trials`] = await simulateStudies(COMPARISONS, trials, slowdown);
-    studyRows.push(row);
-  }
-  console.log(
-    `Studies called worse, in %\n${textTable(['rows', 'factor', '3 trials', '5 trials'], studyRows, 1)}`,
-  );
-  reportMetric('equal studies called worse', Number(studyRows[0]?.['3 trials']), '%', MAX_FALSE_ALARMS);
 }
 
 /** The measures of two runs. Each run has measures for its reads and for its writes. */

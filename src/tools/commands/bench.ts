@@ -29,7 +29,7 @@ export const bench: DefineCommand = (program) => {
     .configureHelp(examples('npm run bench -- ingest'))
     .addHelpText(
       'after',
-      '\nEach name is that of the command to measure, with five special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  tables    measures how fast plain tables of requests are ingested\n  series    measures how fast a day of ten time series is drawn\n  load      measures how late the load of a stack sends its requests\n\nBENCH_REPEATS sets how often a command is timed; default: 3.',
+      '\nEach name is that of the command to measure, with five special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  tables    measures how fast plain tables of requests are ingested\n  series    measures how fast a day of ten time series is drawn\n  load      measures how late the load of a stack sends its requests\n\nBENCH_REPEATS sets how often a command is timed; default: 3.\nBENCH_SEED seeds the random splits of compare; default: 1.',
     )
     .action(async (name: string) => {
       if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);

@@ -27,7 +27,7 @@ import { labeller, nameWithoutRole, nameWithRole, storedFaultName } from './labe
 import { type LoadedSide, loadSides, type Pair, type Sources } from './load-sides.js';
 import { comparisonOverview, type DrawnEffect } from './overview.js';
 import { machinesDiffer } from './setups.js';
-import { type CommonCondition, commonConditions, pointsUnder, rowsUnder } from './sides.js';
+import { type CommonCondition, commonConditions, pointsUnder, rowsUnder, type Side } from './sides.js';
 
 export interface CompareOptions extends Sources {
   /** The largest difference that counts as the same, as a fraction: 0.1 for 10 %. */
@@ -56,12 +56,14 @@ interface Findings extends Judged {
   effects: readonly Effect[];
   /** The writes that B lost in configurations that A lacks. */
   unmatchedLosses: number;
+  isWorse: boolean;
 }
 
 /** Reports for each fault whether B is worse than A, and writes the ratios and their figures. */
 export async function compare(args: Pair<string>, options: CompareOptions): Promise<Comparison> {
-  const findings = judgeSides(await loadSides(args, options), options.margin);
-  const { sides, conditions, judgements, failures } = findings;
+  const sides = await loadSides(args, options);
+  const findings = { sides, ...judgeSides(sides, options.margin) };
+  const { conditions, judgements, failures, isWorse } = findings;
   const names = sides.map(({ name }) => name);
   const unmatched = formatUnmatched(sides, findings);
   if (judgements.length + failures.length === 0)
@@ -75,8 +77,6 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   const csvText = comparisonCsv(judgements.map(withStoredName), failures.map(withStoredName));
   await new OutputFolder(folder).writePage(basename(csv), csvText);
 
-  const losesAlone = findings.unmatchedLosses > 0 && !sides[0].runs.some(({ lost_writes }) => lost_writes);
-  const isWorse = losesAlone || [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   return {
     text: formatFindings(findings, options) + statedNote(sides) + unmatched,
     coverage: formatCoverage(sides[0], findings),
@@ -88,18 +88,16 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   };
 }
 
-function judgeSides(sides: Pair<LoadedSide>, margin: number): Findings {
+export function judgeSides(sides: Pair<Side>, margin: number): Omit<Findings, 'sides'> {
   const conditions = commonConditions(...sides);
   const points = pointsUnder(conditions);
   const judgements = judge(points, margin);
-  return {
-    sides,
-    conditions,
-    judgements,
-    failures: judgeFailures(points),
-    effects: compareEffects(judgements, margin),
-    unmatchedLosses: countUnmatchedLosses(sides[1], conditions),
-  };
+  const failures = judgeFailures(points);
+  const unmatchedLosses = countUnmatchedLosses(sides[1], conditions);
+  const losesAlone = unmatchedLosses > 0 && !sides[0].runs.some(({ lost_writes }) => lost_writes);
+  const isWorse = losesAlone || [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
+  const effects = compareEffects(judgements, margin);
+  return { conditions, judgements, failures, effects, unmatchedLosses, isWorse };
 }
 
 /** Two studies have many rows, and the absolute speeds of two machines say little, so these get a short report on their ratios. */

@@ -11,6 +11,7 @@ import { type ComparedMetric, MEASURES, type Question, SPEED_MEASURES } from './
 type Rows = readonly Judgement[];
 
 const TOTAL_LABEL = 'All with failed runs';
+const BY_OUTAGE = 'see outage';
 
 /** A table for each question, and how to read them. */
 export function comparisonText(
@@ -42,6 +43,8 @@ export function comparisonText(
       'A and B were not measured side by side, so a difference may also be due to the machine.',
     judgements.some(({ ratios }) => ratios.some(isDecidedDespiteInterval)) &&
       'An extreme trial widens an interval, and a failed one is not in it. Verdicts count both as bad trials, so they can be clearer than the interval.',
+    judgements.some(isJudgedByOutage) &&
+      `"${BY_OUTAGE}": the leader was lost, so the outage is tested in place of throughput and latency. Its downtime counts the requests that failed or exceeded the latency threshold. A slowdown below that threshold is not tested.`,
     unmeasuredNote(judgements),
     sensitivityNote(judgements, margin),
   ];
@@ -57,6 +60,9 @@ export function comparisonText(
 }
 
 const verdictText = (verdict: Verdict): string => (verdict === 'undecided' ? 'inconclusive' : verdict);
+
+const isJudgedByOutage = ({ ratios }: Judgement): boolean =>
+  ratios.some(({ isLeftToOutage }) => isLeftToOutage);
 
 const isDecidedDespiteInterval = (ratio: JudgedRatio): boolean =>
   ['worse', 'better'].includes(ratio.verdict) && ratio.measure !== 'lost_writes' && isUnclear(ratio);
@@ -102,7 +108,7 @@ function speedTable(rows: Rows): Record<string, string>[] {
     configuration: row.condition,
     type: `${row.kind}s`,
     ...Object.fromEntries(shown.map((name) => [headingOf(name), ratioCell(ratioIn(row, name))])),
-    verdict: describeVerdict(row),
+    verdict: row.verdict === 'undecided' && isJudgedByOutage(row) ? BY_OUTAGE : describeVerdict(row),
   }));
 }
 

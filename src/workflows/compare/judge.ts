@@ -12,6 +12,7 @@ import {
   floorOf,
   isCensored,
   MEASURES,
+  measuresLeftToOutage,
   type Point,
   QUESTIONS,
   type Question,
@@ -23,7 +24,7 @@ import { type TestResults, testWorse } from './worse.js';
 export type Verdict = 'worse' | 'better' | 'the same' | 'undecided';
 
 /** The ratio B / A of a measure, and the values of A and of B: their means, or for `cost` their ratios to the baseline. */
-export interface JudgedRatio extends Estimate {
+export interface JudgedRatio extends Estimate, Pick<Test, 'isLeftToOutage'> {
   measure: ComparedMetric;
   paired: boolean;
   /** NaN if A never verified its writes. */
@@ -90,18 +91,22 @@ export function judge(points: readonly Point[], margin: number): Judgement[] {
 }
 
 /** Whether there was enough evidence for a verdict, even if that is "undecided". */
-export const isTested = ({ verdict, low, censored }: JudgedRatio): boolean =>
-  verdict !== 'undecided' || (low !== null && censored.length === 0);
+export const isTested = ({ verdict, low, censored, isLeftToOutage }: JudgedRatio): boolean =>
+  verdict !== 'undecided' || (low !== null && censored.length === 0 && !isLeftToOutage);
 
 /** A's values decide what is tested. If B's did, a worse B could add tests, and so raise the bar for all. */
 function plannedRows(all: readonly Point[]) {
   const groups = [...groupBy(all, ({ condition, kind }) => `${condition}\n${kind}`).values()];
+  const byCondition = groupBy(all, ({ condition }) => condition);
   return (Object.keys(QUESTIONS) as Question[]).flatMap((question) =>
     groups.flatMap((points) => {
       const ofB = points.find(({ side, isBaseline }) => side === 'B' && !isBaseline);
       if (!ofB) return [];
+      const leftToOutage = measuresLeftToOutage(byCondition.get(ofB.condition) ?? []);
       const tests = QUESTIONS[question]
-        .map((measure): Test => ({ points, question, measure }))
+        .map(
+          (measure): Test => ({ points, question, measure, isLeftToOutage: leftToOutage.includes(measure) }),
+        )
         .filter((test) => hasValues(test, 'A') || losesAlone(test));
       const failsMore = failureRate(points, 'B') > failureRate(points, 'A');
       const stalls = question === 'speed' && steadiness(points, 'B') < steadiness(points, 'A') / 2;
@@ -112,7 +117,7 @@ function plannedRows(all: readonly Point[]) {
 }
 
 function findWorse(suspect: Point['side'], tests: readonly Test[], margin: number): TestResults {
-  const testable = tests.filter((test) => !losesNone(test, 'A'));
+  const testable = tests.filter((test) => !test.isLeftToOutage && !losesNone(test, 'A'));
   const { worse, detectable } = testWorse(suspect, testable, margin);
   const plainlyWorse = tests.filter((test) => suspect === 'B' && (losesAlone(test) || staysDownAlone(test)));
   return { worse: new Set([...worse, ...plainlyWorse]), detectable };
@@ -185,11 +190,12 @@ function isNoticeable(test: Test): boolean {
 /** Undefined if B has no value. */
 function ratioOf(test: Test): Omit<JudgedRatio, 'verdict'> | undefined {
   if (!hasValues(test, 'B') && !neverRecovers(test)) return undefined;
-  const { points, measure, question } = test;
+  const { points, measure, question, isLeftToOutage = false } = test;
   const [a, b] = [valuesOf(test, 'A'), valuesOf(test, 'B')];
   const bounds = points.filter((run) => !run.isBaseline && isCensored(run, measure));
   const described = {
     measure,
+    isLeftToOutage,
     censored: (['A', 'B'] as const).filter((side) => bounds.some((run) => run.side === side)),
     lacksRows: measure === 'longest_gap_s' && bounds.every((run) => run.possible_gap_s !== undefined),
     a: meanValue(a),
@@ -217,9 +223,12 @@ function isWithinMargin({ low, high, censored }: Omit<JudgedRatio, 'verdict'>, m
   return low > 1 / (1 + margin) && high < 1 + margin;
 }
 
-/** Combines the verdicts of all measures. An "undecided" 99th percentile is ignored, because that measure is noisy. */
+/** Combines the verdicts of all measures. A tested but "undecided" 99th percentile is ignored, because it is noisy. */
 function overallVerdict(ratios: readonly JudgedRatio[]): Verdict {
-  const counted = ratios.filter(({ measure, verdict }) => measure !== 'p99_ms' || verdict !== 'undecided');
+  const counted = ratios.filter(
+    ({ measure, verdict, isLeftToOutage }) =>
+      measure !== 'p99_ms' || verdict !== 'undecided' || isLeftToOutage,
+  );
   const verdicts = counted.map(({ verdict }) => verdict);
   return (
     (['better', 'undecided', 'the same'] as const).find((verdict) => verdicts.includes(verdict)) ??

@@ -40,6 +40,8 @@ export interface Point
   condition: string;
   /** Set for the runs without the fault, with which the others of this side are compared. */
   isBaseline?: boolean;
+  /** Whether the fault takes the leader away under load. */
+  losesLeader?: boolean;
 }
 
 /** One measure of one row. `points` have the same condition and operation type. */
@@ -47,6 +49,8 @@ export interface Test {
   points: readonly Point[];
   question: Question;
   measure: ComparedMetric;
+  /** If so, its ratio is reported, but not tested. */
+  isLeftToOutage?: boolean;
 }
 
 /** The runs of a side with the fault, or without it. A failure of the toolkit says nothing about the system. */
@@ -54,6 +58,18 @@ export function runsOf(points: readonly Point[], side: Point['side'], isBaseline
   return points.filter(
     (point) => point.side === side && Boolean(point.isBaseline) === isBaseline && point.failure !== 'toolkit',
   );
+}
+
+/**
+ * The speed measures that a condition's outage stands in for: they mostly show which election a trial happened to get.
+ * Downtime counts each request that failed or exceeded the latency threshold, but is only a lower bound where A did not recover.
+ */
+export function measuresLeftToOutage(ofCondition: readonly Point[]): readonly ComparedMetric[] {
+  const ofA = runsOf(ofCondition, 'A');
+  const hasOutage = ofA.some((run) => run.losesLeader && (run.disruption_s || run.failed_fraction));
+  const hasDowntime = (runs: readonly Point[]) => runs.some((run) => run.downtime_s != null);
+  if (!hasOutage || !hasDowntime(ofA) || !hasDowntime(runsOf(ofCondition, 'B'))) return [];
+  return ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
 }
 
 export const isCensored = ({ censored = [] }: Point, measure: ComparedMetric): boolean =>

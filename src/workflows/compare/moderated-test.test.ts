@@ -4,7 +4,7 @@ import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
 import { judge } from './judge.js';
 import type { Point } from './measures.js';
-import { contrastsOf, pValueOf } from './moderated-test.js';
+import { combined, contrastsOf, pValueOf } from './moderated-test.js';
 
 test('a single row gets a t-test with the variance of the reference', () => {
   const reference = [1, 2, 3].map((value) => ({ block: `${value}`, value }));
@@ -21,6 +21,24 @@ test('a single row gets a t-test with the variance of the reference', () => {
   // with two degrees of freedom, the tail of Student's t has a closed form
   const t = 3 / Math.sqrt(2 / 3);
   assert.equal(pValueOf(moderated).toFixed(6), (0.5 - t / (2 * Math.sqrt(2 + t * t))).toFixed(6));
+});
+
+test('rows that drift together are no more precise than one of them', () => {
+  const row = { difference: 0.2, standardError: 0.125, degreesOfFreedom: 4 };
+  assert.deepEqual(combined([row, row, row, row]), row);
+});
+
+test('a noisy row among steady ones keeps most of its own variance', () => {
+  const samples = [0.02, 0.03, 0.02, 0.01, 0.03, 0.02, 0.6, 0.5].map((deviation) => ({
+    condition: '',
+    suspect: [0, 0, 0],
+    reference: [-deviation, 0, deviation].map((value) => ({ block: '', value })),
+    isPaired: false,
+    minVariance: 0,
+    addedVariance: 0,
+  }));
+  const noisy = [...contrastsOf(samples).values()].at(-1);
+  assert.ok(noisy && noisy.moderated.standardError > 0.8 * noisy.plain.standardError);
 });
 
 /** Fourteen rows in five blocks that drift by 15%, with 3% noise. Returns how many of 100 comparisons fail. */

@@ -5,9 +5,12 @@ import jstat from 'jstat';
 import { groupBy } from '../../common/group.js';
 import { meanOf, moments, sumOf } from '../../results/core/interval.js';
 import type { BlockValue } from '../../results/performance/ratio.js';
+import { estimatePrior } from './prior-variance.js';
 
-/** How much the variance of all rows counts beside a row's own. */
-const PRIOR_DEGREES_OF_FREEDOM = 6;
+/** Rows share their trials' drift, so they can look more alike than they are. */
+const MAX_PRIOR_DEGREES = 6;
+/** Noise below 2% decides no verdict, but on a log scale such rows would be outliers, and weaken the prior. */
+const NEGLIGIBLE_VARIANCE = 0.02 ** 2;
 /** Two trials of a single row say almost nothing about the noise, so 20% stands in for the other rows. */
 const LAST_RESORT = { variance: 0.2 ** 2, degrees: 2 };
 /** A trial counts as at most this many standard deviations worse than the better half of its side. */
@@ -47,18 +50,20 @@ export function contrastsOf(
   const blockEffectOf = blockEffects(samples);
   const rows = samples.map((sample) => {
     const residuals = sample.reference.map(({ block, value }) => value - blockEffectOf(sample, block));
-    return { sample, variance: moments(residuals).variance, degrees: residuals.length - 1 };
+    const variance = moments(residuals).variance + sample.minVariance;
+    return { sample, variance, degrees: residuals.length - 1 };
   });
-  // a median resists a row with a stalled trial. The divisor is the median of a variance whose mean is 1
-  const typical = jstat.median(rows.map(({ variance, degrees }) => variance / (1 - 2 / (9 * degrees)) ** 3));
+  const estimate = estimatePrior(
+    rows.map((row) => ({ ...row, variance: row.variance + NEGLIGIBLE_VARIANCE })),
+  );
   const allDegrees = sumOf(rows.map(({ degrees }) => degrees));
   return new Map(
     rows.map(({ sample, variance, degrees }) => {
-      const priorDegrees = Math.min(PRIOR_DEGREES_OF_FREEDOM, allDegrees - degrees);
-      const prior = allDegrees > 1 ? { variance: typical, degrees: priorDegrees } : LAST_RESORT;
+      const priorDegrees = Math.min(estimate.degrees, MAX_PRIOR_DEGREES, allDegrees - degrees);
+      const prior = allDegrees > 1 ? { variance: estimate.variance, degrees: priorDegrees } : LAST_RESORT;
       const degreesOfFreedom = prior.degrees + degrees;
       const pooled = (prior.degrees * prior.variance + degrees * variance) / degreesOfFreedom;
-      const moderated = contrastOf(sample, pooled, degreesOfFreedom);
+      const moderated = contrastOf(sample, Math.max(pooled, sample.minVariance), degreesOfFreedom);
       return [sample, { moderated, plain: contrastOf(sample, variance, degrees) }];
     }),
   );
@@ -84,9 +89,8 @@ export function signedRankPValue(differences: readonly number[]): number {
   return jstat.normal.cdf(1 - signedSum, 0, deviation);
 }
 
-function contrastOf(sample: Sample, scatter: number, degreesOfFreedom: number): Contrast {
-  const { suspect, reference, isPaired, minVariance, addedVariance } = sample;
-  const variance = scatter + minVariance;
+function contrastOf(sample: Sample, variance: number, degreesOfFreedom: number): Contrast {
+  const { suspect, reference, isPaired, addedVariance } = sample;
   const usualCount = Math.max(Math.floor(suspect.length / 2), suspect.length - MAX_OUTLIERS);
   const usual = suspect.toSorted((a, b) => a - b).slice(0, usualCount);
   const limit = Math.max(...usual) + OUTLIER_DEVIATIONS * Math.sqrt(variance);

@@ -87,6 +87,7 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
       points: points.map((point) => ({
         ...point,
         condition: `${i}`,
+        losesLeader: hasOutage(point.configuration),
         served: isOpen ? point.onTime : point.served,
       })),
     };

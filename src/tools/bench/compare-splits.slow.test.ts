@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { percentFailing, readCampaign } from './compare-splits.js';
+
+test.for([
+  { dataset: 'shipped/databases', trials: 3, change: 'all rows', factor: 1, least: 0, most: 7 },
+  { dataset: 'shipped/databases', trials: 5, change: 'all rows', factor: 1, least: 0, most: 7 },
+  { dataset: 'leader-lost', trials: 3, change: 'all rows', factor: 1, least: 0, most: 7 },
+  { dataset: 'leader-lost', trials: 5, change: 'all rows', factor: 1, least: 0, most: 7 },
+  { dataset: 'shipped/study', trials: 3, change: 'all rows', factor: 1, least: 0, most: 5 },
+  { dataset: 'shipped/study', trials: 3, change: 'one row', factor: 2, least: 60, most: 100 },
+  { dataset: 'shipped/study', trials: 3, change: 'one row', factor: 3, least: 95, most: 100 },
+  { dataset: 'shipped/study', trials: 3, change: 'all rows', factor: 1.25, least: 90, most: 100 },
+  { dataset: 'shipped/study', trials: 5, change: 'one row', factor: 2, least: 95, most: 100 },
+] as const)(
+  'halves of $dataset with $trials trials and $change × $factor fail the gate in $least to $most%',
+  async ({ dataset, least, most, ...experiment }) => {
+    const percent = percentFailing(await readCampaign(`data/${dataset}`), experiment, 100, 1);
+    assert.ok(percent >= least && percent <= most, `${percent}%`);
+  },
+);
