@@ -3,6 +3,7 @@
 import type { Command, Option } from 'commander';
 import { UserError } from '../common/errors.js';
 import { isLog } from '../dataset/places.js';
+import type { IngestReport } from '../ingest/ingest.js';
 import type { QueryOptions } from '../ingest/query/find.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
@@ -28,6 +29,7 @@ export interface ChosenData extends Disposable {
   database: string | undefined;
   /** Only if --data names a results file: the main results of its runs, formatted for the terminal. */
   resultsText?: string;
+  facts?: IngestReport['facts'];
 }
 
 /**
@@ -50,14 +52,14 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
 
   const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
-  const { folder, reading, notes, remove } = await interruptible((signal) =>
+  const { folder, reading, notes, facts, remove } = await interruptible((signal) =>
     temporaryDataset(path, ingestOptions, signal),
   );
   printAside(reading);
   for (const note of notes) printAside(`note: ${note}\n`);
   try {
     const resultsText = await withDataset(folder, formatRunResults);
-    return { data: folder, database: undefined, resultsText, [Symbol.dispose]: remove };
+    return { data: folder, database: undefined, resultsText, facts, [Symbol.dispose]: remove };
   } catch (error) {
     remove();
     throw error;

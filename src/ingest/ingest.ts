@@ -69,6 +69,8 @@ export interface IngestReport {
   withSeries?: string[];
   /** How imported files were read, for the terminal. */
   reading?: string;
+  /** The further columns of each imported run, by its ID, including those that are equal in all runs. */
+  facts?: Map<string, Readonly<Record<string, string>>>;
   /** Files that belong to no run. */
   ignored: string[];
   /** Remarks, each with the run, campaign, folder or file that it is about. */
@@ -256,6 +258,8 @@ async function createReport(ingestion: Ingestion, { sources }: Measurements): Pr
   if (onlyTotals.length > 0) report.onlyTotals = onlyTotals.map(({ row }) => row.run_id);
   const withSeries = runs.filter((run) => run.series);
   if (withSeries.length > 0) report.withSeries = withSeries.map(({ row }) => row.run_id);
+  const facts = new Map(runs.flatMap(({ row, told }) => (told?.facts ? [[row.run_id, told.facts]] : [])));
+  if (facts.size > 0) report.facts = facts;
   return report;
 }
 

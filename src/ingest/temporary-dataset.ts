@@ -1,7 +1,7 @@
 import { basename, join, resolve } from 'node:path';
 import { scratchFolder } from '../common/files.js';
 import { isQueryFile } from '../dataset/places.js';
-import { type IngestOptions, ingest } from './ingest.js';
+import { type IngestOptions, type IngestReport, ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
 import type { RunOptions } from './stated-run.js';
 
@@ -16,6 +16,7 @@ export interface TemporaryDataset {
   /** What the user should know about how the results were read. */
   reading: string;
   notes: string[];
+  facts: IngestReport['facts'];
   remove(): void;
 }
 
@@ -35,7 +36,7 @@ export async function temporaryDataset(
       ...report.notes.map(({ about, note }) => `${about}: ${note}`),
       ...failedRuns.map(({ run_id, status_reason }) => `${run_id}: failed: ${status_reason}`),
     ];
-    return { folder, reading: report.reading ?? '', notes, remove };
+    return { folder, reading: report.reading ?? '', notes, facts: report.facts, remove };
   } catch (error) {
     remove();
     throw error;

@@ -3,7 +3,7 @@ import { Option } from 'commander';
 import { UserError } from '../../common/errors.js';
 import { RELEASES } from '../../vocabulary/releases.js';
 import type { CompareOptions } from '../../workflows/compare/compare.js';
-import { chooseData, FILE_HEADING, isLog } from '../data-or-log.js';
+import { type ChosenData, chooseData, FILE_HEADING, isLog } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { reportBroken } from '../figures-broken.js';
 import { addLogOptions, logOptions } from '../log-options.js';
@@ -64,9 +64,9 @@ nothing is measured.`,
       };
       using fileA = await ingest(a);
       using fileB = await ingest(b);
-      const ingested = new Map<string, string>();
-      if (fileA) ingested.set(a, fileA.data);
-      if (fileB) ingested.set(b, fileB.data);
+      const ingested = new Map<string, ChosenData>();
+      if (fileA) ingested.set(a, fileA);
+      if (fileB) ingested.set(b, fileB);
       const misplaced = logOptions().find((option) => option.attributeName() in options);
       if (misplaced && ingested.size === 0)
         throw new UserError(`${misplaced.long} describes a file, but neither A nor B is one: leave it out`);

@@ -1,10 +1,13 @@
 import { basename, relative, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { faultsOf } from '../../figures/parts/faults/choice.js';
 import { leftOutLines } from '../../format/tables/performance-text.js';
+import type { IngestReport } from '../../ingest/ingest.js';
 import { withDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
+import type { Configuration } from '../../results/derived/configurations.js';
 import { attemptedOutages } from '../../results/performance/excluded-trials.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import { runMetrics } from '../../results/performance/run-measures.js';
@@ -19,7 +22,7 @@ export type LoadedSide = Side & FigureData & { setup: Setup; leftOut: readonly s
 export interface Sources {
   data?: string;
   /** The datasets that were made of arguments that are files. */
-  ingested?: ReadonlyMap<string, string>;
+  ingested?: ReadonlyMap<string, { data: string; facts?: IngestReport['facts'] }>;
 }
 
 /** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
@@ -29,13 +32,17 @@ export async function loadSides(
 ): Promise<Pair<LoadedSide>> {
   if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
   if (data) return loadReleases(datasetToRead(data), [a, b]);
-  const [first, second] = [a, b].map((arg) => ingested?.get(arg) ?? findDataset(arg));
+  const [first, second] = [a, b].map((arg) => ingested?.get(arg)?.data ?? findDataset(arg));
   if (first && second) {
     // if the folders have the same name, the paths tell them apart
     const isAmbiguous = basename(resolve(first)) === basename(resolve(second));
     const nameOf = (arg: string, dataset: string) =>
       isAmbiguous ? relative('.', arg) || '.' : basename(resolve(dataset));
-    return [await loadDataset(nameOf(a, first), first), await loadDataset(nameOf(b, second), second)];
+    const sideA = await loadDataset(nameOf(a, first), first);
+    const sideB = await loadDataset(nameOf(b, second), second);
+    adoptParameters(sideA, sideB, ingested?.get(a)?.facts);
+    adoptParameters(sideB, sideA, ingested?.get(b)?.facts);
+    return [sideA, sideB];
   }
   if (!first) refuseLeftOutOfPackage(a);
   if (!second) refuseLeftOutOfPackage(b);
@@ -46,6 +53,19 @@ export async function loadSides(
   const { measureBoth } = await import('./measure-both.js');
   const { folder, releases } = await measureBoth([a, b]);
   return loadReleases(folder, releases);
+}
+
+/** A column that is constant in one file is still a parameter if it separates the configurations of the other. */
+function adoptParameters(side: Side, other: Side, facts: IngestReport['facts']): void {
+  const settingsOf = ({ client_settings }: Configuration) => JSON.parse(client_settings ?? '{}');
+  const imported = other.runs.filter(({ configuration }) => configuration.source === 'imported');
+  const names = new Set(imported.flatMap(({ configuration }) => Object.keys(settingsOf(configuration))));
+  for (const [configuration, runs] of groupBy(side.runs, (run) => run.configuration))
+    for (const name of names) {
+      const [value, secondValue] = new Set(runs.map(({ run_id }) => facts?.get(run_id)?.[name] ?? ''));
+      if (value && secondValue === undefined)
+        configuration.client_settings = JSON.stringify({ [name]: value, ...settingsOf(configuration) });
+    }
 }
 
 async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {

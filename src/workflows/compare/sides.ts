@@ -147,5 +147,9 @@ function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
 function withoutVerification(configuration: Configuration): Configuration {
   if (!configuration.client_settings) return configuration;
   const { final_reads: _, fresh_keys: __, ...settings } = JSON.parse(configuration.client_settings);
-  return { ...configuration, client_settings: JSON.stringify(settings) };
+  // two files may have their columns in another order, and a number as text
+  const pairs = Object.entries(settings).map(
+    ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
+  );
+  return { ...configuration, client_settings: pairs.sort().join('\n') };
 }
