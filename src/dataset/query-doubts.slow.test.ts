@@ -22,6 +22,8 @@ test.for([
   'select version, avg(ms) > 1 as slow from runs.csv group by all',
   "select 'v' || v as variant from (select version as v from runs.csv)",
   'select release from runs.csv t(system, release)',
+  'select * exclude (ms) rename (version as v) from runs.csv',
+  'from (select version from runs.csv) t(v)',
   "select system from runs.csv where version = '1.10'",
   "select system from runs.csv where version in ('1.10', '2.5')",
   "select version from read_csv('runs.csv', types = {'ms': 'DOUBLE'})",
