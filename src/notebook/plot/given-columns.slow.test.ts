@@ -36,7 +36,8 @@ async function lastBar(drawing: Drawing): Promise<number[]> {
 }
 
 async function openTable(context: TestContext, csv: string): Promise<Data> {
-  const dataset = await openDataset(join(writeFiles(context, { 'runs.csv': csv }), 'runs.csv'));
+  const path = join(writeFiles(context, { 'runs.csv': csv }), 'runs.csv');
+  const dataset = await openDataset(path, { query: 'from data' });
   context.onTestFinished(() => dataset.close());
   return dataset;
 }
@@ -57,8 +58,8 @@ test('a plot is the same whatever was queried before it', async (context) => {
 
 test.for([
   '*',
-  'label, target_role, block_id, throughput_per_s',
-  'label, setting, trial as block, throughput_per_s',
+  'label, setting, kind, block_id, throughput_per_s',
+  'label, setting, kind, trial as block, throughput_per_s',
 ])('trials are paired with the columns %s', async (columns) => {
   const drawing = await plot(await data.frame(`select ${columns} ${ON_LEADER}`), RATIOS);
   assert.deepEqual(await lastBar(drawing), [0.25, 0.25, 0.25]);
@@ -68,8 +69,10 @@ test.for([
 test.for([
   ['target_role', 'leader', 0.25],
   ['severity', 1, 0.5],
+  ['workers', 1, 2],
+  ['database', 'etcd', 2],
 ] as const)('one fault is paired across its values of %s', async ([column, baseline, ratio]) => {
-  const [first, second] = column === 'severity' ? [1, 2] : ['leader', 'follower'];
+  const [first, second] = [baseline, typeof baseline === 'number' ? 2 : 'other'];
   const rows = [100, 200, 400].flatMap((speed, block_id) => [
     { fault: 'hog', [column]: first, block_id, throughput_per_s: speed },
     { fault: 'hog', [column]: second, block_id, throughput_per_s: ratio * speed },
@@ -88,16 +91,14 @@ test('without a block column, trials are not paired, and a note names the column
 test.for(['*', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_s'])(
   'two imports with equal means have the ratio 1 with the columns %s',
   async (columns, context) => {
-    // Paired, only the first two blocks would count. Friday's settings also name their workers.
+    // Paired, only the first two blocks would count.
     const monday = await openTable(
       context,
       'block,fault,throughput_per_s\n1,none,70\n2,none,90\n3,none,140\n',
     );
-    const friday = await openTable(
-      context,
-      'block,fault,workers,throughput_per_s\n1,none,8,99\n2,none,8,101\n1,none,1,5\n',
-    );
-    const query = `select ${columns} from performance where workers is distinct from 1`;
+    const friday = await openTable(context, 'block,fault,throughput_per_s\n1,none,99\n2,none,101\n');
+    assert.equal((await monday.sql('select distinct block_id from performance')).length, 3);
+    const query = `select ${columns} from performance`;
     const rows = [
       ...(await monday.sql(query)).map((row) => ({ ...row, day: 'monday' })),
       ...(await friday.sql(query)).map((row) => ({ ...row, day: 'friday' })),
@@ -108,11 +109,44 @@ test.for(['*', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_
   },
 );
 
-test('a fault is not paired with the baseline of another source', async () => {
-  const trials = (source: string, label: string, rates: number[]) =>
-    rates.map((throughput_per_s, block_id) => ({ source, label, block_id, throughput_per_s }));
-  const rows = [...trials('mine', 'No fault', [70, 90, 140]), ...trials('theirs', 'hog', [49, 51])];
-  assert.equal((await lastBar(await plot(rows, RATIOS)))[0], 0.5);
+const trialsOf = (description: DataRow, rates: number[]) =>
+  rates.map((throughput_per_s, block_id) => ({ ...description, block_id, throughput_per_s }));
+
+test('a ratio that leaves out a block says so', async () => {
+  const rows = [...trialsOf({ label: 'No fault' }, [70, 90, 140]), ...trialsOf({ label: 'hog' }, [49, 51])];
+  const drawing = await plot(rows, RATIOS);
+  assert.equal((await lastBar(drawing))[0], 0.625);
+  assert.match(drawing.svg, /only the common blocks.*leave out block_id/);
+});
+
+test.for([
+  [{ day: 'monday' }, { day: 'friday' }],
+  [
+    { day: 'monday', setting: 'hog', database: 'a' },
+    { day: 'friday', setting: 'hog', database: 'b' },
+  ],
+  [
+    { day: 'monday', fault: 'none', source: 'mine' },
+    { day: 'friday', fault: 'hog', source: 'theirs' },
+  ],
+])('equally many blocks of %j are not paired', async ([first = {}, second = {}]) => {
+  const rows = [...trialsOf(first, [100, 200, 400]), ...trialsOf(second, [50, 100, 200])];
+  const [ratio, low] = await lastBar(
+    await plot(rows as DataRow[], { ...RATIOS, y: 'day', baseline: 'monday' }),
+  );
+  assert.deepEqual([ratio, low], [0.5, 0]);
+});
+
+test('a mean that has just one run twice gets a note', async () => {
+  const rows = ['a', 'b', 'b'].map((run_id, ms) => ({ system: 'mine', run_id, ms }));
+  assert.match((await plot(rows, { ...BARS, y: 'system', x: 'ms' })).svg, /same run more than once/);
+});
+
+test('a label gets a note until both setting and kind are selected', async () => {
+  const rows = [1, 2].map((ms) => ({ label: 'hog', target_role: 'leader', setting: 'hog, leader', ms }));
+  assert.match((await plot(rows, { ...BARS, x: 'ms' })).svg, /share a label/);
+  const reads = rows.map((row) => ({ ...row, kind: 'read' }));
+  assert.doesNotMatch((await plot(reads, { ...BARS, x: 'ms' })).svg, /share a label/);
 });
 
 test.for([

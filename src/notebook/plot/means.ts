@@ -5,9 +5,8 @@ import { groupBy } from '../../common/group.js';
 import { isMissing } from '../../frames/values.js';
 import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../../results/core/interval.js';
 import { fewRequestsNote, hasFewRequests } from '../../results/performance/percentile-notes.js';
-import { type BlockValue, ratioOfMeans } from '../../results/performance/ratio.js';
+import { type BlockValue, pairedBlocks, ratioOfMeans } from '../../results/performance/ratio.js';
 import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
-import { STATISTICS } from '../../results/performance/table.js';
 import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns, DataRow } from '../data/rows.js';
 import { blockKey, mayPair } from './blocks.js';
@@ -141,18 +140,25 @@ function shareOf(own: BlockValue[], baseline: BlockValue[], canPair: boolean): O
   return ratioOfMeans(present(own), present(divisors));
 }
 
-/** Says why rows of `performance` are not paired with their baseline. */
-function unpairedNotes(rows: DrawnRows, columns: Columns, options: Options): string[] {
+/** Says why rows of `performance` are not paired with their baseline, or that pairing leaves some out. */
+function pairingNotes(rows: DrawnRows, columns: Columns, options: Options): string[] {
   if (options.baseline === undefined) return [];
-  const isUnpaired = baselinesOf(rows, options).some((baseline, mark) => {
-    const own = rows.groups[mark] ?? [];
-    return mark !== baseline && own.length > 1 && !mayPair(columns, own, rows.groups[baseline] ?? []);
+  const blocksOf = (group: readonly number[]) =>
+    group.map((row) => ({ block: blockKey(columns, row), value: 0 }));
+  const isOfPerformance = ['setting', 'fault', 'fault_label', 'label'].some((name) => columns.has(name));
+  const notes = baselinesOf(rows, options).flatMap((baselineMark, mark) => {
+    const [own = [], baseline = []] = [rows.groups[mark], rows.groups[baselineMark]];
+    if (mark === baselineMark || own.length < 2) return [];
+    if (!columns.has('block_id'))
+      return isOfPerformance && !columns.has('block') ? 'Not paired with the baseline: select block_id.' : [];
+    if (!mayPair(columns, own, baseline))
+      return 'Not paired: these rows may be of two datasets. If not, use block in place of block_id.';
+    const common = pairedBlocks(blocksOf(own), blocksOf(baseline));
+    const usesAll =
+      common.length === 0 || blocksOf([...own, ...baseline]).every(({ block }) => common.includes(block));
+    return usesAll ? [] : 'Ratios use only the common blocks. For rows of two datasets, leave out block_id.';
   });
-  if (!isUnpaired) return [];
-  if (columns.has('block_id'))
-    return ['Not paired: these rows may be of two datasets. If not, select block_id as block.'];
-  const isOfPerformance = ['setting', ...STATISTICS].some((name) => columns.has(name));
-  return isOfPerformance ? ['Not paired with the baseline: select block_id.'] : [];
+  return [...new Set(notes)];
 }
 
 /** The columns whose values tell the marks apart. */
@@ -206,7 +212,7 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   return [
     ...gaps,
     ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)),
-    ...unpairedNotes(rows, columns, options),
+    ...pairingNotes(rows, columns, options),
     ...(single > 0 ? [`No interval: ${single} of ${groups.length} means are of one value.`] : []),
   ];
 }

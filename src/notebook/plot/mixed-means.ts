@@ -10,7 +10,7 @@ const MAIN_PARTS = ['database', 'workers', 'fault', 'target_role', 'severity'];
 /** A note names only the first of these that differs, and only if no main part does. */
 const OTHER_PARTS = ['setting', 'release', 'workload', 'variant', 'rate', 'fault_label', 'label'];
 const BESIDE_SETTING = ['source', 'kind', 'metric'];
-const CONFIGURATION_COLUMNS = [...MAIN_PARTS, ...OTHER_PARTS, ...BESIDE_SETTING];
+export const CONFIGURATION_COLUMNS = [...MAIN_PARTS, ...OTHER_PARTS, ...BESIDE_SETTING];
 
 /** Names the configuration columns in which the rows of a mark differ. `shown` are the columns that group them. */
 export function mixedNotes(marks: string, groups: Groups, columns: Columns, shown: string[]): string[] {
@@ -18,7 +18,7 @@ export function mixedNotes(marks: string, groups: Groups, columns: Columns, show
   const names = CONFIGURATION_COLUMNS.filter((name) => differing.has(name));
   if (names.length > 0) return [`Some ${marks} mix rows that differ in ${names.join(' and ')}.`];
 
-  const isByLabelAlone = shown.includes('label') && !columns.has('setting') && !columns.has('target_role');
+  const isByLabelAlone = shown.includes('label') && !(columns.has('setting') && columns.has('kind'));
   if (isByLabelAlone && groups.some(({ length }) => length > 1))
     return [`Some ${marks} may mix configurations that share a label: select setting and kind.`];
   return [];
