@@ -22,11 +22,16 @@ test.for([
   ['2026-11-03T14-10-02Z', '2026-11-03T14-17-02Z'],
   ['2026-11-03/14-10-02', '2026-11-04/09-00-00'],
   ['03.11.2026', '04.11.2026'],
-  ['141000', '141702'],
+  ['14-10-02', '14-17-02'],
+  ['2024.01.15', '2025.06.02'],
+  ['1793715002000', '1793715400000'],
   ['1793715002', '1793715400'],
 ])('the folders %s and %s hold trials', async (folders, context) => {
-  assert.equal((await read(context, folders)).configurations, 1);
-  assert.equal((await read(context, folders, SERIES)).configurations, 1);
+  for (const text of [TABLE, SERIES]) {
+    const { configurations, notes } = await read(context, folders, text);
+    assert.equal(configurations, 1);
+    assert.ok(notes.includes(`such as ${folders.join(' and ')}, are read as trials`), notes);
+  }
 });
 
 test.for([
@@ -35,8 +40,9 @@ test.for([
   ['100000', '200000'],
   ['102400', '204800'],
   ['20000000', '20971520'],
-  ['1610612736', '1879048192'],
-  ['1500000000', '1600000000'],
+  ['111111', '222222'],
+  ['01h00', '04h00'],
+  ['version-2024.01.15', 'version-2025.06.02'],
   ['22.04.10', '22.04.11'],
   ['4-16-2000', '8-16-2000'],
   ['ssd/2026-11-03', 'hdd/2026-11-04'],
@@ -45,4 +51,5 @@ test.for([
   const { configurations, notes } = await read(context, folders);
   assert.equal(configurations, 2);
   assert.match(notes, /add --columns ignore=folder\./);
+  assert.doesNotMatch(notes, /read as trials/);
 });

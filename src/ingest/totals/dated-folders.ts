@@ -7,23 +7,8 @@ const CLOCK = /([01]\d|2[0-3])[-_.:h]?[0-5]\d([-_.:m]?[0-5]\d([-_.,]?\d+)?s?)?(Z
 const DATES_AND_TIMES = [
   new RegExp(`^${DATE}([-_T .]{0,2}${CLOCK})?$`),
   new RegExp(`^[0-3]\\d([-_.])[0-3]\\d\\1(${YEAR})([-_ ]${CLOCK})?$`),
-  /^([01]\d|2[0-3])([:h][0-5]\d|[-_:h][0-5]\d[-_:m][0-5]\ds?)$/,
+  /^([01]\d|2[0-3])([-:])[0-5]\d\2[0-5]\d$/,
+  /^1[5-9]\d{8}(\d{3})?$/, // Unix time in s or ms
 ];
 
-/** HHMMSS, or Unix time in s or ms. A swept number, such as 102400, may look the same. */
-const TIME_AS_NUMBER = /^(([01]\d|2[0-3])[0-5]\d[0-5]\d|1[5-9]\d{8}(\d{3})?)$/;
-
-function areTimes(numbers: readonly string[]): boolean {
-  const isRound = (text: string) => /00$/.test(text.slice(0, 10)) || Number(text) % 1024 === 0;
-  return numbers.every((text) => TIME_AS_NUMBER.test(text)) && !numbers.every(isRound);
-}
-
-/** @param paths each as the names of its folders */
-export function datedFoldersIn(paths: readonly string[][]): Set<string> {
-  const depth = paths.reduce((most, { length }) => Math.max(most, length), 0);
-  const dated = paths.flat().filter((name) => DATES_AND_TIMES.some((form) => form.test(name)));
-  const numbersByLevel = Array.from({ length: depth }, (_, level) =>
-    paths.map((names) => names[level] ?? '').filter((name) => /^\d+$/.test(name)),
-  );
-  return new Set([...dated, ...numbersByLevel.filter(areTimes).flat()]);
-}
+export const isDated = (folder: string): boolean => DATES_AND_TIMES.some((form) => form.test(folder));

@@ -15,7 +15,7 @@ import type { StatedRun } from '../stated-run.js';
 import { draftMapping } from './draft-mapping.js';
 import { meansNoFault } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
-import { nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
+import { datedTrialsNotes, nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
 import type { Summary } from './summaries/summary.js';
 import { tellApart } from './tell-apart.js';
 
@@ -61,6 +61,7 @@ export function describeTotals(
   if (hasSeveralFiles && mapping.size === 0 && !options.unmapped.scenario) {
     if (locations.every(isOnlySeries)) nameAfterFiles(runs, locations);
     else nameAfterFolders(runs);
+    notes.push(...datedTrialsNotes(runs));
   }
   spellAlike(runs);
   notes.push(...tellApart(runs, ignored));

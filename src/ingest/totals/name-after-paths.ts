@@ -3,7 +3,7 @@
 import { dirname, resolve, sep } from 'node:path';
 import { groupBy } from '../../common/group.js';
 import type { RunToIngest } from '../run.js';
-import { datedFoldersIn } from './dated-folders.js';
+import { isDated } from './dated-folders.js';
 import { withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 
@@ -19,16 +19,26 @@ function addSetting({ told }: RunToIngest, name: string, value: string): void {
   told.knownSettings = [...(told.knownSettings ?? []), name];
 }
 
+/** For runs that have been named after their paths. Versions such as 2024.01.15 look like dates. */
+export function datedTrialsNotes(runs: readonly RunToIngest[]): string[] {
+  const datesOf = (run: RunToIngest) => foldersAbove(run).filter(isDated).join('/');
+  const datesOfGroups = alikeGroups(runs).map((alike) => [...new Set(alike.map(datesOf))].filter(Boolean));
+  const [first, second] = datesOfGroups.find(({ length }) => length > 1) ?? [];
+  if (!second) return [];
+  return [
+    `folders named by a date or a time, such as ${first} and ${second}, are read as trials. If they are configurations, put a word before their names, or select filename in a query`,
+  ];
+}
+
 /** For time series. */
 export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly TotalsLocation[]): void {
   if (locations.some(({ run }) => run.settings.fault)) return;
   const fileNames = new Map(
     locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
   );
-  const dated = datedFoldersIn(runs.map(foldersAbove));
   const nameOf = ({ row }: RunToIngest) => {
     const parts = (fileNames.get(row.run_id) ?? '').split('/');
-    return withoutTrial(parts.filter((part) => !dated.has(part)).join('/'));
+    return withoutTrial(parts.filter((part) => !isDated(part)).join('/'));
   };
   for (const alike of alikeGroups(runs).filter((own) => own.some(({ folder }) => folder !== own[0]?.folder)))
     for (const run of alike) addSetting(run, 'file', nameOf(run));
@@ -36,9 +46,8 @@ export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly
 
 /** For totals. Only the levels of folders in which alike runs differ are named, so that a fault keeps its baseline. */
 export function nameAfterFolders(runs: readonly RunToIngest[]): void {
-  const dated = datedFoldersIn(runs.map(foldersAbove));
   const foldersOf = (run: RunToIngest) =>
-    foldersAbove(run).map((name) => (dated.has(name) ? '' : withoutTrial(name)));
+    foldersAbove(run).map((name) => (isDated(name) ? '' : withoutTrial(name)));
   const levels = new Set(
     alikeGroups(runs).flatMap((alike) => {
       const paths = alike.map(foldersOf);
