@@ -7,14 +7,15 @@ import { UserError } from '../common/errors.js';
 import { registerInputs } from '../common/inputs.js';
 import { type Duck, escapeGlob, literal, openDuck, runSql } from './duck.js';
 import { type CsvFile, explainFailure, type QueryOverCsv, sniff } from './query-csv.js';
+import { type DataUse, requireColumnsInEach, usesOfData } from './query-data.js';
 import { callOf, type ReaderCall, withCalls } from './query-readers.js';
-import { nodesOf, type SyntaxNode } from './query-syntax.js';
+import { nodesOf, placeOf, type SyntaxNode } from './query-syntax.js';
 
 export interface FileQueryOptions {
   /** A relative path counts from the first of these that has such a file. */
   folders: readonly string[];
-  /** The SQL that reads the files which the query may call `data`. */
-  data?: string | undefined;
+  /** Returns the SQL that reads the files which the query may call `data`. */
+  data?: ((use: DataUse) => string) | undefined;
   /** The only folder in which DuckDB may write. */
   scratch?: string;
 }
@@ -39,10 +40,11 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
   const duck = await openDuck({ threads: '1', temp_directory: scratch ? join(scratch, 'spilled') : '' });
   try {
     const nodes = nodesOf(await parseSelect(duck, text));
-    const usesData = data && nodes.some(({ table_name }) => table_name?.toLowerCase() === 'data');
-    const ofData = usesData ? `FROM ${data}` : 'SELECT 1';
-    const own = await findReaders(duck, text, nodes, folders);
-    const given = await findReaders(duck, ofData, nodesOf(await parseSelect(duck, ofData)), ['.']);
+    const tables = data ? await findDataTables(duck, usesOfData(text, nodes), data) : [];
+    const ofData = new Set(tables.map(({ node }) => node));
+    const others = nodes.filter((node) => !ofData.has(node));
+    const own = await findReaders(duck, text, others, folders);
+    const given = tables.flatMap(({ calls }) => calls);
     const all = [...given, ...own];
     const files = all.flatMap((reader) => reader.files);
     registerInputs(files);
@@ -54,19 +56,43 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
        SET enable_external_access = false`,
     );
     const csvFiles: CsvFile[] = [];
-    for (const call of all) if (call.format === 'csv') csvFiles.push(...(await sniff(duck, call)));
+    for (const call of all.filter(({ format }) => format === 'csv')) {
+      const sniffed = await sniff(duck, call);
+      if (given.includes(call)) requireColumnsInEach(sniffed, nodes);
+      csvFiles.push(...sniffed);
+    }
     const query = { duck, nodes, csvFiles };
     const fail = async (cause: Error, advice?: string): Promise<never> => {
       const inFile = await explainFailure(query, cause);
       if (inFile) throw new UserError(inFile, { cause });
       return throwQueryError(cause, advice);
     };
-    if (usesData) await duck.connection.run(`CREATE VIEW data AS ${withCalls(ofData, given)}`).catch(fail);
-    return { ...query, sql: withCalls(text, own), files, fail, [Symbol.dispose]: duck.close };
+    const view = tables.find(({ node }) => !node.function);
+    if (view) await duck.connection.run(`CREATE VIEW data AS ${view.sql}`).catch(fail);
+    const subqueries = tables
+      .filter((table) => table !== view)
+      .map(({ node, sql }) => ({ ...placeOf(text, node), sql: `(${sql})${node.alias ? '' : ' AS data'}` }));
+    return {
+      ...query,
+      sql: withCalls(text, [...own, ...subqueries]),
+      files,
+      fail,
+      [Symbol.dispose]: duck.close,
+    };
   } catch (error) {
     duck.close();
     throw error;
   }
+}
+
+async function findDataTables(duck: Duck, uses: readonly DataUse[], sqlOf: (use: DataUse) => string) {
+  const tables = [];
+  for (const use of uses) {
+    const sql = `FROM ${sqlOf(use)}`;
+    const calls = await findReaders(duck, sql, nodesOf(await parseSelect(duck, sql)), ['.']);
+    tables.push({ node: use.node, calls, sql: withCalls(sql, calls) });
+  }
+  return tables;
 }
 
 async function findReaders(

@@ -22,6 +22,8 @@ export interface ReaderCall extends Reader {
   sql: string;
 }
 
+type Replacement = Pick<ReaderCall, 'start' | 'end' | 'sql'>;
+
 const WHOLE_FILES = { csv: ['sample_size', 'files_to_sniff'], json: ['sample_size', 'maximum_sample_files'] };
 
 type Format = keyof typeof WHOLE_FILES;
@@ -57,7 +59,7 @@ export function callOf(text: string, reader: Reader): ReaderCall {
   return { ...call, start: before.start, sql: `${equivalent} ${sql}` };
 }
 
-export function withCalls(text: string, calls: readonly ReaderCall[]): string {
+export function withCalls(text: string, calls: readonly Replacement[]): string {
   let rewritten = text;
   for (const { start, end, sql } of calls.toSorted((a, b) => b.start - a.start))
     rewritten = rewritten.slice(0, start) + sql + rewritten.slice(end);

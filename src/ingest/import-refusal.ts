@@ -14,28 +14,21 @@ const REPLACED_OPTION = /^--(columns|values|mapping|time-zone|split|one-run)(=|$
 
 /** The refusal of an unclear file. It ends with a query that selects the file's columns, as the library takes it. */
 export class ImportRefusal extends UserError {
-  /**
-   * @param given the path that the user gave
-   * @param data the path to give with the query: the same, or the one file in that folder
-   */
+  /** @param path the file or folder that the user gave */
   constructor(
     readonly problem: string,
     readonly query: string,
-    readonly given: string | undefined,
-    readonly data: string,
+    path: string,
   ) {
     super(
-      `${problem}\n${ADVICE}\nawait openDataset(${JSON.stringify(data)}, { query: ${JSON.stringify(query)} })`,
+      `${problem}\n${ADVICE}\nawait openDataset(${JSON.stringify(path)}, { query: ${JSON.stringify(query)} })`,
     );
   }
 
   /** @param commandLine the words that the user typed, from the command's name on */
   withCommand([command, ...args]: readonly string[]): UserError {
     const isValue = (i: number) => /^--(columns|values|mapping|time-zone)$/.test(args[i - 1] ?? '');
-    const kept = args
-      .filter((arg, i) => !REPLACED_OPTION.test(arg) && !isValue(i))
-      .flatMap((arg) => (arg === `--data=${this.given}` ? ['--data', this.data] : arg))
-      .map((arg) => (arg === this.given ? this.data : arg));
+    const kept = args.filter((arg, i) => !REPLACED_OPTION.test(arg) && !isValue(i));
     // in double quotes, the single quotes that the user adds stay as they are
     const quoted = this.query.includes('!')
       ? shellWord(this.query)

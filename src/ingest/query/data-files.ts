@@ -2,28 +2,34 @@
 
 import { readdirSync, statSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
+import { UserError } from '../../common/errors.js';
 import { naturalOrder } from '../../common/natural-order.js';
-import { isParquet, readHead } from '../logs/head.js';
-import { binaryFileReason } from '../logs/tools/refused.js';
+import { literal } from '../../dataset/duck.js';
 
-const NO_RESULTS = /^(\.|~\$|node_modules$|mapping\.csv$)|\.(md|ipynb|sql|svg)$/i;
+const NO_RESULTS = /^(\.|~\$|node_modules$|mapping\.csv$)/;
 
-/** A folder stands for its files that have the ending of the largest one. */
-export function dataFilesIn(path: string): string[] {
+/** `a.CSV`, `a.csv.gz` and `a.csv.3` end in `.csv`. */
+export const endingOf = (file: string): string => extname(file.toLowerCase().replace(/(\.\d+)?(\.gz)?$/, ''));
+
+export function filesIn(path: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
-  const files = readdirSync(path, { recursive: true, encoding: 'utf8' })
+  return readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => !name.split(sep).some((part) => NO_RESULTS.test(part)))
     .sort(naturalOrder)
-    .map((name) => ({ file: join(path, name), stats: statSync(join(path, name), { throwIfNoEntry: false }) }))
-    .flatMap(({ file, stats }) => (stats?.isFile() ? { file, size: stats.size } : []));
-  const largest = files.toSorted((a, b) => b.size - a.size).find(({ file }) => mayBeTable(file));
-  return files.map(({ file }) => file).filter((file) => largest && endingOf(file) === endingOf(largest.file));
+    .map((name) => join(path, name))
+    .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
 }
 
-/** The number in `client.3` is no ending. */
-const endingOf = (file: string): string => extname(file).replace(/^\.\d+$/, '');
-
-function mayBeTable(file: string): boolean {
-  const head = readHead(file);
-  return isParquet(head) || !binaryFileReason(head);
+/** @param endings those that the query names. They only choose among the files of a folder */
+export function dataFilesIn(path: string, endings: readonly string[]): string[] {
+  const all = filesIn(path);
+  const found = [...new Set(all.map(endingOf))];
+  const wanted = endings.length === 0 && found.length === 1 ? found : endings;
+  const files = all.filter((file) => file === path || wanted.includes(endingOf(file)));
+  if (files.length > 0) return files;
+  if (all.length === 0) throw new UserError(`${path} has no files`);
+  const choices = found.map((ending) => `data(${literal(ending)})`).join(' or ');
+  throw new UserError(
+    `${path} has files with the endings ${found.map(literal).join(', ')}. Name those to read: in place of data, write ${choices}`,
+  );
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { type TestContext, test } from 'vitest';
 import { writeFiles } from '../../tools/testing/logs.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
@@ -11,6 +12,72 @@ async function ratesOf(context: TestContext, text: string, query?: string) {
   const { runs } = await discoverRuns({ paths, query }, temporaryFolder(context));
   return runs.map(({ totals }) => totals?.[0]?.throughput_per_s);
 }
+
+async function readFolder(context: TestContext, files: Record<string, string | Buffer>, table = 'data') {
+  const query = `select tps as throughput_per_s from ${table}`;
+  const paths = [writeFiles(context, files)];
+  const { runs, notes } = await discoverRuns({ paths, query }, temporaryFolder(context));
+  return {
+    rates: runs.map(({ totals }) => totals?.[0]?.throughput_per_s),
+    leftOut: notes.flatMap(({ note }) => /^left out .*?([\w.]+)$/.exec(note)?.[1] ?? []),
+  };
+}
+
+test('a folder stands for all its files', async (context) => {
+  const files = { 'a.csv': 'k,tps\n1,1\n', 'b.CSV': 'k,tps\n1,2\n', 'c.csv.gz': gzipSync('k,tps\n1,3\n') };
+  assert.deepEqual(await readFolder(context, files), { rates: [1, 2, 3], leftOut: [] });
+});
+
+test('among several endings, the query must choose', async (context) => {
+  const files = { 'a.csv': 'k,tps\n1,1\n', 'b.csv': 'k,tps\n1,2\n', 'run.log': 'starting\n'.repeat(99) };
+  await assertUserError(readFolder(context, files), /write data\('\.csv'\) or data\('\.log'\)$/);
+  for (const table of ["data('.csv')", "read_csv(data('.csv'), nullstr = 'NA') t"])
+    assert.deepEqual(await readFolder(context, files, table), { rates: [1, 2], leftOut: ['run.log'] });
+});
+
+test('a query may define data itself', async (context) => {
+  const folder = writeFiles(context, { 'a.csv': 'k,tps\n1,1\n', 'run.log': 'starting\n' });
+  const query = `with data as (from '${folder}/*.csv') select tps as throughput_per_s from data`;
+  const { runs } = await discoverRuns({ paths: [folder], query }, temporaryFolder(context));
+  assert.equal(runs.length, 1);
+});
+
+test('a title in only the second file is left out, and its rows are read', async (context) => {
+  const files = { 'a.csv': 'db,tps\nA,100\n', 'b.csv': 'Second machine,\ndb,tps\nA,10\nA,12\n' };
+  assert.deepEqual((await readFolder(context, files)).rates, [100, 10, 12]);
+});
+
+test('a file with none of the columns stops the query', async (context) => {
+  const files = { 'a.csv': 'db,tps\nA,100\n', 'b.csv': 'db,rate\nA,10\n' };
+  await assertUserError(readFolder(context, files), /b\.csv has none of the query’s columns.*db, rate/);
+});
+
+test.for([
+  ['aligned columns', '# a remark\nv     tps\n1.1   900\n1.10  7400\n'],
+  ['a table below a title', 'My results,\nv,tps\n1.1,900\n1.10,7400\n'],
+  ['a table with semicolons', 'v;tps\n1,1;900\n1,10;7400\n'],
+])('the advice on types can be followed for %s', async ([, text = ''], context) => {
+  const select = 'select data.v, tps as throughput_per_s from';
+  const advice = /a\.txt, column v: .* read_csv\(data, types = \{'v': 'VARCHAR'\}\)/;
+  await assertUserError(ratesOf(context, text, `${select} data`), advice);
+  assert.deepEqual(
+    await ratesOf(context, text, `${select} read_csv(data, types = {'v': 'VARCHAR'})`),
+    [900, 7400],
+  );
+});
+
+test.for([
+  'My results,\n\nk,tps\n1,900\n2,NA\n4,7400\n',
+  '# a remark\nk    tps\n1    900\n# another\n2     NA\n4   7400\n',
+])('errors name the file and the line of %j', async (text, context) => {
+  const select = 'select sum(tps) as throughput_per_s from';
+  await assertUserError(ratesOf(context, text, 'select nope from data'), /nope is not in \S*a\.txt, which/);
+  await assertUserError(
+    ratesOf(context, text, `${select} data`),
+    /a\.txt, line 5, .*read_csv\(data, nullstr/,
+  );
+  assert.deepEqual(await ratesOf(context, text, `${select} read_csv(data, nullstr = ['', 'NA'])`), [8300]);
+});
 
 test.for([
   [

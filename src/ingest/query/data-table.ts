@@ -1,11 +1,12 @@
 // The table that a query calls `data`, and whose columns the refusal of an unclear file lists.
 
 import { writeFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { rethrowBugs } from '../../common/environment-error.js';
 import { isInside } from '../../common/paths.js';
 import { readText } from '../../common/read-text.js';
 import { escapeGlob, literal, openDuck } from '../../dataset/duck.js';
+import type { DataUse } from '../../dataset/query-data.js';
 import { gnuplotTable } from '../logs/gnuplot.js';
 import { DATA_BLOCK, isNumeric, rowConverter } from '../logs/gnuplot-rows.js';
 import { EXAMPLE_ROWS, type Head, isParquet, readHead } from '../logs/head.js';
@@ -30,18 +31,18 @@ const isJson = ({ lines }: Head): boolean =>
   /^\s*(\{|\[\s*[{[])/.test(lines.slice(0, EXAMPLE_ROWS).join('\n'));
 
 /** Returns SQL that reads files of one format as they are. The first decides the format. */
-function readerSql(paths: readonly string[]): string {
+function readerSql(paths: readonly string[], options = ''): string {
   const head = readHead(paths[0] ?? '');
   const text = head.lines.slice(0, EXAMPLE_ROWS).join('\n');
   const literals = paths.map((path) => literal(escapeGlob(shortPath(path))));
   const files = paths.length > 1 ? `[${literals.join(', ')}], union_by_name = true` : literals.join();
-  if (isParquet(head)) return `read_parquet(${files})`;
-  if (isJson(head)) return `read_json(${files})`;
+  if (isParquet(head)) return `read_parquet(${files}${options})`;
+  if (isJson(head)) return `read_json(${files}${options})`;
   const decimals = text.includes(';') && /\d,\d/.test(text) ? ", delim = ';', decimal_separator = ','" : '';
   const encoding = head.encoding === 'utf-16le' ? ", encoding = 'utf-16'" : '';
   const widths = new Set(text.split('\n').map((line) => line.split(' ').length));
   const spaces = !/[,;\t|]/.test(text) && widths.size === 1 && !widths.has(1) ? ", delim = ' '" : '';
-  return `read_csv(${files}${decimals}${spaces}${encoding})`;
+  return `read_csv(${files}${decimals}${spaces}${encoding}${options})`;
 }
 
 function alignedTable(head: Head): Table | undefined {
@@ -51,14 +52,17 @@ function alignedTable(head: Head): Table | undefined {
   return hasHeader ? gnuplotTable(head, true) : unnamed;
 }
 
-const withTabs: Rewrite = (head, lines) => {
+/** Separates aligned columns with tabs. Titles and comments become empty lines, so that errors have the right line numbers. */
+const asTable: Rewrite = (head, lines) => {
   const { source, columns = [] } = alignedTable(head) ?? {};
-  if (source?.format !== 'csv' || !source.gnuplot) return [...lines];
-  const { linesAbove, names } = source.gnuplot;
-  const rows = lines.slice(linesAbove.length).map(rowConverter(head.path, source.gnuplot));
-  const header = [...columns.map(({ name }) => name.replace(/^\d+$/, 'col$&')), DATA_BLOCK];
-  const table = [header.join('\t'), ...rows.slice(names ? 1 : 0).filter(Boolean)];
-  const blocks = new Set(table.slice(1).map((row) => row.split('\t').at(-1)));
+  const gnuplot = source?.format === 'csv' ? source.gnuplot : undefined;
+  const titleLines = gnuplot?.linesAbove.length ?? countTitleLines(head);
+  const [blanks, body] = [Array<string>(titleLines).fill(''), lines.slice(titleLines)];
+  if (!gnuplot) return [...blanks, ...body.map((line) => (line.trim() ? line : ''))];
+  const rows = body.map(rowConverter(head.path, gnuplot)).slice(gnuplot.names ? 1 : 0);
+  const header = [...columns.map(({ name }) => name.replace(/^\d+$/, 'col$&')), DATA_BLOCK].join('\t');
+  const table = [...blanks.slice(gnuplot.names ? 0 : 1), header, ...rows];
+  const blocks = new Set(rows.filter(Boolean).map((row) => row.split('\t').at(-1)));
   return blocks.size > 1 ? table : table.map((row) => row.slice(0, row.lastIndexOf('\t')));
 };
 
@@ -71,13 +75,13 @@ function countTitleLines(head: Head): number {
   return titles.every((cells) => cells.filter(Boolean).length <= mostCells) ? table.titleLines : 0;
 }
 
-const withoutTitle: Rewrite = (head, lines) =>
-  lines.slice(countTitleLines(head)).filter((line) => line.trim());
+const needsRewrite = (head: Head): boolean => alignedTable(head) !== undefined || countTitleLines(head) > 0;
 
 export const asLines: Rewrite = (_, lines) => lines.map((line) => JSON.stringify({ line }));
 
-/** Finds the first way to read a file that gives a table. Only its beginning is read. */
-export async function dataTableOf(path: string, scratch: string): Promise<DataTable> {
+/** Finds the first way to read the files that makes a table of the first. Only beginnings are read. */
+export async function dataTableOf(paths: readonly string[], scratch: string): Promise<DataTable> {
+  const [path = ''] = paths;
   using duck = await openDuck({ threads: '1' });
   const head = readHead(path);
   const read = async (rewrite?: Rewrite): Promise<DataTable> => {
@@ -86,8 +90,8 @@ export async function dataTableOf(path: string, scratch: string): Promise<DataTa
     return { rewrite, columns: await columnsOf(duck, readerSql([rewrite ? sample : path])) };
   };
   if (isParquet(head)) return await read();
-  const rewrites = countTitleLines(head) > 0 ? [withoutTitle] : [undefined, withoutTitle];
-  for (const rewrite of alignedTable(head) ? [withTabs] : rewrites) {
+  const rewrites = paths.some((one) => needsRewrite(readHead(one))) ? [asTable] : [undefined, asTable];
+  for (const rewrite of rewrites) {
     const table = await read(rewrite).catch(rethrowBugs);
     if (table instanceof Error) return { ...(await read(asLines)), problem: table };
     const [first, second] = table.columns;
@@ -96,15 +100,24 @@ export async function dataTableOf(path: string, scratch: string): Promise<DataTa
   return await read(asLines);
 }
 
-/** Returns the SQL of the table. As in DuckDB, it has the column `filename` only for a query that names it. */
-export function dataSql(paths: readonly string[], query: string, scratch: string, rewrite?: Rewrite): string {
-  const files = paths.map((path, i) => {
+export const copyPath = (scratch: string, index: number): string =>
+  shortPath(join(scratch, `data-${index}.txt`));
+
+/** Returns the SQL of the table. */
+export function dataSql(
+  paths: readonly string[],
+  use: DataUse,
+  copyOf: (path: string) => string,
+  rewrite?: Rewrite,
+): string {
+  const files = paths.map((path) => {
     if (!rewrite) return shortPath(path);
-    const copy = join(scratch, `${basename(path)}.${i + 1}`);
-    writeFileSync(copy, rewrite(readHead(path), readText(path).replace(/\n$/, '').split('\n')).join('\n'));
-    return shortPath(copy);
+    const lines = rewrite(readHead(path), readText(path).replace(/\n$/, '').split('\n'));
+    writeFileSync(copyOf(path), lines.join('\n'));
+    return copyOf(path);
   });
-  if (!/\bfilename\b/i.test(query)) return readerSql(files);
+  const reader = readerSql(files, use.options);
+  if (!use.hasFilename) return reader;
   const original = `[${paths.map(shortPath).map(literal)}][list_position([${files.map(literal)}], filename)]`;
-  return `(SELECT *, ${original} AS filename FROM ${readerSql(files)})`;
+  return `(SELECT *, ${original} AS filename FROM ${reader})`;
 }

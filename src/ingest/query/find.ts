@@ -1,6 +1,6 @@
 // Runs the query of an import, in place of recognizing its files.
 
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import { readInput } from '../../common/inputs.js';
@@ -8,13 +8,14 @@ import { isInside } from '../../common/paths.js';
 import { quoteName } from '../../dataset/duck.js';
 import { type FileQuery, type FileQueryOptions, openFileQuery } from '../../dataset/file-query.js';
 import { isQueryFile } from '../../dataset/places.js';
+import type { DataUse } from '../../dataset/query-data.js';
 import type { FoundRuns } from '../find-runs.js';
 import type { LogOptions } from '../logs/options.js';
 import type { RunOptions } from '../stated-run.js';
 import { flagOf } from '../unused-options.js';
 import { isNumberColumn, MEASURES, shapeOf } from './columns.js';
-import { dataFilesIn } from './data-files.js';
-import { asLines, dataSql, dataTableOf } from './data-table.js';
+import { dataFilesIn, filesIn } from './data-files.js';
+import { asLines, copyPath, type DataTable, dataSql, dataTableOf } from './data-table.js';
 import { runsOfResult } from './runs.js';
 
 export interface QueryOptions {
@@ -45,8 +46,28 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
     options.query === undefined ? options.paths : [options.query, ...options.paths];
   const text = isQueryFile(given) ? readInput(given) : given;
   const folders = [...(isQueryFile(given) ? [dirname(given)] : []), ...(options.queryFolders ?? ['.'])];
-  const dataFiles = /\bdata\b/i.test(text) ? paths.flatMap(dataFilesIn) : [];
-  const { query, names } = await openResult(text, dataFiles, { folders, scratch });
+  const dataFiles: string[] = [];
+  const open = (rewrite?: DataTable['rewrite']) => {
+    const data = (use: DataUse) => {
+      const files = paths.flatMap((path) => dataFilesIn(path, use.endings));
+      dataFiles.push(...files.filter((file) => !dataFiles.includes(file)));
+      const copyOf = (file: string) => copyPath(scratch, dataFiles.indexOf(file));
+      return dataSql(files, use, copyOf, rewrite);
+    };
+    return runQuery(text, { folders, scratch, data: paths.length > 0 ? data : undefined });
+  };
+  const fail = (error: unknown): never => {
+    throw error instanceof UserError ? inTermsOfData(error, dataFiles, scratch) : error;
+  };
+  // DuckDB's own reading of `data` comes first, so that a query that works on it keeps its meaning
+  const { query, names } = await open()
+    .catch(async (error) => {
+      if (dataFiles.length === 0 || !(error instanceof UserError)) throw error;
+      const { rewrite, problem } = await dataTableOf(dataFiles, scratch);
+      if (!rewrite || (rewrite === asLines && !/\bline\b/i.test(text))) throw problem ?? error;
+      return await open(rewrite);
+    })
+    .catch(fail);
   using _ = query;
   const files = query.files.flatMap((file) => (isInside(scratch, file) ? [] : file));
   if (files.length < query.files.length) files.unshift(...dataFiles);
@@ -55,28 +76,30 @@ export async function findRunsOfQuery(options: Options, scratch: string): Promis
     throw new UserError(`the query does not read ${unread}. Write “from data” in it, or give only the query`);
   rejectOverriddenOptions(names, options);
   const result = { ...query, shape: shapeOf(names), names, path: join(scratch, 'query') };
-  const locations = await runsOfResult(result, options);
-  const [firstFile, ...otherFiles] = new Set(files);
-  const note = `read ${firstFile} and ${counted(otherFiles.length, 'other file')}`;
-  const notes = otherFiles.length > 0 ? [{ about: 'query', note }] : [];
+  const locations = await runsOfResult(result, options).catch(fail);
+  const leftOut =
+    dataFiles.length > 0
+      ? paths.flatMap(filesIn).filter((file) => !dataFiles.includes(file) && !files.includes(file))
+      : [];
+  const notes = [
+    ...(new Set(files).size > 1 ? [`read ${someOf(files)}`] : []),
+    ...(leftOut.length > 0 ? [`left out ${someOf(leftOut)}`] : []),
+  ].map((note) => ({ about: 'query', note }));
   return { locations, ignored: [], notes, columns: [], query: { text, files } };
 }
 
-/** DuckDB's own reading of `data` comes first, so that a query that works on it keeps its meaning. */
-async function openResult(
-  text: string,
-  dataFiles: string[],
-  options: FileQueryOptions & { scratch: string },
-) {
-  const [first] = dataFiles;
-  try {
-    return await runQuery(text, { ...options, data: first && dataSql(dataFiles, text, options.scratch) });
-  } catch (error) {
-    if (!first || !(error instanceof UserError)) throw error;
-    const { rewrite, problem } = await dataTableOf(first, options.scratch);
-    if (!rewrite || (rewrite === asLines && !/\bline\b/i.test(text))) throw problem ?? error;
-    return await runQuery(text, { ...options, data: dataSql(dataFiles, text, options.scratch, rewrite) });
-  }
+function someOf(files: readonly string[]): string {
+  const [first = '', ...others] = new Set(files);
+  return others.length > 0 ? `${first} and ${counted(others.length, 'other file')}` : first;
+}
+
+/** Names the user's files in place of their copies, and says how `data` takes options. */
+function inTermsOfData(error: UserError, files: readonly string[], scratch: string): UserError {
+  let { message } = error;
+  for (const [i, file] of files.entries()) message = message.replaceAll(copyPath(scratch, i), () => file);
+  if (files.some((file) => message.includes(basename(file))))
+    message = message.replaceAll('read_csv(…,', 'read_csv(data,');
+  return message === error.message ? error : new UserError(message, { cause: error });
 }
 
 async function runQuery(text: string, options: FileQueryOptions) {

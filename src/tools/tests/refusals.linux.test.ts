@@ -14,12 +14,12 @@ async function refuse(context: TestContext, files: Record<string, string | Buffe
   const options = { cwd: writeFiles(context, files), all: true, reject: false } as const;
   const { stderr } = await runCli(args, { cwd: options.cwd });
   const [, command = ''] = stderr.split('\nnpm run ');
-  assert.match(command, /^\w+ -- .* --query ["']select .* from data["']$/s, stderr);
-  const paste = async (names: Record<string, string> = {}) => {
+  assert.match(command, /^\w+ -- .* --query ["']select .* from data(\('.*'\))?["']$/s, stderr);
+  const paste = async (names: Record<string, string> = {}, dropped = '') => {
     const [start, columns = ''] = command.replace(' -- ', ' ').split(' --query ');
     const edited = Object.entries(names).reduce(
       (text, [column, name]) => text.replace(column, () => `${column} as ${name}`),
-      columns,
+      columns.replace(dropped, ''),
     );
     return (await execa('sh', ['-c', `node '${MAIN}' ${start} --query ${edited}`], options)).all;
   };
@@ -83,6 +83,30 @@ test('compare gets one query for both sides, in place of --columns', async (cont
   const files = { 'a.log': '8\t900\n8\t910\n8\t905\n', 'b.log': '8\t450\n8\t455\n8\t452\n' };
   const { paste } = await refuse(context, files, 'compare', 'a.log', 'b.log', '--columns', 'p50=x');
   assert.match(await paste({ column0: 'workers', column1: 'throughput_per_s' }), /worse/);
+});
+
+test('the command for folders with several endings reads all tables of both', async (context) => {
+  const files = {
+    'a/1.csv': 'k,speed\n8,900\n8,910\n',
+    'a/2.csv': 'k,speed\n8,100\n8,110\n',
+    'a/x.yml': 'a: b\n',
+    'b/1.csv': 'k,speed\n8,500\n8,510\n',
+    'b/meta.json': '{"a": 1}',
+  };
+  const { stderr, paste } = await refuse(context, files, 'compare', 'a', 'b');
+  assert.match(stderr, /leaves out the files that end in '\.yml'.*compare -- a b --query/s);
+  const printed = await paste({ k: 'workers', speed: 'throughput_per_s' }, 'filename, ');
+  assert.match(printed, /left out a\/x\.yml.*left out b\/meta\.json.*No fault +requests +100% /s);
+});
+
+test('compare reads versions as text when its advice is followed', async (context) => {
+  const text = 'version,tps\n1.1,100\n1.1,102\n1.10,200\n1.10,202\n';
+  const cwd = writeFiles(context, { 'a.csv': text, 'b.csv': text });
+  const select = 'select version, tps as throughput_per_s from';
+  const compare = (table: string) =>
+    runCli(['compare', 'a.csv', 'b.csv', '--query', `${select} ${table}`], { cwd });
+  const [advice = ''] = /read_csv\(data, .*?\)/.exec((await compare('data')).stderr) ?? [];
+  assert.match((await compare(advice)).stdout, /version=1\.1 .*the same\n.*version=1\.10 .*the same/);
 });
 
 test('the file of a paper gets a field', async (context) => {
