@@ -2,7 +2,7 @@
 
 import { literal, quoteName, runSql } from './duck.js';
 import { findTextCell, type QueryOverCsv, readSql } from './query-csv.js';
-import { columnOf, mayBeComputed, nodesOf, usesOf } from './query-syntax.js';
+import { columnOf, mayBeComputed, nodesOf, usesOf, withOrigins } from './query-syntax.js';
 
 /** Numbers that came from these columns, or were compared with them. */
 interface ColumnUse {
@@ -39,7 +39,7 @@ async function findRankedText({ duck, nodes, csvFiles }: QueryOverCsv): Promise<
 /** Names two values that are one number, as the versions 1.1 and 1.10 are, if it reaches the rows or is compared with a text. */
 async function findPooledValues(query: QueryOverCsv, rows: readonly object[]): Promise<string | undefined> {
   const useOf = (names: readonly string[], values: readonly unknown[]): ColumnUse => ({
-    names: withOrigins(names, query),
+    names: withOrigins(names, query.nodes),
     numbers: new Set([...new Set(values)].flatMap((value) => String(value).match(NUMBER) ?? []).map(Number)),
   });
   const inResult = Object.keys(rows[0] ?? {}).map((column) =>
@@ -90,18 +90,4 @@ async function spellingsOf(
     FROM (${tables.join(' UNION ALL ')}) WHERE number <> 0 AND abs(number) IN (SELECT unnest([${wanted}])::DOUBLE)
     GROUP BY alias, number HAVING count(DISTINCT regexp_replace(text, '[.,]0*$', '')) > 1 ORDER BY ALL`;
   return await runSql<Spellings>(duck, sql).catch(() => []);
-}
-
-/** Adds the names of the columns from which the query computes those with these names. */
-function withOrigins(names: readonly string[], { nodes, csvFiles }: QueryOverCsv): Set<string> {
-  const inFiles = csvFiles.flatMap(({ columns }) => columns.map(({ alias }) => alias));
-  const all = new Set(names.filter(Boolean));
-  for (const name of all) {
-    const definitions = nodes.filter(({ alias }) => alias?.toLowerCase() === name);
-    // a name from `rename`, or from a list such as `t(a, b)`, may stand for any column
-    const isRenamed = definitions.length === 0 && !inFiles.includes(name);
-    for (const origin of isRenamed ? inFiles : nodesOf(definitions).map(columnOf))
-      if (origin) all.add(origin);
-  }
-  return all;
 }

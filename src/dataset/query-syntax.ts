@@ -12,10 +12,14 @@ export interface SyntaxNode {
   column_names?: string[];
   /** The names that `t(a, b)` gives to a table's columns. */
   column_name_alias?: string[];
+  /** The same for a `with` clause. */
+  aliases?: string[];
   function?: SyntaxNode;
   function_name?: string;
   children?: SyntaxNode[];
   value?: unknown;
+  rename_list?: { key: { column: string }; value: string }[];
+  select_list?: SyntaxNode[];
 }
 
 export function nodesOf(tree: unknown): SyntaxNode[] {
@@ -42,6 +46,28 @@ export function usesOf(
 export function mayBeComputed(use: SyntaxNode, all: readonly SyntaxNode[]): boolean {
   const computed = all.filter((node) => node.alias?.toLowerCase() === columnOf(use) && !node.column_names);
   return computed.some((node) => !nodesOf(node).includes(use));
+}
+
+/** Adds the names of the columns from which the query computes those with these names. */
+export function withOrigins(names: readonly string[], nodes: readonly SyntaxNode[]): Set<string> {
+  const all = new Set(names.filter(Boolean));
+  for (const name of all) {
+    const origins = nodes.flatMap((node) => originsIn(node, name));
+    for (const origin of origins) if (origin) all.add(origin);
+  }
+  return all;
+}
+
+/** A node can give a name with `as`, with `rename`, or in a list such as `t(a, b)`. */
+function originsIn(node: SyntaxNode, name: string): string[] {
+  const isName = (text?: string) => text?.toLowerCase() === name;
+  if (isName(node.alias)) return nodesOf(node).map(columnOf);
+  const renamed = node.rename_list?.find(({ value }) => isName(value));
+  if (renamed) return [renamed.key.column.toLowerCase()];
+  const position = (node.column_name_alias ?? node.aliases ?? []).findIndex(isName);
+  if (position < 0) return [];
+  const select = nodesOf(node).find(({ select_list }) => select_list);
+  return nodesOf(select?.select_list?.[position]).map(columnOf);
 }
 
 const TOKEN = /(?:'[^']*')+|"[^"]*"|--.*|\/\*[\s\S]*?\*\/|[()[\],]/g;
