@@ -14,7 +14,7 @@ export type Run = MeasuredValues & { trial: number };
 export interface Experiment {
   trials: number;
   /** What gets worse in B: the requests of one random row or of all rows, or one random outage. */
-  change: 'one row' | 'all rows' | 'one outage';
+  change: 'one row' | 'one outage row' | 'all rows' | 'one outage';
   /** How many times as long they take. */
   factor: number;
   /** If so, each trial of B is next in time to one of A, and both count as one block. */
@@ -81,7 +81,7 @@ function sideOf(name: string, runs: readonly Run[], trials: readonly number[], i
   return { name, runs: own.map((run) => ({ ...run, block: `${trials.indexOf(run.trial)}` })) };
 }
 
-/** A slower row is one without a loss of the leader. A longer outage lasted over a second in each trial, and ended. */
+/** "One row" keeps its leader, and "one outage row" loses it. A longer outage lasted over a second in each trial, and ended. */
 function changeAtRandom(
   runs: readonly Run[],
   { change, factor, trials }: Experiment,
@@ -90,8 +90,11 @@ function changeAtRandom(
   if (factor === 1) return [...runs];
   if (change === 'all rows') return runs.map((run) => slowedDown(run, factor));
   const isOutage = change === 'one outage';
+  const losesLeader = change === 'one outage row';
   const suits = ({ configuration, disruption_s, censored }: Run) =>
-    isOutage ? (disruption_s ?? 0) > 1 && !censored.includes('disruption_s') : !hasOutage(configuration);
+    isOutage
+      ? (disruption_s ?? 0) > 1 && !censored.includes('disruption_s')
+      : hasOutage(configuration) === losesLeader;
   const rows = [...groupBy(runs, ({ configuration }) => configuration).values()];
   const candidates = rows.filter((ofRow) => ofRow.length >= 2 * trials && ofRow.every(suits));
   const [chosen = []] = shuffled(candidates, random);

@@ -32,6 +32,7 @@ const SLOWDOWNS: readonly Change[] = [...SMALL_SLOWDOWNS, { change: 'one row', f
 const OF_OUTAGE_CAMPAIGNS: readonly Change[] = [
   { change: 'one row', factor: 3 },
   { change: 'one outage', factor: 3 },
+  { change: 'one outage row', factor: 10 },
 ];
 const CAMPAIGNS = [
   { dataset: 'shipped/study', isPaired: false, changes: SLOWDOWNS },

@@ -102,7 +102,7 @@ function plannedRows(all: readonly Point[]) {
     groups.flatMap((points) => {
       const ofB = points.find(({ side, isBaseline }) => side === 'B' && !isBaseline);
       if (!ofB) return [];
-      const leftToOutage = measuresLeftToOutage(byCondition.get(ofB.condition) ?? []);
+      const leftToOutage = measuresLeftToOutage(points, byCondition.get(ofB.condition) ?? []);
       const tests = QUESTIONS[question]
         .map(
           (measure): Test => ({ points, question, measure, isLeftToOutage: leftToOutage.includes(measure) }),

@@ -36,6 +36,7 @@ export interface Point
   > {
   side: 'A' | 'B';
   censored?: MeasuredValues['censored'];
+  onTime?: MeasuredValues['onTime'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
   condition: string;
   /** Set for the runs without the fault, with which the others of this side are compared. */
@@ -60,16 +61,24 @@ export function runsOf(points: readonly Point[], side: Point['side'], isBaseline
   );
 }
 
+/** An outage does not decide a percentile if it hits at most half as many requests as lie above that. */
+const MAX_FRACTION_HIT: Partial<Record<ComparedMetric, number>> = { median_ms: 0.25, p99_ms: 0.005 };
+
 /**
- * The speed measures that a condition's outage stands in for: they mostly show which election a trial happened to get.
+ * The speed measures of a row that its condition's outage stands in for: they mostly show which election a trial happened to get.
  * Downtime counts each request that failed or exceeded the latency threshold, but is only a lower bound where A did not recover.
  */
-export function measuresLeftToOutage(ofCondition: readonly Point[]): readonly ComparedMetric[] {
+export function measuresLeftToOutage(
+  ofRow: readonly Point[],
+  ofCondition: readonly Point[],
+): ComparedMetric[] {
   const ofA = runsOf(ofCondition, 'A');
   const hasOutage = ofA.some((run) => run.losesLeader && (run.disruption_s || run.failed_fraction));
   const hasDowntime = (runs: readonly Point[]) => runs.some((run) => run.downtime_s != null);
   if (!hasOutage || !hasDowntime(ofA) || !hasDowntime(runsOf(ofCondition, 'B'))) return [];
-  return ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
+  const measures = ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
+  const fractionHit = Math.max(...runsOf(ofRow, 'A').map(({ onTime }) => 1 - (onTime ?? 1)));
+  return measures.filter((measure) => fractionHit > (MAX_FRACTION_HIT[measure] ?? -Infinity));
 }
 
 export const isCensored = ({ censored = [] }: Point, measure: ComparedMetric): boolean =>

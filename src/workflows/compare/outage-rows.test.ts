@@ -10,6 +10,8 @@ const CRASH = {
   downtime_s: 5,
   lost_writes: 0,
   served: 0.9,
+  onTime: 0.9,
+  median_ms: 5,
   p99_ms: 5000,
   failed_fraction: 0.05,
 };
@@ -71,4 +73,17 @@ test('latency is tested under a slow fault, if A has no outage, and if a side ha
   assert.deepEqual(worseMeasures({ disruption_s: 0, downtime_s: 0, failed_fraction: 0 }, SLOWER), ['p99_ms']);
   assert.deepEqual(worseMeasures({ downtime_s: null }, SLOWER), ['p99_ms']);
   assert.deepEqual(worseMeasures({}, { ...SLOWER, downtime_s: null }), ['p99_ms']);
+});
+
+test.for([
+  { onTime: 0.7, tested: [] },
+  { onTime: 0.8, tested: ['median_ms'] },
+  { onTime: 0.99, tested: ['median_ms'] },
+  { onTime: 0.998, tested: ['median_ms', 'p99_ms'] },
+])('if $onTime of the requests of A are on time, slower requests show in $tested', ({ onTime, tested }) => {
+  assert.deepEqual(worseMeasures({ onTime }, { ...SLOWER, median_ms: 50 }), tested);
+});
+
+test('failed requests count as an outage, even if no second had enough of them to be one', () => {
+  assert.deepEqual(worseMeasures({ disruption_s: 0 }, SLOWER), []);
 });
