@@ -44,3 +44,53 @@ test.for([
     assert.match(compared.stdout, /Only in all, so not compared:.*scan/s);
   },
 );
+
+const table = (columns: string, ...rows: string[]) => `${columns},throughput_per_s\n${rows.join('')}`;
+
+test.for([
+  {
+    name: 'a constant that B does not have is no parameter',
+    a: table('version,workers', trials('v1,1', 100), trials('v1,8', 800)),
+    b: table('version,workers', trials('v2,1', 50), trials('v2,8', 400), trials('v2-tuned,8', 900)),
+    result: /worse than a in 1 of 1 rows/,
+  },
+  {
+    name: 'a constant 0.50 matches 0.5',
+    a: table('skew', trials('0.50', 100)),
+    b: table('skew', trials('0.5', 50), trials('0.9', 100)),
+    result: /worse than a in 1 of 1 rows/,
+  },
+  {
+    name: '1.0 matches a constant 1',
+    a: table('skew', trials('0.5', 50), trials('1.0', 100)),
+    b: table('skew', trials('1', 50)),
+    result: /worse than a in 1 of 1 rows/,
+  },
+  {
+    name: '0.50 and 1.0 match 0.5 and 1, but 10 does not',
+    a: table('skew', trials('0.50', 100), trials('1.0', 200), trials('10', 300)),
+    b: table('skew', trials('0.5', 50), trials('1', 100)),
+    result: /worse than a in 2 of 2 rows.*Only in a.*skew=10/s,
+  },
+  {
+    name: '1.10 does not match 1.1 if a file has both',
+    a: table('version', trials('1.1', 100), trials('1.10', 25)),
+    b: table('version', trials('1.1', 50), trials('1.2', 50)),
+    result: /worse than a in 1 of 1 rows.*Only in a.*version=1\.10/s,
+  },
+])('$name', async ({ a, b, result }, context) => {
+  const cwd = writeFiles(context, { 'a.csv': a, 'b.csv': b });
+  const compared = await runCli(['compare', 'a.csv', 'b.csv'], { cwd });
+  assert.match(compared.all, result);
+});
+
+test('a column that differs among the trials of A is no parameter of A', async (context) => {
+  const cwd = writeFiles(context, {
+    'a/run1.csv': table('workers,skew', '1,0.9137,101\n'),
+    'a/run2.csv': table('workers,skew', '1,0.8712,102\n'),
+    'a/run3.csv': table('workers,skew', '1,0.9544,103\n'),
+    'b.csv': table('workers,skew', '1,0.9137,50\n1,0.5,51\n', '8,0.9137,49\n8,0.5,100\n'),
+  });
+  const compared = await runCli(['compare', 'a', 'b.csv', '--fault', 'none'], { cwd });
+  assert.match(compared.stderr, /a and b cannot be compared/);
+});
