@@ -10,7 +10,7 @@ import { orEmpty } from '../../results/core/query.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { attemptedOutages } from '../../results/performance/excluded-trials.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
-import { type MeasuredValues, runMetrics } from '../../results/performance/run-measures.js';
+import { runMetrics } from '../../results/performance/run-measures.js';
 import { allRuns } from '../../results/runs/run.js';
 import type { FigureData } from './figures.js';
 import { type Setup, setupOf } from './setups.js';
@@ -58,35 +58,16 @@ export async function loadSides(
 /** A column that is constant in one file is still a parameter if the other has that value among its parameters. */
 function adoptParameters(side: Side, other: Side, facts: IngestReport['facts']): void {
   const settingsOf = ({ client_settings }: Configuration) => JSON.parse(client_settings ?? '{}');
-  const imported = ({ runs }: Side) =>
-    runs.filter(({ configuration }) => configuration.source === 'imported');
-  const otherSettings = imported(other).map(({ configuration }) => settingsOf(configuration));
+  const imported = other.runs.filter(({ configuration }) => configuration.source === 'imported');
+  const otherSettings = imported.map(({ configuration }) => settingsOf(configuration));
   for (const name of new Set(otherSettings.flatMap(Object.keys))) {
-    const valueIn = ({ configuration, run_id }: MeasuredValues) =>
-      String(settingsOf(configuration)[name] ?? facts?.get(run_id)?.[name] ?? '');
-    const ownValues = new Set(imported(side).map(valueIn));
-    const otherValues = new Set(otherSettings.map((settings) => String(settings[name] ?? '')));
-    for (const [configuration, runs] of groupBy(imported(side), (run) => run.configuration)) {
-      const [value, secondValue] = new Set(runs.map(valueIn));
-      const match = value && secondValue === undefined && matchingValue(value, ownValues, otherValues);
-      const settings = settingsOf(configuration);
-      if (match && match !== String(settings[name]))
-        configuration.client_settings = JSON.stringify({ ...settings, [name]: match });
+    const otherValues = new Set(otherSettings.map((settings) => String(settings[name])));
+    for (const [configuration, runs] of groupBy(side.runs, (run) => run.configuration)) {
+      const [value, secondValue] = new Set(runs.map(({ run_id }) => facts?.get(run_id)?.[name] ?? ''));
+      if (value && secondValue === undefined && otherValues.has(value))
+        configuration.client_settings = JSON.stringify({ [name]: value, ...settingsOf(configuration) });
     }
   }
-}
-
-/** 0.50 matches 0.5, unless a side has both, as it may have the versions 1.1 and 1.10. */
-function matchingValue(
-  value: string,
-  own: ReadonlySet<string>,
-  other: ReadonlySet<string>,
-): string | undefined {
-  if (other.has(value)) return value;
-  const trimZeros = (text: string) => text.replace(/^(-?\d+)(?:\.0+|(\.\d*[1-9])0+)$/, '$1$2');
-  const isEqual = (text: string) => trimZeros(text) === trimZeros(value);
-  const isDistinguished = [own, other].some((values) => [...values].filter(isEqual).length > 1);
-  return isDistinguished ? undefined : [...other].find(isEqual);
 }
 
 async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {
