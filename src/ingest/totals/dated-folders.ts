@@ -11,4 +11,8 @@ const DATES_AND_TIMES = [
   /^1[5-9]\d{8}(\d{3})?$/, // Unix time in s or ms
 ];
 
-export const isDated = (folder: string): boolean => DATES_AND_TIMES.some((form) => form.test(folder));
+/** A size in bytes, such as 1610612736, has as many digits as a Unix time. */
+const MIB = 2 ** 20;
+
+export const isDated = (folder: string): boolean =>
+  DATES_AND_TIMES.some((form) => form.test(folder)) && Number(folder) % MIB !== 0;
