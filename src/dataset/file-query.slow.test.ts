@@ -102,3 +102,9 @@ test('a join may have many pairs, but not more rows than fit in the memory limit
     /more space/,
   );
 });
+
+test('filename can be compared with a path as the query writes it', async (context) => {
+  const text =
+    "select n::int as n from read_csv(['a.csv', 'b.csv'], filename = true) where filename <> 'b.csv'";
+  assert.deepEqual(await rowsOf(context, FILES, text), [{ n: 1 }]);
+});

@@ -9,7 +9,7 @@ import { type Duck, escapeGlob, literal, openDuck, runSql } from './duck.js';
 import { type CsvFile, explainFailure, type QueryOverCsv, sniff } from './query-csv.js';
 import { type DataUse, requireColumnsInEach, usesOfData } from './query-data.js';
 import { callOf, type ReaderCall, withCalls } from './query-readers.js';
-import { nodesOf, placeOf, type SyntaxNode } from './query-syntax.js';
+import { nodesOf, placeOf, type SyntaxNode, usesFilename } from './query-syntax.js';
 
 export interface FileQueryOptions {
   /** A relative path counts from the first of these that has such a file. */
@@ -71,14 +71,16 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
     if (view) await duck.connection.run(`CREATE VIEW data AS ${view.sql}`).catch(fail);
     const subqueries = tables
       .filter((table) => table !== view)
-      .map(({ node, sql }) => ({ ...placeOf(text, node), sql: `(${sql})${node.alias ? '' : ' AS data'}` }));
-    return {
-      ...query,
-      sql: withCalls(text, [...own, ...subqueries]),
-      files,
-      fail,
-      [Symbol.dispose]: duck.close,
-    };
+      .map(({ node, sql: table }) => ({
+        ...placeOf(text, node),
+        sql: `(${table})${node.alias ? '' : ' AS data'}`,
+      }));
+    let sql = withCalls(text, [...own, ...subqueries]);
+    // `filename` has the path from the working directory, so a path that is compared with it needs that too
+    const comparedPaths = usesFilename(nodes) ? own.flatMap(({ paths }) => paths) : [];
+    for (const { name, pattern } of comparedPaths)
+      sql = sql.replaceAll(literal(name), () => literal(pattern));
+    return { ...query, sql, files, fail, [Symbol.dispose]: duck.close };
   } catch (error) {
     duck.close();
     throw error;

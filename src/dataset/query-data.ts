@@ -1,9 +1,9 @@
 // Finds where a query reads the files that were given beside it: `data`, `data('.csv')`, or either one in `read_csv`.
 
-import { statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
 import type { CsvFile } from './query-csv.js';
-import { columnOf, nodesOf, placeOf, type SyntaxNode } from './query-syntax.js';
+import { columnOf, nodesOf, placeOf, type SyntaxNode, usesFilename } from './query-syntax.js';
 
 export interface DataUse {
   node: SyntaxNode;
@@ -14,12 +14,14 @@ export interface DataUse {
   hasFilename: boolean;
 }
 
+const SPACE = 32;
+
 const isData = (name: unknown): boolean => String(name).toLowerCase() === 'data';
 
 export function usesOfData(text: string, nodes: readonly SyntaxNode[]): DataUse[] {
-  const hasFilename = nodes.some((node) => columnOf(node) === 'filename');
+  const hasFilename = usesFilename(nodes);
   // after `with data as (…)`, the name is the query's own
-  const definition = nodes.find((node) => isData(Reflect.get(node, 'key')));
+  const definition = nodes.find(({ cte_map }) => cte_map)?.cte_map?.map.find(({ key }) => isData(key));
   const end = definition ? nodes.indexOf(definition) + nodesOf(definition).length : nodes.length;
   const table = nodes.slice(0, end).find(({ table_name }) => isData(table_name));
   const calls = nodes.flatMap((node) => {
@@ -36,10 +38,10 @@ export function usesOfData(text: string, nodes: readonly SyntaxNode[]): DataUse[
 export function requireColumnsInEach(files: readonly CsvFile[], nodes: readonly SyntaxNode[]): void {
   const named = new Set(nodes.map(columnOf));
   const isRead = ({ columns }: CsvFile) => columns.some(({ alias }) => named.has(alias));
-  const unread = files.find((one) => !isRead(one) && statSync(one.file).size > 0);
+  const unread = files.find((file) => !isRead(file) && readFileSync(file.file).some((byte) => byte > SPACE));
   if (!unread || !files.some(isRead)) return;
   const names = unread.columns.map(({ name }) => name).join(', ');
   throw new UserError(
-    `${unread.file} has none of the query’s columns, so its rows would be left out. It has: ${names}. Give it the header of the other files, or leave it out`,
+    `${unread.file} has none of the query’s columns, so its rows would be left out. It has: ${names}. Give it the header of the other files, or give the other files without it`,
   );
 }

@@ -7,7 +7,8 @@ import { columnOf, mayBeComputed, nodesOf, usesOf, withOrigins } from './query-s
 /** Numbers that came from these columns, or were compared with them. */
 interface ColumnUse {
   names: ReadonlySet<string>;
-  numbers: ReadonlySet<number>;
+  /** Undefined stands for all. */
+  numbers?: ReadonlySet<number>;
 }
 
 type Spellings = { number: number } & Record<'file' | 'name' | 'alias' | 'first' | 'last', string>;
@@ -18,9 +19,16 @@ const RANKING_FUNCTION = /^(min|max|median|quantile\w*)$/;
 const MAX_LABELS = 10_000;
 const NUMBER = /\d+(\.\d+)?(e[-+]?\d+)?/g;
 
-/** @param rows the query's result, or those of its columns whose values must stay apart */
-export async function findDoubt(query: QueryOverCsv, rows: readonly object[]): Promise<string | undefined> {
-  return (await findRankedText(query)) ?? (await findPooledValues(query, rows));
+/**
+ * @param rows the query's result, or those of its columns whose values must stay apart
+ * @param keys further columns whose values must stay apart
+ */
+export async function findDoubt(
+  query: QueryOverCsv,
+  rows: readonly object[],
+  keys: readonly string[] = [],
+): Promise<string | undefined> {
+  return (await findRankedText(query)) ?? (await findPooledValues(query, rows, keys));
 }
 
 /** Names the first cell because of which the query ranks numbers as text. */
@@ -37,7 +45,11 @@ async function findRankedText({ duck, nodes, csvFiles }: QueryOverCsv): Promise<
 }
 
 /** Names two values that are one number, as the versions 1.1 and 1.10 are, if it reaches the rows or is compared with a text. */
-async function findPooledValues(query: QueryOverCsv, rows: readonly object[]): Promise<string | undefined> {
+async function findPooledValues(
+  query: QueryOverCsv,
+  rows: readonly object[],
+  keys: readonly string[],
+): Promise<string | undefined> {
   const useOf = (names: readonly string[], values: readonly unknown[]): ColumnUse => ({
     names: withOrigins(names, query.nodes),
     numbers: new Set([...new Set(values)].flatMap((value) => String(value).match(NUMBER) ?? []).map(Number)),
@@ -56,10 +68,11 @@ async function findPooledValues(query: QueryOverCsv, rows: readonly object[]): P
     ),
   );
   const uses = [...inResult, ...withText].filter(
-    ({ numbers }) => numbers.size > 0 && numbers.size <= MAX_LABELS,
+    ({ numbers }) => numbers?.size && numbers.size <= MAX_LABELS,
   );
+  if (keys.length > 0) uses.push({ names: withOrigins(keys, query.nodes) });
   const pooled = (await spellingsOf(query, uses)).find(({ alias, number }) =>
-    uses.some(({ names, numbers }) => names.has(alias) && numbers.has(Math.abs(number))),
+    uses.some(({ names, numbers }) => names.has(alias) && (numbers?.has(Math.abs(number)) ?? true)),
   );
   if (!pooled) return undefined;
   return `${pooled.file}, column ${pooled.name}: ${pooled.first} and ${pooled.last} are read as one number. If they differ, as versions do, use read_csv(…, types = {${literal(pooled.name)}: 'VARCHAR'}). If they are the same, use 'DOUBLE' there`;
@@ -84,10 +97,13 @@ async function spellingsOf(
       : [];
   });
   if (tables.length === 0) return [];
-  const wanted = uses.flatMap(({ numbers }) => [...numbers].map((number) => `'${number}'`));
+  const wanted = uses.flatMap(({ numbers = [] }) => [...numbers].map((number) => `'${number}'`));
+  const isWanted = uses.every(({ numbers }) => numbers)
+    ? `abs(number) IN (SELECT unnest([${wanted}])::DOUBLE)`
+    : 'true';
   const sql = `SELECT alias, try_cast(replace(text, ',', '.') AS DOUBLE) AS number, min(text) AS first, max(text) AS last,
       arg_max(file, text) AS file, arg_max(name, text) AS name
-    FROM (${tables.join(' UNION ALL ')}) WHERE number <> 0 AND abs(number) IN (SELECT unnest([${wanted}])::DOUBLE)
+    FROM (${tables.join(' UNION ALL ')}) WHERE number <> 0 AND ${isWanted}
     GROUP BY alias, number HAVING count(DISTINCT regexp_replace(text, '[.,]0*$', '')) > 1 ORDER BY ALL`;
   return await runSql<Spellings>(duck, sql).catch(() => []);
 }

@@ -20,6 +20,12 @@ export interface SyntaxNode {
   value?: unknown;
   rename_list?: { key: { column: string }; value: string }[];
   select_list?: SyntaxNode[];
+  group_expressions?: SyntaxNode[];
+  aggregate_handling?: string;
+  from_table?: SyntaxNode;
+  using_columns?: string[];
+  condition?: SyntaxNode;
+  cte_map?: { map: (SyntaxNode & { key: string })[] };
 }
 
 export function nodesOf(tree: unknown): SyntaxNode[] {
@@ -28,6 +34,9 @@ export function nodesOf(tree: unknown): SyntaxNode[] {
 
 /** In lower case, and empty for a node that is no column. */
 export const columnOf = ({ column_names }: SyntaxNode): string => column_names?.at(-1)?.toLowerCase() ?? '';
+
+export const usesFilename = (nodes: readonly SyntaxNode[]): boolean =>
+  nodes.some((node) => columnOf(node) === 'filename');
 
 /** Returns the uses of a file's column, also under an alias. */
 export function usesOf(
@@ -56,6 +65,19 @@ export function withOrigins(names: readonly string[], nodes: readonly SyntaxNode
     for (const origin of origins) if (origin) all.add(origin);
   }
   return all;
+}
+
+/** Returns the columns that decide which rows the outermost `select` has: those of its groups, or else of its joins. */
+export function keysOf(nodes: readonly SyntaxNode[], withJoins: boolean): string[] {
+  const {
+    group_expressions = [],
+    aggregate_handling,
+    from_table,
+  } = nodes.find(({ select_list }) => select_list) ?? {};
+  if (!withJoins || group_expressions.length > 0 || aggregate_handling === 'FORCE_AGGREGATES')
+    return group_expressions.map(columnOf);
+  const { using_columns = [], condition } = from_table ?? {};
+  return [...using_columns.map((name) => name.toLowerCase()), ...nodesOf(condition).map(columnOf)];
 }
 
 /** A node can give a name with `as`, with `rename`, or in a list such as `t(a, b)`. */

@@ -1,10 +1,11 @@
 // Finds the files that a query calls `data`.
 
 import { readdirSync, statSync } from 'node:fs';
-import { extname, join, sep } from 'node:path';
+import { dirname, extname, join, sep } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { literal } from '../../dataset/duck.js';
+import { PACKAGE_FILE } from '../../dataset/files.js';
 
 const NO_RESULTS = /^(\.|~\$|node_modules$|mapping\.csv$)/;
 
@@ -13,7 +14,10 @@ export const endingOf = (file: string): string => extname(file.toLowerCase().rep
 
 export function filesIn(path: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
-  return readdirSync(path, { recursive: true, encoding: 'utf8' })
+  const names = readdirSync(path, { recursive: true, encoding: 'utf8' });
+  const datasets = names.filter((name) => name.endsWith(sep + PACKAGE_FILE)).map(dirname);
+  return names
+    .filter((name) => !datasets.some((dataset) => name.startsWith(dataset + sep)))
     .filter((name) => !name.split(sep).some((part) => NO_RESULTS.test(part)))
     .sort(naturalOrder)
     .map((name) => join(path, name))

@@ -72,7 +72,9 @@ function countTitleLines(head: Head): number {
   if (table?.source.format !== 'csv' || table.columns.some(({ name }) => isNumeric(name))) return 0;
   const titles = cellsIn(head.lines.slice(0, table.titleLines).join('\n'), table.source.separator);
   const mostCells = Math.min(2, table.columns.length - 1);
-  return titles.every((cells) => cells.filter(Boolean).length <= mostCells) ? table.titleLines : 0;
+  const isTitle = (cells: readonly string[]) =>
+    cells.length < 2 || (cells.length <= mostCells && !cells.some(isNumeric));
+  return titles.every((cells) => isTitle(cells.filter(Boolean))) ? table.titleLines : 0;
 }
 
 const needsRewrite = (head: Head): boolean => alignedTable(head) !== undefined || countTitleLines(head) > 0;

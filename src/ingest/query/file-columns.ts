@@ -26,10 +26,16 @@ export async function columnsOf(duck: Duck, source: string): Promise<FileColumn[
       ? name
       : quoteName(name);
 
+  const rows = result?.getRowObjectsJS() ?? [];
+  // `unnest` drops and repeats rows, unless the file is one document with one list
+  const [list, otherList] = rows.length === 1 ? Object.values(rows[0] ?? {}).filter(Array.isArray) : [];
+  const rowsOfDocument = list?.length && !otherList ? list : undefined;
+
   function flatten(sql: string, path: readonly string[], all: unknown[], isUnnested = false): FileColumn[] {
     const values = all.filter((value) => value !== null && value !== '');
     const [first] = values;
-    if (Array.isArray(first) && !isUnnested) return flatten(`unnest(${sql})`, path, values.flat(), true);
+    if (rowsOfDocument && first === rowsOfDocument)
+      return flatten(`unnest(${sql})`, path, rowsOfDocument, true);
     if (!isObject(first) || Object.getPrototypeOf(first) !== Object.prototype)
       return [{ sql, alias: isUnnested || path.length > 1 ? nameSql(path.join('_')) : undefined, values }];
     return Object.keys(first).flatMap((key) => {
@@ -37,6 +43,5 @@ export async function columnsOf(duck: Duck, source: string): Promise<FileColumn[
       return flatten([sql, nameSql(key)].filter(Boolean).join('.'), [...path, key], fields, isUnnested);
     });
   }
-  const rows = result?.getRowObjectsJS() ?? [];
   return rows.length > 0 ? flatten('', [], rows) : [];
 }

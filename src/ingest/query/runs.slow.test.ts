@@ -232,3 +232,25 @@ test('an import stops before it takes the median of numbers that are sorted as t
   const importing = runsOf(context, "select median(ms) as p50_ms from 'log.csv'", { queryFolders });
   await assertUserError(importing, /line 3, column ms: "NA" is no number/);
 });
+
+test.for([
+  "select name as database, tps as throughput_per_s from 'runs.csv' join 'names.csv' using (version)",
+  "select name as database, tps as throughput_per_s from 'runs.csv' r join 'names.csv' n on r.version = n.version",
+  "select avg(tps) as throughput_per_s from 'runs.csv' group by version",
+])('an import stops if 1.1 and 1.10 are keys of its runs: %s', async (query, context) => {
+  const queryFolders = [
+    writeFiles(context, { ...VERSIONS, 'names.csv': 'version,name\n1.1,old\n1.10,new\n' }),
+  ];
+  await assertUserError(runsOf(context, query, { queryFolders }), /column version: 1\.1 and 1\.10/);
+});
+
+test('two spellings of a level or of a time are one group', async (context) => {
+  const options = { queryFolders: [writeFiles(context, VERSIONS)], fault: 'cpu-limit' };
+  const byLevel = "select cpus as severity, sum(tps) as throughput_per_s from 'runs.csv' group by cpus";
+  assert.equal((await runsOf(context, byLevel, options))[0]?.totals?.[0]?.throughput_per_s, 5);
+  const joined = "select sum(a.tps) as throughput_per_s from 'runs.csv' a join 'runs.csv' b using (cpus)";
+  assert.equal((await runsOf(context, joined, options))[0]?.totals?.[0]?.throughput_per_s, 10);
+  const byTime =
+    "select avg(n) as throughput_per_s from (select sum(tps) as n from 'runs.csv' group by cpus)";
+  assert.equal((await runsOf(context, byTime, options))[0]?.totals?.[0]?.throughput_per_s, 5);
+});

@@ -5,6 +5,7 @@ import { groupBy } from '../../common/group.js';
 import { literal, quoteName, runSql } from '../../dataset/duck.js';
 import type { QueryOverCsv } from '../../dataset/query-csv.js';
 import { findDoubt } from '../../dataset/query-doubts.js';
+import { keysOf, withOrigins } from '../../dataset/query-syntax.js';
 import type { RunLocation } from '../find-runs.js';
 import { readHead } from '../logs/head.js';
 import { namePart } from '../logs/log.js';
@@ -70,7 +71,15 @@ async function requireNoDoubt(result: QueryResult): Promise<void> {
     (name) => !MEASURES[result.shape].includes(name) && !isNumberColumn(name),
   );
   const sql = `SELECT DISTINCT ${labels.map(quoteName)} FROM result LIMIT ${MAX_GROUPS}`;
-  const doubt = await findDoubt(result, labels.length > 0 ? await runSql<QueryRow>(result.duck, sql) : []);
+  const rows = labels.length > 0 ? await runSql<QueryRow>(result.duck, sql) : [];
+  const numbers = withOrigins(
+    result.names.filter((name) => isNumberColumn(name) && !MEASURES.runs.includes(name)),
+    result.nodes,
+  );
+  // Only in a table of runs is each row a run. A join separates none if all are described alike.
+  const keys =
+    result.shape === 'runs' ? keysOf(result.nodes, rows.length > 1).filter((key) => !numbers.has(key)) : [];
+  const doubt = await findDoubt(result, rows, keys);
   if (doubt) throw new UserError(doubt);
 }
 
