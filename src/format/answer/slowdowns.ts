@@ -1,9 +1,9 @@
 // What faults cost in throughput and latency.
 
 import { groupBy } from '../../common/group.js';
-import { sumOf } from '../../results/core/interval.js';
 import { isTokenDelay } from '../../results/derived/baseline.js';
 import { isBelowLimit } from '../../results/performance/configurations.js';
+import { failedFraction } from '../../results/performance/harm.js';
 import { ROLES, roleOf } from '../../results/performance/order.js';
 import type { RatioEstimate } from '../../results/performance/ratio.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
@@ -88,12 +88,6 @@ function formatRange(ratios: readonly RatioEstimate[], unit: RatioUnit): string 
   const [lowest = '', highest = ''] = [sorted[0], sorted.at(-1)];
   if (lowest === highest) return lowest;
   return `${lowest.at(-1) === highest.at(-1) ? lowest.slice(0, -1) : lowest} to ${highest}`;
-}
-
-function failedFraction({ rows }: ConfigurationSummary): number {
-  const failed = sumOf(rows.map((row) => row.failed_per_s ?? 0));
-  const served = sumOf(rows.map((row) => row.throughput_per_s ?? Number.NaN));
-  return failed / (failed + served) || 0;
 }
 
 function haveOtherFaults(faults: Summaries, inSystem: InSystem): boolean {

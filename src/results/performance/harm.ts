@@ -1,6 +1,7 @@
 // Compares the effects of faults with each other, and with that of the control.
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
+import { sumOf } from '../core/interval.js';
 import { type ConfigurationSummary, countUnbounded } from './summaries.js';
 import type { Metric } from './table.js';
 
@@ -56,4 +57,15 @@ export function exceedsControl(
   const noiseFactor = Math.max(controlRatio, 1 / controlRatio);
   const ratio = mean.ratios[metric];
   return (ratio?.low ?? 1) > noiseFactor || (ratio?.high ?? 1) < 1 / noiseFactor;
+}
+
+/** Outputs report failed requests above this fraction. */
+export const MAX_UNREPORTED_FAILURES = 0.01;
+
+/** The fraction of the requests that failed, over the trials that counted both outcomes. */
+export function failedFraction({ rows }: Pick<ConfigurationSummary, 'rows'>): number {
+  const counted = rows.filter((row) => row.failed_per_s !== null && row.throughput_per_s !== null);
+  const failed = sumOf(counted.map((row) => row.failed_per_s ?? 0));
+  const served = sumOf(counted.map((row) => row.throughput_per_s ?? 0));
+  return failed > 0 ? failed / (failed + served) : 0;
 }
