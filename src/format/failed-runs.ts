@@ -1,5 +1,6 @@
 import { counted } from '../common/counted.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
+import { failedFraction, MAX_UNREPORTED_FAILURES } from '../results/performance/harm.js';
 import type { ConfigurationSummary } from '../results/performance/summaries.js';
 import { NOTES } from '../vocabulary/notes.js';
 import { joinWithCommas } from './phrases.js';
@@ -13,6 +14,16 @@ export function formatSystemFailures(runs: Runs): string {
   const attempted = runs.rows.length + runs.excluded.length;
   if (failed === 0) return '';
   return `${failed < attempted ? `${failed} of ` : ''}${counted(attempted, 'run')} failed`;
+}
+
+/** Returns `85% failed`, `1.2% failed` or `99.6% failed`. Empty if too few requests failed to report them. */
+export function formatFailedRequests(summary: Pick<ConfigurationSummary, 'rows'>): string {
+  const fraction = failedFraction(summary);
+  if (fraction <= MAX_UNREPORTED_FAILURES) return '';
+  if (fraction === 1) return '100% failed';
+  const percent = Math.min(100 * fraction, 99.9);
+  const decimals = percent < 10 || percent > 99 ? 1 : 0;
+  return `${Number(percent.toFixed(decimals))}% failed`;
 }
 
 /** Stands in place of the values of a configuration whose runs are all excluded. */
