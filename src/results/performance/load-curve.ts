@@ -1,10 +1,11 @@
 import { groupBy } from '../../common/group.js';
+import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
 import { isOwnLoad, repeats2022 } from '../core/run-filters.js';
 import { loadCurveKey } from '../derived/baseline.js';
-import type { Configuration } from '../derived/configurations.js';
-import { bySystem } from '../derived/systems.js';
+import { type Configuration, levelKey } from '../derived/configurations.js';
+import { bySystem, systemKey } from '../derived/systems.js';
 import { type ConfigurationSummary, measuredSummaries } from './summaries.js';
 
 /** Workers, or the requests per second of an open loop. 0 if that is not known. */
@@ -42,4 +43,25 @@ function oneForEachLoad(all: readonly ConfigurationSummary[]): ConfigurationSumm
   return [...groupBy(ranked, (mean) => `${mean.kind} ${loadKey(mean)}`).values()]
     .flatMap((same) => same.slice(0, 1))
     .sort((a, b) => a.kind.localeCompare(b.kind) || loadOf(a) - loadOf(b));
+}
+
+/** Groups the summaries that differ only in their load. */
+export function groupByCurve(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[][] {
+  const groups = groupBy(summaries, (summary) =>
+    [
+      systemKey(summary),
+      summary.session,
+      loadCurveKey(summary),
+      formatFaultVariant(summary),
+      summary.target_role,
+      levelKey(summary),
+      summary.kind,
+    ].join(),
+  );
+  return [...groups.values()];
+}
+
+export function formsCurve(points: readonly ConfigurationSummary[]): boolean {
+  const loads = new Set(points.map(loadOf));
+  return points.length > 1 && loads.size === points.length;
 }

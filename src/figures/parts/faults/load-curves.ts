@@ -1,13 +1,9 @@
 // Curves for the faults that were measured at several loads.
 
-import { groupBy } from '../../../common/group.js';
 import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
-import { loadCurveKey } from '../../../results/derived/baseline.js';
-import { levelKey } from '../../../results/derived/configurations.js';
-import { bySystem, systemKey } from '../../../results/derived/systems.js';
-import { loadOf } from '../../../results/performance/load-curve.js';
+import { bySystem } from '../../../results/derived/systems.js';
+import { formsCurve, groupByCurve, loadOf } from '../../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
-import { formatFaultVariant } from '../../../vocabulary/fault-labels.js';
 import type { CurvePanel } from '../curve-panel.js';
 import { type LoadSeries, loadPanels, variantOf } from '../load/panels.js';
 import { THROUGHPUT } from '../statistic.js';
@@ -34,26 +30,6 @@ export function loadCurvePanels(curves: readonly LoadSeries[], plot: FaultPlot):
   const hasThroughput = curves.every(({ points }) => points.every(({ means }) => means.throughput_per_s));
   const xAxis = statistic !== THROUGHPUT && hasThroughput ? THROUGHPUT : 'load';
   return loadPanels(curves, xAxis, statistic, choices);
-}
-
-/** Groups the summaries that differ only in their load. */
-function groupByCurve(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[][] {
-  const groups = groupBy(summaries, (summary) =>
-    [
-      systemKey(summary),
-      summary.session,
-      loadCurveKey(summary),
-      formatFaultVariant(summary),
-      levelKey(summary),
-      summary.kind,
-    ].join(),
-  );
-  return [...groups.values()];
-}
-
-function formsCurve(points: readonly ConfigurationSummary[]): boolean {
-  const loads = new Set(points.map(loadOf));
-  return points.length > 1 && loads.size === points.length;
 }
 
 /** A label names the system only if the plot has several, and the variant only if the curves differ in it. */

@@ -1,0 +1,81 @@
+// Compares a fault with its baseline by the peaks of their load curves, where their loads differ.
+
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
+import { sumOf } from '../core/interval.js';
+import { cached } from '../core/query.js';
+import { loadCurveKey } from '../derived/baseline.js';
+import { baselineOnSameMachine } from './configurations.js';
+import { formsCurve, groupByCurve, loadOf } from './load-curve.js';
+import { hasOutage } from './notes.js';
+import type { RatioEstimate } from './ratio.js';
+import { type ConfigurationSummary, configurationSummaries, ratioOf } from './summaries.js';
+
+type Curve = ConfigurationSummary[];
+
+export interface PeakComparison {
+  /** From the lowest load. Comparisons with the same baseline share the array `baselinePoints`. */
+  points: Curve;
+  baselinePoints: Curve;
+  /** The point with the highest throughput. */
+  peak: ConfigurationSummary;
+  baselinePeak: ConfigurationSummary;
+  ratio: RatioEstimate;
+  /** The curves, of these two, that served their highest offered load. Their peak only repeats that load. */
+  unsaturated: Curve[];
+  /** Whether `unsaturated` is empty, as it is for all closed loops. */
+  isSaturated: boolean;
+}
+
+/** An open loop whose throughput is at least this fraction of the offered load keeps up with it. */
+const MIN_SERVED_FRACTION = 0.95;
+
+/** Has an entry for each curve under a fault that has a load which was not tried without the fault. */
+export const peakComparisons = cached(async (data): Promise<PeakComparison[]> => {
+  const all = await configurationSummaries(data);
+  const usable = all.filter(
+    (point) => point.means.throughput_per_s && loadOf(point) > 0 && !hasOutage(point),
+  );
+  const curves = groupByCurve(usable.toSorted((a, b) => loadOf(a) - loadOf(b))).filter(formsCurve);
+
+  return curves.flatMap((points): PeakComparison | [] => {
+    const peak = peakOf(points);
+    if (peak.fault === NO_FAULT || peak.fault === CONTROL_FAULT) return [];
+    if (points.every((point) => baselineOnSameMachine(point, all))) return [];
+    const baselinePoints = baselineCurve(peak, curves);
+    if (!baselinePoints) return [];
+
+    const baselinePeak = peakOf(baselinePoints);
+    const ratio = ratioOf(peak, baselinePeak, 'throughput_per_s');
+    if (!ratio) return [];
+    const unsaturated = [points, baselinePoints].filter((curve) => servesHighestLoad(curve, all));
+    const isSaturated = unsaturated.length === 0;
+    return { points, baselinePoints, peak, baselinePeak, ratio, unsaturated, isSaturated };
+  });
+});
+
+function throughputOf({ means }: ConfigurationSummary): number {
+  return means.throughput_per_s?.value ?? 0;
+}
+
+function peakOf(curve: Curve): ConfigurationSummary {
+  return curve.reduce((peak, point) => (throughputOf(point) > throughputOf(peak) ? point : peak));
+}
+
+/** Like the baseline of a single load, it comes from the same machine, and preferably from the same session. */
+function baselineCurve(fault: ConfigurationSummary, curves: readonly Curve[]): Curve | undefined {
+  const isBaseline = (point: ConfigurationSummary): boolean =>
+    point.fault === NO_FAULT &&
+    point.kind === fault.kind &&
+    point.machine === fault.machine &&
+    loadCurveKey(point) === loadCurveKey(fault);
+  const candidates = curves.filter((curve) => curve.every(isBaseline));
+  return candidates.find(([first]) => first?.session === fault.session) ?? candidates[0];
+}
+
+/** The offered load is that of all operation types together. */
+function servesHighestLoad(curve: Curve, all: readonly ConfigurationSummary[]): boolean {
+  const last = curve.at(-1);
+  if (last?.arrivals !== 'open') return false;
+  const operationTypes = all.filter(({ setting }) => setting === last.setting);
+  return sumOf(operationTypes.map(throughputOf)) >= MIN_SERVED_FRACTION * loadOf(last);
+}
