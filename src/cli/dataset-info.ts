@@ -22,7 +22,7 @@ export async function datasetInfo(folder: string): Promise<string> {
   return withDataset(folder, async (dataset) => {
     const { lines, tables } = await datasetContents(dataset, description);
     const sections = [
-      [description.title, byline, ...lines].map(paragraph).join(''),
+      [description.title, byline, description.summary || [], lines].flat().map(paragraph).join(''),
       (await setupTable.rows(dataset)).map(setupLines).join(''),
       ...tables.map((rows) =>
         textTable(filledColumns(rows), fitRows(rows, TERMINAL_COLUMNS, ['scenario']).flat()),

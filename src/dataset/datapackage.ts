@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { z } from '../common/bundled/zod.js';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
@@ -23,6 +24,7 @@ export interface DatasetMetadata extends Partial<Licensing> {
   name: string;
   title: string;
   description: string;
+  summary?: string | undefined;
   created: string;
   contributors: readonly Contributor[];
   /** The version of the data. It is raised when the data are corrected or extended. */
@@ -71,6 +73,8 @@ const packageSchema = z.looseObject({
   name: z.string(),
   title: z.string(),
   description: z.string().default(''),
+  /** What the authors wrote about the result. Other tools may store something else than text here, which is ignored. */
+  summary: z.string().transform(plainLine).optional().catch(undefined),
   created: z.string(),
   contributors: contributorsSchema.default([]),
   licenses: licencesSchema,
@@ -104,6 +108,12 @@ const packageSchema = z.looseObject({
 });
 
 export type DataPackage = z.infer<typeof packageSchema>;
+
+/** Returns a text as one line without control characters, so that a terminal can print it. */
+export function plainLine(text: string): string {
+  const uncoloured = stripVTControlCharacters(text);
+  return uncoloured.replace(/[\p{Cc} ]+/gu, ' ').trim();
+}
 
 export function checksummedFiles({ resources, studies = [] }: DataPackage) {
   return [...resources, ...studies];
@@ -153,12 +163,12 @@ export function slugOf(text: string): string {
   return unaccented.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
 }
 
-/** These are left out if they are empty, because the standard refuses empty lists. */
-const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts', 'studies', 'queries', 'sources'];
+/** These are left out if they are empty. The standard refuses empty lists. */
+const OPTIONAL = ['summary', 'contributors', 'licenses', 'licensedParts', 'studies', 'queries', 'sources'];
 
 export function dataPackageText(content: object): string {
   const entries = Object.entries(content).filter(
-    ([key, value]) => !(OPTIONAL_LISTS.includes(key) && value?.length === 0),
+    ([key, value]) => !(OPTIONAL.includes(key) && value?.length === 0),
   );
   return `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
 }

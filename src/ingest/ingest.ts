@@ -13,7 +13,7 @@ import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
 import { copyUserFiles, createDataset, generatedFiles } from '../dataset/create.js';
 import { toCsv } from '../dataset/csv.js';
-import { type StudyEntry, writeDataPackage } from '../dataset/datapackage.js';
+import { readDataPackage, type StudyEntry, writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns, descriptionWithTotals } from '../dataset/describe-runs.js';
 import { type Duck, openDuck, settingsFor } from '../dataset/duck.js';
 import { parseLicences } from '../dataset/licence.js';
@@ -22,6 +22,7 @@ import { type Row, TABLES, type TableName } from '../dataset/schema.js';
 import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
+import { SUMMARY_LEFT_OUT } from '../dataset/written-summary.js';
 import { ALL_TABLES, STORED_TABLES } from '../open/tables.js';
 import { summarizeTrials } from '../open/tidy-tables.js';
 import { storeResults } from '../results/store/store.js';
@@ -227,6 +228,8 @@ async function writeMetadata(
   const { out } = ingestion.options;
   const previousLicence = licenses ? {} : await keptLicence(out, sources);
   if (previousLicence.note) notes.push({ about: out, note: previousLicence.note });
+  const previous = await readDataPackage(out).catch(() => undefined);
+  if (previous?.summary) notes.push({ about: out, note: SUMMARY_LEFT_OUT });
 
   const seriesCount = runs.filter((run) => run.series).length;
   const withRequests = new Set(ingestion.options.keepRequests ? slices.map(({ run_id }) => run_id) : []);

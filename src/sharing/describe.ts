@@ -1,6 +1,6 @@
 import { UserError } from '../common/errors.js';
 import { parseContributor } from '../dataset/contributors.js';
-import { updateDataPackage } from '../dataset/datapackage.js';
+import { plainLine, updateDataPackage } from '../dataset/datapackage.js';
 import { licenceWords, parseLicences } from '../dataset/licence.js';
 import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
 import { parseTitle } from '../dataset/title.js';
@@ -8,6 +8,7 @@ import { parseTitle } from '../dataset/title.js';
 /** The changes to the description of a dataset. Omitted fields stay unchanged. `by` lists the authors. */
 export interface DescribeOptions {
   readonly title?: string;
+  readonly summary?: string;
   readonly by?: readonly string[];
   readonly dataVersion?: string;
   readonly doi?: string;
@@ -18,6 +19,7 @@ export interface DescribeOptions {
 export async function changeDescription(folder: string, options: DescribeOptions): Promise<string> {
   const { by, dataVersion: version, doi } = options;
   const title = parseTitle(options.title);
+  const summary = options.summary && plainLine(options.summary);
   if (version !== undefined && !/^\d+\.\d+\.\d+$/.test(version))
     throw new UserError(`--data-version ${version}: expected three numbers, such as 1.1.0`);
   if (doi !== undefined && !/^10\.\d{4,9}\/[^\s"<>]+$/.test(doi))
@@ -25,11 +27,13 @@ export async function changeDescription(folder: string, options: DescribeOptions
   const id = doi === undefined ? undefined : `https://doi.org/${doi}`;
   const contributors = by?.map(parseContributor);
   const licenses = options.license === undefined ? undefined : parseLicences(options.license);
-  const changes = Object.entries({ title, contributors, version, id, licenses }).filter(
+  const changes = Object.entries({ title, summary, contributors, version, id, licenses }).filter(
     ([, one]) => one !== undefined,
   );
   if (changes.length === 0)
-    throw new UserError('nothing to change: expected --title, --by, --license, --data-version or --doi');
+    throw new UserError(
+      'nothing to change: expected --title, --summary, --by, --license, --data-version or --doi',
+    );
   await updateDataPackage(folder, Object.fromEntries(changes));
   if (licenses) await removeLicenceFromReadme(folder);
   const lines = changes.map(([name, value]) =>

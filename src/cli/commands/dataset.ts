@@ -50,8 +50,9 @@ export const dataset: DefineCommand = (program) => {
     'describe',
     'describe data/my-dataset --title "A paused leader" --by "Ada Lovelace <0000-0002-1825-0097>" --data-version 1.1.0',
   )
-    .description('set the title, authors, licence, version and DOI of a dataset')
+    .description('set the title, summary, authors, licence, version and DOI of a dataset')
     .option('--title <title>', 'title of the dataset')
+    .option('--summary <text>', 'your own summary, shown before the computed findings; "" removes it')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
     .option(...LICENSE_OPTION)
     .option('--data-version <version>', 'version of the data, such as 1.1.0')

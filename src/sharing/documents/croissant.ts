@@ -21,7 +21,7 @@ export function croissant(dataPackage: DataPackage): string {
     conformsTo: 'http://mlcommons.org/croissant/1.0',
     name: dataPackage.name,
     alternateName: dataPackage.title,
-    description: dataPackage.description,
+    description: [dataPackage.summary, dataPackage.description].filter(Boolean).join(' '),
     version: dataPackage.version,
     datePublished: dayOf(dataPackage.created),
     license: licences.length > 1 ? licences : licences[0],

@@ -54,7 +54,7 @@ export function documentsOf(folder: string, dataPackage: DataPackage, readme: st
 
 /** The Citation File Format, version 1.2.0: https://citation-file-format.github.io */
 function citation(dataPackage: DataPackage): string {
-  const { contributors, title, version, created, id, keywords, licenses, sources } = dataPackage;
+  const { contributors, title, summary, version, created, id, keywords, licenses, sources } = dataPackage;
   const doi = /^https:\/\/doi\.org\/(10\..+)$/.exec(id ?? '')?.[1];
   // `license` only takes identifiers of SPDX
   const identifiers = licenses.flatMap((one) => knownLicence(one)?.name ?? []);
@@ -64,6 +64,7 @@ function citation(dataPackage: DataPackage): string {
     message: 'If you use this data, please cite it as below.',
     type: 'dataset',
     title,
+    abstract: summary || undefined,
     version,
     'date-released': dayOf(created),
     license: identifiers.length > 1 ? identifiers : identifiers[0],

@@ -36,7 +36,7 @@ export function roCrate(dataPackage: DataPackage, documents: readonly string[]):
       '@id': './',
       '@type': 'Dataset',
       name: dataPackage.title,
-      description: dataPackage.description,
+      description: [dataPackage.summary, dataPackage.description].filter(Boolean).join(' '),
       version: dataPackage.version,
       datePublished: dayOf(dataPackage.created),
       keywords: dataPackage.keywords.join(', '),

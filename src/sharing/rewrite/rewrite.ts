@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { refuseOverwrite } from '../../common/inputs.js';
+import { say } from '../../common/say.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { isShipped, writeFormerResults } from '../../compat/write-former-results.js';
 import { realFolder } from '../../dataset/backup.js';
@@ -25,6 +26,7 @@ import { readStudyFiles, writeStudyFiles } from '../../dataset/study-files.js';
 import { isDefaultTitle } from '../../dataset/title.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
+import { SUMMARY_LEFT_OUT } from '../../dataset/written-summary.js';
 import { openDataset } from '../../open/dataset.js';
 import { STORED_TABLES } from '../../open/tables.js';
 import { summarizeTrials } from '../../open/tidy-tables.js';
@@ -121,6 +123,8 @@ export async function rewrite(folders: readonly string[], out: string, options: 
         ...describe(sources, runs),
         ...descriptionWithTotals(runs, [...totals, ...outages], withSeries.length, withSliceRequests.length),
       };
+      if (!description.summary && packages.some(({ summary }) => summary))
+        say(`note: ${out} ${SUMMARY_LEFT_OUT}`);
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;

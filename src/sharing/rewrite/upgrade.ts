@@ -7,18 +7,19 @@ import { isGarbledTitle } from '../../dataset/title.js';
 import { STORED_TABLES } from '../../open/tables.js';
 import { rewrite } from './rewrite.js';
 
-/** Computes results and verdicts again. Keeps the title, authors, licence, version, README.md and the user's files. Returns the number of runs. */
+/** Computes results and verdicts again. Keeps the title, summary, authors, licence, version, README.md and the user's files. Returns the number of runs. */
 export async function upgrade(folder: string, out = folder, overwritesOut = false): Promise<number> {
   return rewrite([folder], out, {
     updateVerdicts: judgeRuns,
     replace: overwritesOut || resolve(out) === resolve(folder),
     describe: ([oldPackage], runs) => {
-      const { contributors, version, keywords, id, sources } = oldPackage!;
+      const { summary, contributors, version, keywords, id, sources } = oldPackage!;
       // even a derived title stays, because it may have been cited
       const title = isGarbledTitle(oldPackage!.title) ? undefined : oldPackage!.title;
       return {
         ...describeRuns(runs, { title, contributors }),
         ...licensingOf(oldPackage!),
+        summary,
         version,
         keywords,
         id,

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { withDataset } from '../open/dataset.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
+import { type Cleanup, temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { runCli } from '../tools/testing/run-cli.js';
+import { writtenSummaryOf } from './written-summary.js';
+
+const SUMMARY = 'A crash of the leader stops all writes.';
+const LEFT_OUT = /does not keep the written summary/;
+
+const summaryIn = (folder: string, database?: string) => withDataset(folder, writtenSummaryOf, database);
+
+async function run(...args: string[]): Promise<string> {
+  const { exitCode, all } = await runCli(args);
+  assert.equal(exitCode, 0, all);
+  return all;
+}
+
+async function datasetWithSummary(context: Cleanup): ReturnType<typeof madeUpDataset> {
+  const made = await madeUpDataset(context);
+  await run('dataset', 'describe', made.data, '--summary', SUMMARY);
+  return made;
+}
+
+function storeAsSummary(data: string, summary: unknown): void {
+  const path = join(data, 'datapackage.json');
+  writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), summary }));
+}
+
+test('describe stores a summary, and an empty one removes it', async (context) => {
+  const { data } = await datasetWithSummary(context);
+  await run('dataset', 'describe', data, '--title', 'Three runs');
+  assert.equal(await summaryIn(data), SUMMARY);
+  assert.ok((await run('dataset', 'info', data)).includes(SUMMARY));
+
+  await run('dataset', 'describe', data, '--summary', '');
+  assert.equal(await summaryIn(data), undefined);
+  assert.doesNotMatch(readFileSync(join(data, 'datapackage.json'), 'utf8'), /"summary":/);
+});
+
+test('a summary is read as one line without control characters, and is ignored unless it is text', async (context) => {
+  const { data } = await madeUpDataset(context);
+  storeAsSummary(data, '\x1b[31mWrites\x1b[0m stop.\r\nReads\x07 go on.\n');
+  assert.equal(await summaryIn(data), 'Writes stop. Reads go on.');
+  storeAsSummary(data, { runs: 3 });
+  assert.equal(await summaryIn(data), undefined);
+});
+
+test('a summary is not shown for only some of the systems', async (context) => {
+  const folder = temporaryFolder(context);
+  const [table, data] = [join(folder, 'runs.csv'), join(folder, 'data')];
+  writeFileSync(table, 'database,fault,throughput_per_s\nours,none,100\ntheirs,none,90\n');
+  await run('ingest', table, '--out', data);
+  await run('dataset', 'describe', data, '--summary', 'Ours is faster.');
+  assert.equal(await summaryIn(data, 'theirs'), undefined);
+  assert.equal(await summaryIn(data, 'ours,theirs'), 'Ours is faster.');
+});
+
+test('an upgrade and a package keep the summary, and the package’s metadata has it', async (context) => {
+  const { folder, data } = await datasetWithSummary(context);
+  assert.doesNotMatch(await run('dataset', 'upgrade', data), LEFT_OUT);
+  await run('dataset', 'pack', data, join(folder, 'sent.tar'), '--for', '0.5.0');
+  await run('dataset', 'unpack', join(folder, 'sent.tar'));
+  assert.equal(await summaryIn(join(folder, 'sent')), SUMMARY);
+  for (const name of ['CITATION.cff', 'croissant.json', 'ro-crate-metadata.json'])
+    assert.ok(readFileSync(join(folder, 'sent', name), 'utf8').includes(SUMMARY), name);
+});
+
+test('a subset, a merge and another ingest leave the summary out, and say so', async (context) => {
+  const { folder, data } = await datasetWithSummary(context);
+  const [calm, crash, both] = [join(folder, 'calm'), join(folder, 'crash'), join(folder, 'both')];
+  assert.match(await run('dataset', 'subset', data, '--run', 'baseline-1', '--out', calm), LEFT_OUT);
+  await run('dataset', 'subset', data, '--run', 'crash-1', '--out', crash);
+  await run('dataset', 'describe', crash, '--summary', SUMMARY);
+  assert.match(await run('dataset', 'merge', calm, crash, '--out', both), LEFT_OUT);
+  assert.match(await run('ingest', join(folder, 'in'), '--out', data), LEFT_OUT);
+  for (const one of [calm, both, data]) assert.equal(await summaryIn(one), undefined);
+  assert.doesNotMatch(await run('ingest', join(folder, 'in'), '--out', data), LEFT_OUT);
+});
