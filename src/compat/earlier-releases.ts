@@ -1,7 +1,7 @@
 // What earlier releases refuse in a package. A test compares this with the tables that each release declared.
 
 /** The newest first. */
-export const EARLIER_RELEASES = ['0.7.0', '0.6.0', '0.5.0', '0.4.0', '0.3.0', '0.2.0'] as const;
+export const EARLIER_RELEASES = ['0.8.0', '0.7.0', '0.6.0', '0.5.0', '0.4.0', '0.3.0', '0.2.0'] as const;
 
 export type EarlierRelease = (typeof EARLIER_RELEASES)[number];
 
@@ -21,6 +21,7 @@ const oneOf =
 
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
+  '0.8.0': { columns: { series_summary: ['gaps', 'total_gap_s'] } },
   '0.7.0': {
     tables: ['slice_requests'],
     columns: {

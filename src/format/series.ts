@@ -15,7 +15,7 @@ export const ENDED_EARLY = 'the load tool ended early';
 export function seriesSentences({ kinds, worst }: SeriesSummary): string[] {
   const sentences = kinds.flatMap((row) => [
     throughputWords(row),
-    ...(row.failure && !row.longest_gap_s ? [] : [formatGap(row)]),
+    ...(row.failure && !row.longest_gap_s ? [] : [gapsWords(row)]),
   ]);
   if (worst.failure) sentences.unshift(`${ENDED_EARLY}: ${worst.failure}`);
   const missingS = Math.max(...kinds.map(({ missing_s }) => missing_s));
@@ -42,6 +42,29 @@ function throughputWords(row: SeriesSummaryRow): string {
     row.after_per_s !== null && `${rate(row.after_per_s)} after it`,
   );
   return `${throughputOf(row)}: ${phases}`;
+}
+
+function gapsWords(row: SeriesSummaryRow): string {
+  if (!hasSeveralGaps(row)) return formatGap(row);
+  return joinWithCommas(
+    `${throughputOf(row)} is at zero ${formatTimeAtZero(row)}`,
+    `in steps of ${stepText(row)}`,
+    row.ends_at_zero && 'and the series ends at zero',
+  );
+}
+
+export const hasSeveralGaps = ({ gaps }: SeriesSummaryRow): boolean => (gaps ?? 0) > 1;
+
+/** Returns `for 7 s`, or `3 times, for 17 s in all (longest 7 s)`. */
+export function formatTimeAtZero(row: SeriesSummaryRow): string {
+  if (!hasSeveralGaps(row)) return `for ${gapText(asOneGap(row))}`;
+  return `${number(row.gaps ?? 0)} times, for ${gapText(asOneGap(row))} in all (longest ${gapText(row)})`;
+}
+
+/** The row with the sum of its gaps in place of the longest. Missing rows that cannot hide a longer gap can still add to that sum. */
+export function asOneGap(row: SeriesSummaryRow): SeriesSummaryRow {
+  const mayBeMore = hasSeveralGaps(row) && row.missing_s > 0;
+  return { ...row, longest_gap_s: row.total_gap_s, is_lower_bound: row.is_lower_bound || mayBeMore };
 }
 
 /** @param limitS a gap above it gets as many decimals as it takes to show that */

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { EARLIER_RELEASES } from '../../compat/earlier-releases.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { recording, runCli } from '../../tools/testing/run-cli.js';
@@ -55,7 +54,7 @@ test('an upgrade replaces the title that 0.2.0 gave to several databases', async
   assert.match(await titleOf(data), /^dqlite under faults: /);
 });
 
-test('pack --for accepts the current release, and changes only what came after it', async (context) => {
+test('pack --for accepts the current release, and changes nothing in a dataset without newer columns', async (context) => {
   const { folder, data } = await madeUpDataset(context);
   const packed = async (name: string, ...options: string[]) => {
     const { exitCode, stderr } = await runCli(['dataset', 'pack', data, join(folder, name), ...options]);
@@ -63,6 +62,5 @@ test('pack --for accepts the current release, and changes only what came after i
     return readFileSync(join(folder, name));
   };
   const { stdout: version } = await runCli(['--version']);
-  const lacksNewerColumns = EARLIER_RELEASES.some((release) => release === version);
-  assert.equal((await packed('a.tar', '--for', version)).equals(await packed('b.tar')), !lacksNewerColumns);
+  assert.ok((await packed('a.tar', '--for', version)).equals(await packed('b.tar')));
 });

@@ -1,6 +1,6 @@
 import { createTable } from '../../dataset/append.js';
 import { type Catalog, hasRows } from '../../dataset/catalog.js';
-import { amount, boolean, type RowOf, runId, type TableDef, varchar } from '../../dataset/schema.js';
+import { amount, boolean, integer, type RowOf, runId, type TableDef, varchar } from '../../dataset/schema.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { kind } from '../core/result.js';
 import { MEAN_LATENCY_SQL, meanRateSql, PHASED_SERIES_SQL } from './phases.js';
@@ -41,6 +41,11 @@ export const SERIES_SUMMARY = {
       'Whether the series ends at zero or early, or missing intervals may hide a longer gap',
     ),
     varchar('throughput_unit?', 'The unit of the rates, such as MB/s; null for requests per second'),
+    integer(
+      'gaps?',
+      'How often throughput fell to zero, from the first fault on. Missing intervals do not split a gap',
+    ),
+    amount('total_gap_s?', 's', 'The sum of those times. Missing intervals may hide more'),
   ],
 } as const satisfies TableDef;
 
@@ -110,13 +115,20 @@ const RUN_GAPS_SQL = `
     WINDOW in_order AS (PARTITION BY run_id ORDER BY edge_s)
   ) JOIN (SELECT run_id, count(*) AS kinds FROM means GROUP BY run_id) USING (run_id, kinds) GROUP BY run_id`;
 
+/** Zeros with only missing rows between them count once. */
+const GAP_COUNTS_SQL = `
+  SELECT run_id, kind, count(DISTINCT joined.start_s) AS gap_count
+  FROM (${joinedSpansSql(`${ZEROS_SQL} UNION ALL FROM missing`)}) joined JOIN gaps USING (run_id, kind)
+  WHERE gaps.start_s BETWEEN joined.start_s AND joined.stop_s GROUP BY ALL`;
+
 const RUNS_SQL = `SELECT run_id, status = 'failed' AS ended_early, lift_at_s, client_settings ->> '${UNIT_SETTING}' AS throughput_unit FROM runs`;
 
 const SUMMARY_SQL = `
   WITH means AS MATERIALIZED (${MEANS_SQL}), missing AS MATERIALIZED (${MISSING_SQL}), gaps AS MATERIALIZED (${joinedSpansSql(ZEROS_SQL)}),
   longest AS (
-    SELECT run_id, kind, max(length_s) AS gap_s, first(start_s ORDER BY length_s DESC, start_s) AS gap_start_s FROM gaps GROUP BY ALL
-  ), possible AS (
+    SELECT run_id, kind, max(length_s) AS gap_s, first(start_s ORDER BY length_s DESC, start_s) AS gap_start_s,
+      round(fsum(length_s), 6) AS sum_s FROM gaps GROUP BY ALL
+  ), counted AS (${GAP_COUNTS_SQL}), possible AS (
     SELECT run_id, kind, max(length_s) AS possible_s FROM (${joinedSpansSql(POSSIBLE_ZEROS_SQL)}) GROUP BY ALL
   ), uncovered AS (
     SELECT run_id, kind, round(fsum(to_s - from_s), 6) AS uncovered_s FROM missing GROUP BY ALL
@@ -125,9 +137,10 @@ const SUMMARY_SQL = `
     fault_s, before_per_s, after_per_s, gap_start_s, ends_at_zero,
     if(ended_early AND coalesce(lift_at_s, end_s) >= end_s, NULL, during_per_s) AS during_per_s,
     if(end_s > since_s, coalesce(gap_s, 0), NULL) AS longest_gap_s, if(end_s > since_s, coalesce(run_gap_s, 0), NULL) AS longest_run_gap_s,
-    ends_at_zero OR ended_early OR coalesce(possible_s, 0) > coalesce(gap_s, 0) AS is_lower_bound, throughput_unit
+    ends_at_zero OR ended_early OR coalesce(possible_s, 0) > coalesce(gap_s, 0) AS is_lower_bound, throughput_unit,
+    if(end_s > since_s, coalesce(gap_count, 0), NULL) AS gaps, if(end_s > since_s, coalesce(sum_s, 0), NULL) AS total_gap_s
   FROM means LEFT JOIN longest USING (run_id, kind) LEFT JOIN possible USING (run_id, kind) LEFT JOIN uncovered USING (run_id, kind)
-    LEFT JOIN (${RUN_GAPS_SQL}) USING (run_id) LEFT JOIN (${RUNS_SQL}) USING (run_id)
+    LEFT JOIN counted USING (run_id, kind) LEFT JOIN (${RUN_GAPS_SQL}) USING (run_id) LEFT JOIN (${RUNS_SQL}) USING (run_id)
   ORDER BY run_id, kind`;
 
 /** SQL for what `impact` has of a series. It cannot mark a gap as uncertain, so a gap that missing rows may extend is null. */

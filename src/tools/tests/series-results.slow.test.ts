@@ -58,6 +58,25 @@ test('a fault can be stated as a date and time', async (context) => {
   assert.match(text, /at zero throughput: 6 s \(in steps of 1 s\), from 20 s/);
 });
 
+/** At zero for 7, 4 and 6 s after the fault, and for 2 s before it. */
+function threeOutages(second: number): number {
+  const outages = [zeroBetween(5, 7), zeroBetween(20, 27), zeroBetween(35, 39), zeroBetween(45, 51)];
+  return Math.min(...outages.map((rateAt) => rateAt(second)));
+}
+
+test('every outage from the fault on is counted', async (context) => {
+  const data = await importMinute(context, threeOutages);
+  assert.deepEqual(await data.query('SELECT gaps, total_gap_s, longest_gap_s FROM series_summary'), [
+    { gaps: 3, total_gap_s: 17, longest_gap_s: 7 },
+  ]);
+  assert.match(await formatRunResults(data), /is at zero 3 times, for 17 s in all \(longest 7 s\)/);
+});
+
+test('a missing row beside a short outage makes only the sum a lower bound', async (context) => {
+  const data = await importMinute(context, (second) => (second === 39 ? undefined : threeOutages(second)));
+  assert.match(await formatRunResults(data), /3 times, for ≥ 17 s in all \(longest 7 s\)/);
+});
+
 test('missing rows are reported, and are not zero', async (context) => {
   const data = await importMinute(context, (second) => zeroBetween(20, 26)(second) || undefined);
   assert.match(await formatRunResults(data), /1,000\/s during it.*Rows are missing for 6 s/s);
@@ -72,6 +91,9 @@ test('zeros do not join across a missing row, and give a lower bound', async (co
     second === 24 ? undefined : zeroBetween(20, 28)(second),
   );
   assert.match(await formatRunResults(data), /at zero throughput: ≥ 4 s/);
+  assert.deepEqual(await data.query('SELECT gaps, total_gap_s FROM series_summary'), [
+    { gaps: 1, total_gap_s: 7 },
+  ]);
 });
 
 test('a series that ends at zero gives a lower bound', async (context) => {
