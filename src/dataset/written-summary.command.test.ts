@@ -41,6 +41,15 @@ test('describe stores a summary, and an empty one removes it', async (context) =
   assert.doesNotMatch(readFileSync(join(data, 'datapackage.json'), 'utf8'), /"summary":/);
 });
 
+test('a README gets the summary at its marker, as plain text', async (context) => {
+  const { data } = await madeUpDataset(context);
+  const readme = join(data, 'README.md');
+  writeFileSync(readme, '<!-- written-summary -->\n<!-- /written-summary -->\n');
+  await run('dataset', 'describe', data, '--summary', 'Writes take <1 s.');
+  await run('dataset', 'page', data);
+  assert.match(readFileSync(readme, 'utf8'), /^<!-- written-summary -->\nWrites take \\<1 s\.\n<!-- /);
+});
+
 test('a summary is read as one line without control characters, and is ignored unless it is text', async (context) => {
   const { data } = await madeUpDataset(context);
   storeAsSummary(data, '\x1b[31mWrites\x1b[0m stop.\r\nReads\x07 go on.\n');

@@ -43,12 +43,16 @@ export async function pageFromData(folder: string): Promise<PageUpdate> {
 export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const dataPackage = await readDataPackage(data.folder);
   const hasLegend = before.includes(LEGEND_MARKER);
+  const storedTexts = new Map([
+    ['title', `# ${escapeMarkdown(dataPackage.title)}`],
+    ['written-summary', escapeMarkdown(dataPackage.summary ?? '')],
+  ]);
   const withTables = await fillMarkers(await withMarkers(before, data), async (name) => {
     if (name === 'legend')
       return `[How to read these tables](${linkTarget(relativeWithSlashes(data.folder, LEGEND_PAGE))})`;
     if (name === 'answer') return escapeMarkdown(await answerOf(data));
     if (name === 'verdicts') return verdictsLine(data);
-    if (name === 'title') return `# ${escapeMarkdown(dataPackage.title)}`;
+    if (storedTexts.has(name)) return storedTexts.get(name);
     if (name.startsWith(FIGURE_MARKER_PREFIX))
       return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
     if (Object.hasOwn(FINDINGS_TABLES, name))
@@ -83,6 +87,7 @@ async function unknownMarker(name: string, data: Dataset): Promise<UserError> {
   const others = [
     'title',
     'answer',
+    'written-summary',
     'legend',
     'verdicts',
     ...Object.keys(FINDINGS_TABLES),

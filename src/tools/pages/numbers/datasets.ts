@@ -1,4 +1,3 @@
-import { claims } from '../../../results/performance/claims.js';
 import { UNAVAILABILITY_FAULTS } from '../../../vocabulary/faults.js';
 import {
   countRuns,
@@ -6,7 +5,6 @@ import {
   downtimeRange,
   IS_CONFIRMED_AND_CHECKED,
   medianWriteMs,
-  openCommitted,
   queryNumber,
   rangeOf,
   rangeOfRuns,
@@ -36,8 +34,6 @@ export const NUMBERS_BY_DATASET: Readonly<Record<string, PageNumbers>> = {
     'page-faults-tight': () => pageFaults('memory-leader-50pct'),
   },
   'leader-lost': {
-    'frozen-waiting': () => leaderLosses('frozen', 'first_write_s IS NULL OR first_write_s > 20'),
-    'frozen-runs': () => leaderLosses('frozen'),
     'handover-fast': () => leaderLosses('handed-over', 'first_write_s < 0.3'),
     'handover-runs': () => leaderLosses('handed-over'),
     'handover-in-doubt': () => leaderLosses('handed-over', 'unknown_writes > 0'),
@@ -83,8 +79,6 @@ export const NUMBERS_BY_DATASET: Readonly<Record<string, PageNumbers>> = {
     'read-new-leader': countRunsReadingNewLeader,
   },
   reference: {
-    claims: async () => (await verdictsOfClaims()).length,
-    'claims-held': async () => (await verdictsOfClaims()).filter((verdict) => verdict === 'holds').length,
     'leader-losses': () => countRuns('reference', `${HAS_COUNTED_ROWS} AND ${LOST_LEADER_DURING_WRITES}`),
   },
   'partial-failures': {
@@ -159,8 +153,4 @@ async function medianReadBeforeFault(release: string): Promise<string> {
      WHERE latencies.part = 'before' AND kind = 'read' AND share = 0.5 AND repeated IS NOT TRUE AND debian_release = '${release}'`,
   );
   return `${ms.toFixed(2)} ms`;
-}
-
-async function verdictsOfClaims(): Promise<string[]> {
-  return (await claims(await openCommitted('reference'))).map(({ verdict }) => verdict);
 }
