@@ -16,6 +16,7 @@ import { draftMapping } from './draft-mapping.js';
 import { meansNoFault } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 import { datedTrialsNotes, nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
+import { possibleCurveNotes } from './possible-curves.js';
 import type { Summary } from './summaries/summary.js';
 import { tellApart } from './tell-apart.js';
 
@@ -64,7 +65,7 @@ export function describeTotals(
     notes.push(...datedTrialsNotes(runs));
   }
   spellAlike(runs);
-  notes.push(...tellApart(runs, ignored));
+  notes.push(...tellApart(runs, ignored), ...possibleCurveNotes(runs, locations));
   requireRates(runs, locations);
   if (runs.some(({ row }) => row.target_role === NOT_KNOWN && !faultDescription(row.fault)?.hitsAll))
     notes.push(

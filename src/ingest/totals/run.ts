@@ -26,6 +26,8 @@ export interface TotalsRun {
   faultQuestion?: { error: Error; faultCount: number };
   /** Why it has no totals, or none for one operation type. */
   failure?: string;
+  /** Whether it is a row of a table in which no column numbers or names the trials. */
+  isUnnumbered?: boolean;
   /** Whether it had a target rate, which its file does not state. */
   lacksRate?: boolean;
   /** What the user should know about how its file was read. */

@@ -189,6 +189,8 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
     return `${key} ${counts.get(keyOfKind)}`;
   });
   const hasIds = rows.every(idOf) && new Set(rows.map(idOf)).size === groups.size;
+  const { trial, run_id, block } = columns.described;
+  const isUnnumbered = !trial && !run_id && !block;
   return [...groups.values()].map((own) => {
     const first = own[0]!;
     const totals = own.flatMap((one) => one.totals);
@@ -204,6 +206,7 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
       ...(outage && { outage }),
       ...(failure && { failure }),
       settings: first.settings,
+      isUnnumbered,
     };
   });
 }
