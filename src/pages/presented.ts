@@ -11,6 +11,7 @@ const OTHERS = [
   'severity-levels',
   'at-a-glance',
   'stated-outages',
+  'fault-curves',
 ];
 
 /**

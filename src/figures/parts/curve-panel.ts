@@ -49,6 +49,8 @@ export interface CurvePanel {
   marginPx?: number;
   /** Whether a panel beside or above it names the curves. */
   isUnlabelled?: boolean;
+  /** Whether the names stand above the panel even if there is room beside their curves. */
+  hasLegend?: boolean;
 }
 
 const CAP_PX = 2;
@@ -78,7 +80,7 @@ export function curvePanel(given: CurvePanel, fullWidth: number): Strip {
       .map((line) => ({ ...line, colour: styleOf(curve).colour })),
   );
   const named = given.isUnlabelled ? [] : curves.filter(({ label }) => label);
-  const direct = labelsBeside(curves, named, errorBars, frame);
+  const direct = given.hasLegend ? undefined : labelsBeside(curves, named, errorBars, frame);
   // the lines above the panel. If a name has no room beside its curve, all names stand here
   const above: { text: string; bold?: boolean; dx?: number; key?: Curve }[] = [
     ...boldLinesOf(heading, width).map((text) => ({ text, bold: true })),

@@ -45,7 +45,10 @@ export function barRow(row: FaultRow, columns: readonly ColumnContent[]): BarRow
 
 function cellOf(row: FaultRow, column: ColumnContent): BarCell {
   const item = row.items.find((candidate) => belongsInColumn(candidate, column));
-  if (!item) return { text: NOT_MEASURED };
+  if (!item) {
+    const hasOtherLoads = row.atOtherLoads?.some((other) => belongsInColumn(other, column));
+    return { text: hasOtherLoads ? 'at other loads' : NOT_MEASURED };
+  }
   if (isRemark(item)) return { text: item.text };
 
   const mean = item.means[column.statistic];

@@ -28,6 +28,8 @@ export interface Faults {
   means: readonly ConfigurationSummary[];
   /** Leaders that were lost under load. They get no bar, because it would only reflect the run's length. */
   outages: readonly (AttemptedOutage & Remark)[];
+  /** All summaries of the dataset, also those without a fault. */
+  inDataset?: readonly ConfigurationSummary[];
 }
 
 export interface ChosenFaults extends Faults {
@@ -54,6 +56,7 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
   return {
     means: summaries.filter((summary) => summary.fault !== NO_FAULT && !isOutage(summary)),
     outages: outages.flatMap((outage) => outageRemarks(outage, summaries)),
+    inDataset: summaries,
   };
 });
 
@@ -102,7 +105,7 @@ export function chooseFaults(available: Faults, choices: Choices): ChosenFaults 
   const summaries = choices.kind
     ? chosen.means.filter(({ kind }) => kind === choices.kind)
     : withoutRareWrites(chosen.means);
-  return { means: summaries, outages: chosen.outages, choices, available };
+  return { ...chosen, means: summaries, choices, available };
 }
 
 /** Returns the first statistic of these quantities that gives two bars to compare, if there is one. */
@@ -150,7 +153,8 @@ export function everyFault(faults: Faults): FaultItem[] {
 }
 
 export function filterFaults(faults: Faults, keep: (item: FaultItem) => boolean): Faults {
-  return { means: faults.means.filter(keep), outages: faults.outages.filter(keep) };
+  const { means, outages, inDataset } = faults;
+  return { means: means.filter(keep), outages: outages.filter(keep), inDataset };
 }
 
 export function baselinesOf(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[] {

@@ -97,7 +97,7 @@ function withControls(selected: Faults, datasetFaults: Faults): Faults {
   const controls = datasetFaults.means.filter(
     (summary) => roleOf(summary) === 'control' && baselines.has(summary.baseline),
   );
-  return { means: [...controls, ...selected.means], outages: selected.outages };
+  return { ...selected, means: [...controls, ...selected.means] };
 }
 
 function hasSeveralLevels(faults: Faults): boolean {

@@ -4,9 +4,12 @@ import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
 import { onTargets } from '../../../format/phrases.js';
 import { systemKey } from '../../../results/derived/systems.js';
+import { loadOf } from '../../../results/performance/load-curve.js';
+import { faultName } from '../../../results/performance/names.js';
 import { compareFaults, ROLES, roleOf } from '../../../results/performance/order.js';
-import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { isAmong } from '../choices.js';
+import { variantOf } from '../load/panels.js';
 import { faultsNamed, levelNames } from '../text/names.js';
 import { baselinesOf, type ChosenFaults, type FaultItem, isRemark } from './choice.js';
 
@@ -15,6 +18,8 @@ export interface FaultRow {
   /** At most one for each system and operation type. A row without items is a heading. */
   items: FaultItem[];
   isBaseline?: boolean;
+  /** The same fault, level and operation type, in any system, at loads other than the row's. */
+  atOtherLoads?: ConfigurationSummary[];
 }
 
 export type Labeller = (item: FaultItem) => string;
@@ -22,11 +27,24 @@ export type Labeller = (item: FaultItem) => string;
 /** Returns each baseline followed by its faults. Outages are listed below the first baseline. */
 export function faultRows(faults: ChosenFaults, labelOf: Labeller, withRoleHeadings = false): FaultRow[] {
   const groups = groupByBaseline(faults.means, labelOf);
-  return groups.flatMap(({ hasBaseline, summaries }, index) => {
+  const allRows = groups.flatMap(({ hasBaseline, summaries }, index) => {
     const items = index === 0 ? [...summaries, ...faults.outages] : summaries;
     const rows = rowsByRole(sortItems(items, faults), labelOf, withRoleHeadings);
     return hasBaseline ? [...baselineRows(summaries, labelOf), ...rows] : rows;
   });
+  return allRows.map((row) => ({
+    ...row,
+    atOtherLoads: row.items.flatMap((item) => atOtherLoads(item, faults.inDataset ?? [])),
+  }));
+}
+
+function atOtherLoads(item: FaultItem, all: readonly ConfigurationSummary[]): ConfigurationSummary[] {
+  if (isRemark(item)) return [];
+  const keyOf = (summary: ConfigurationSummary) =>
+    [faultName(summary), summary.kind, summary.workload, variantOf(summary)].join();
+  const key = keyOf(item);
+  const otherLoads = all.filter((other) => isMeasured(other) && loadOf(other) !== loadOf(item));
+  return otherLoads.filter((other) => keyOf(other) === key);
 }
 
 interface BaselineGroup {
