@@ -75,16 +75,12 @@ export function refuseDifferences(differences: readonly string[]): void {
 }
 
 /** The paths of the pictures to look at first, for a file of results. */
-export function describePictures(drawn: readonly FigureOutcome[], folder: string): string {
-  // only a timeline of imported series has a table
-  const ofSeries = drawn.filter(
-    ({ figure, paperTexts }) => figure.name === 'timeline' && paperTexts?.tabular,
-  );
-  const [main, ...others] = [...ofSeries, ...drawn]
-    .flatMap(({ files }) => files)
-    .filter((file) => file.endsWith('.png'));
+export function describePictures(drawn: readonly FigureOutcome[], { answer, out }: FigureJob): string {
+  const pictureOf = (outcome?: FigureOutcome) => outcome?.files.find((file) => file.endsWith('.png'));
+  const named = (name: string) => drawn.filter(({ figure }) => figure.name === name);
+  const main = pictureOf([...(answer?.mainFigures ?? []).flatMap(named), ...drawn][0]);
   if (!main) return '';
-  const requests = others.find((file) => file.startsWith('every-request'));
-  const requestsLine = requests ? `Single requests: ${join(folder, requests)}\n` : '';
-  return `${requestsLine}Main figure: ${join(folder, main)}\n`;
+  const requests = pictureOf(named('every-request')[0]);
+  const requestsLine = requests && requests !== main ? `Single requests: ${join(out, requests)}\n` : '';
+  return `${requestsLine}Main figure: ${join(out, main)}\n`;
 }

@@ -110,7 +110,7 @@ test('the outages of several systems are presented', async (t) => {
 test('the terminal and the page begin with the answer, in the user’s names, and only for its own data', async (t) => {
   const { out, draw } = drawer(t);
   const page = () => readFileSync(join(out, 'index.html'), 'utf8');
-  const answer = /Kill of the leader causes an outage of 5\.0 s\./;
+  const answer = /A fault on the leader \(Kill\) causes an outage of 5\.0 s/;
   assert.match(await draw(5, ...CRASH, '--labels', 'crash=Kill'), answer);
   assert.match(page(), answer);
   await draw(8, ...CRASH, '--only', 'errors');

@@ -34,8 +34,9 @@ export async function drawFolder(plan: FolderPlan, options: FiguresOptions): Pro
   };
   await checkChoices(plan.chosen, job.open, options, options.only !== undefined);
 
-  if (job.answer?.text && job.hasAllFigures && !options.check && !plan.isBrief)
-    print(`${TABLE_FORMATS.table.remark(job.answer.text)}\n`);
+  const opening = job.answer?.opening.text;
+  if (opening && job.hasAllFigures && !options.check && !plan.isBrief)
+    print(`${TABLE_FORMATS.table.remark(opening)}\n`);
 
   // The datasets are verified in the background, while the figures are drawn.
   const pendingWarnings = modifiedDataWarnings(datasetFolders(plan, options));
@@ -97,7 +98,7 @@ function printSummary(
     const overview = join(out, 'overview.pdf');
     print(`All faults, in one picture: ${overview}. All figures: ${join(out, 'index.html')}\n`);
   }
-  if (resultsText !== undefined) print(`\n${resultsText}${describePictures(drawn, out)}`);
+  if (resultsText !== undefined) print(`\n${resultsText}${describePictures(drawn, job)}`);
 }
 
 function printLeftOut(leftOut: readonly FigureOutcome[], plan: FolderPlan, options: FiguresOptions): void {

@@ -7,11 +7,12 @@ import { shippedDataOf } from '../figures/index.js';
 import { cacheKey } from '../figures/output/cache.js';
 import type { DrawOptions } from '../figures/output/draw.js';
 import type { FigureJob } from '../figures/output/figures.js';
+import { mainFigureNames } from '../figures/output/main-figure.js';
 import { added } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
 import { relabeller } from '../figures/parts/text/remaining-labels.js';
 import type { RenderOptions } from '../figures/render/render.js';
-import { answerOf } from '../format/answer/answer.js';
+import { openingOf } from '../format/findings/opening.js';
 import { presentedFigures } from '../pages/presented.js';
 import { databasesOf } from '../results/core/one-database.js';
 import type { ChosenData } from './data-or-log.js';
@@ -58,7 +59,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     fonts: style.fonts,
     palette: style.palette,
     out: plan.out,
-    answer: { text: answer, source: sourceOf(study ?? data, resultsFile) },
+    answer: answer && { ...answer, source: sourceOf(study ?? data, resultsFile) },
     chosen: plan.chosen,
     dataset: datasetName(data, database),
     parent: resultsFile ? undefined : parentName(data),
@@ -78,18 +79,18 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
   };
 }
 
-/** Empty if the dataset is damaged: each figure then says what it lacks. */
+/** Undefined if the dataset is damaged: each figure then says what it lacks. */
 async function labelledAnswer(
   datasets: DataPool,
   folder: string,
   { database, labels }: Pick<FolderPlan, 'database'> & Pick<FigureJob, 'labels'>,
-): Promise<string> {
+): Promise<FigureJob['answer']> {
   try {
     const data = await datasets.open(folder, database);
-    const answer = await answerOf(data);
-    return labels ? relabeller({ labels }, await databasesOf(data))(answer) : answer;
+    const relabel = labels && relabeller({ labels }, await databasesOf(data));
+    return { opening: await openingOf(data, relabel), mainFigures: await mainFigureNames(data) };
   } catch (error) {
-    if (error instanceof UserError) return '';
+    if (error instanceof UserError) return undefined;
     throw error;
   }
 }

@@ -16,14 +16,20 @@ export function formatSystemFailures(runs: Runs): string {
   return `${failed < attempted ? `${failed} of ` : ''}${counted(attempted, 'run')} failed`;
 }
 
-/** Returns `85% failed`, `1.2% failed` or `99.6% failed`. Empty if too few requests failed to report them. */
+/** Returns `85% failed`. Empty if too few requests failed to report them. */
 export function formatFailedRequests(summary: Pick<ConfigurationSummary, 'rows'>): string {
+  const percent = formatFailedPercent(summary);
+  return percent && `${percent} failed`;
+}
+
+/** Returns `85%`, `1.2%` or `99.6%`, or likewise nothing. */
+export function formatFailedPercent(summary: Pick<ConfigurationSummary, 'rows'>): string {
   const fraction = failedFraction(summary);
   if (fraction <= MAX_UNREPORTED_FAILURES) return '';
-  if (fraction === 1) return '100% failed';
+  if (fraction === 1) return '100%';
   const percent = Math.min(100 * fraction, 99.9);
   const decimals = percent < 10 || percent > 99 ? 1 : 0;
-  return `${Number(percent.toFixed(decimals))}% failed`;
+  return `${Number(percent.toFixed(decimals))}%`;
 }
 
 /** Stands in place of the values of a configuration whose runs are all excluded. */

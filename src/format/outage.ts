@@ -28,7 +28,7 @@ export const DOWN_BEFORE = 'already down before the fault';
 export const NOT_HEALTHY = 'requests failed even before the fault';
 export const ALWAYS_SLOW = 'slow throughout';
 const THRESHOLD = 'the latency threshold';
-const UNTIL_LIFT = 'until the fault was lifted';
+export const UNTIL_LIFT = 'until the fault was lifted';
 
 /** From this share on, requests are down. A queue lets some through in time as it drains, so the share is seldom 1. */
 const MIN_DOWN_SHARE = 0.75;
@@ -109,6 +109,12 @@ export function formatDepth(runs: readonly RunValues[]): string {
   const isSlow = wereOnlySlow(runs);
   if (share) return `${share} of the ${of} were ${isSlow ? 'slow' : 'late or failed'}`;
   return `${of === 'requests' ? '' : `${of} `}${isSlow ? 'slow' : DOWN}`;
+}
+
+/** Like `formatDepth`, but empty if all requests were down. */
+export function formatPartialDepth(runs: readonly RunValues[]): string {
+  const { of, share } = depthOf(runs);
+  return of !== 'requests' || share || wereOnlySlow(runs) ? formatDepth(runs) : '';
 }
 
 /** Joins the depth of an outage with its length. */

@@ -129,10 +129,15 @@ export function formatRoleAndFault(target: FaultOnRole): string {
   if (target.fault === NO_FAULT || target.fault === CONTROL_FAULT) return formatFault(target.fault);
   if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
   if (target.target_role === NOT_KNOWN) return faultOnRole(target);
-  // a user's own name of a fault may begin with a proper noun
-  const isOurs = faultDescription(target.fault.split('+')[0]!) !== undefined;
-  const fault = isOurs ? uncapitalize(faultLabel(target)) : joinWithCommas(target.fault, levelLabel(target));
-  return `${capitalize(target.target_role)}: ${fault}`;
+  return `${capitalize(target.target_role)}: ${faultInSentence(target)}`;
+}
+
+/** Like `faultLabel`, but in lower case. A user's own name of a fault stays as it is, because it may be a proper noun. */
+export function faultInSentence(target: FaultVariant & FaultSeverity): string {
+  const [kind = ''] = target.fault.split('+');
+  return faultDescription(kind)
+    ? uncapitalize(faultLabel(target))
+    : joinWithCommas(target.fault, levelLabel(target));
 }
 
 export const LATENCY_LABELS = {

@@ -70,10 +70,10 @@ A dataset with stated outages also has the columns outage_s and failover_s.`,
 };
 
 async function tablesText(data: Dataset, format: TableFormat): Promise<string> {
-  const { answerOf } = await import('../../format/answer/answer.js');
+  const { openingOf } = await import('../../format/findings/opening.js');
   const { TABLE_FORMATS } = await import('../../format/tables/formats.js');
   const { performanceText } = await import('../../format/tables/performance-text.js');
   const tables = await performanceText(data, format);
-  const answer = format === 'table' && (await answerOf(data));
+  const answer = format === 'table' && (await openingOf(data)).text;
   return answer ? `${TABLE_FORMATS.table.remark(answer)}\n${tables}` : tables;
 }

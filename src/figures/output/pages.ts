@@ -4,6 +4,7 @@ import { z } from '../../common/bundled/zod.js';
 import { type Html, html, htmlPage } from '../../common/html.js';
 import { escapeLatex } from '../../common/latex.js';
 import { readIfThere } from '../../common/read-if-there.js';
+import type { Opening } from '../../format/findings/opening.js';
 import { figures } from '../index.js';
 import { successorsAmong } from '../parts/aliases.js';
 import { type Captions, type Figure, groupByReason } from '../parts/figure.js';
@@ -46,7 +47,7 @@ export interface PagesJob extends DrawOptions {
   /** Whether index.html folds a figure away. Default: none is. */
   isDiagnostic?(figure: Figure): boolean;
   /** The main result of a dataset. index.html begins with it if its main figure is from that dataset. */
-  answer?: { text: string; source?: Source };
+  answer?: { opening: Opening; mainFigures: readonly string[]; source?: Source };
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
@@ -145,7 +146,7 @@ export function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const leftOut = groupByReason(entries).map(
     ([reason, group]) => html`<li>${reason}: ${group.map((entry) => entry.title).join('; ')}</li>\n`,
   );
-  const answer = job.answer?.source?.checksum === main?.source?.checksum && job.answer?.text;
+  const answer = job.answer?.source?.checksum === main?.source?.checksum && job.answer?.opening.text;
   const title = `Figures of ${main?.source?.name ?? job.dataset}`;
   const body = html`<h1>${title}</h1>
 ${answer ? html`<p id="main-result">${answer}</p>` : ''}

@@ -6,6 +6,7 @@ import { copiedRuns } from '../../results/core/copies.js';
 import type { Queryable } from '../../results/core/query.js';
 import { statedOutageByRun } from '../../results/derived/impacts.js';
 import { countExcluded, type ExclusionCause } from '../../results/performance/excluded-runs.js';
+import { hasRatios } from '../../results/performance/harm.js';
 import {
   type ConfigurationSummary,
   configurationSummaries,
@@ -23,7 +24,7 @@ import { outageTable, unmeasuredNotes } from '../outage-table.js';
 import { joinWithCommas } from '../phrases.js';
 import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
-import { byRoleAndFault, formatFailed, hasRatios, shownLatencies } from './performance.js';
+import { byRoleAndFault, formatFailed, shownLatencies } from './performance.js';
 import { phaseTable } from './phases.js';
 import { seriesTables } from './series.js';
 import { statedOutagesSummary } from './stated-outages.js';

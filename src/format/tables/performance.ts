@@ -1,8 +1,8 @@
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Configuration } from '../../results/derived/configurations.js';
+import { hasRatios } from '../../results/performance/harm.js';
 import { withPlaceNames } from '../../results/performance/names.js';
-import { hasOutage } from '../../results/performance/notes.js';
 import {
   type ConfigurationSummary,
   configurationSummaries,
@@ -57,11 +57,6 @@ export const ratiosTable: FindingsTable = {
     }));
   },
 };
-
-/** Whether the cost of a fault is told as a share of its baseline. */
-export function hasRatios(one: ConfigurationSummary): boolean {
-  return one.baseline !== null && !hasOutage(one);
-}
 
 /** A further percentile gets a column if a configuration has it in place of p99, as with sysbench's p95. */
 export function shownLatencies(all: readonly ConfigurationSummary[]): LatencyStatistic[] {

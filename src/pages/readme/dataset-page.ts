@@ -12,8 +12,7 @@ import type { Dataset } from '../../dataset/open.js';
 import { figuresFolder, REFERENCE } from '../../dataset/places.js';
 import { figures, figuresOf, shippedDataOf } from '../../figures/index.js';
 import { captionsOf, type Figure } from '../../figures/parts/figure.js';
-import { answerOf } from '../../format/answer/answer.js';
-import { isAboutSpeed } from '../../format/answer/subject.js';
+import { openingOf } from '../../format/findings/opening.js';
 import { formatSomeLost } from '../../format/impact.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { escapeMarkdown, markdownTable } from '../../format/tables/markdown.js';
@@ -22,6 +21,7 @@ import { withDataset } from '../../open/dataset.js';
 import { sumOf } from '../../results/core/interval.js';
 import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
+import { isAboutSpeed } from '../../results/findings/about-speed.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { withLicence } from './licence-line.js';
 import { emptyMarkers, fillMarkers, hasMarkers, linkTarget } from './markdown.js';
@@ -50,7 +50,7 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const withTables = await fillMarkers(await withMarkers(before, data), async (name) => {
     if (name === 'legend')
       return `[How to read these tables](${linkTarget(relativeWithSlashes(data.folder, LEGEND_PAGE))})`;
-    if (name === 'answer') return escapeMarkdown(await answerOf(data));
+    if (name === 'answer') return escapeMarkdown((await openingOf(data)).text);
     if (name === 'verdicts') return verdictsLine(data);
     if (storedTexts.has(name)) return storedTexts.get(name);
     if (name.startsWith(FIGURE_MARKER_PREFIX))

@@ -5,12 +5,12 @@ import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
 import { defaultTitle, isDefaultTitle, titleInFolder } from '../../dataset/title.js';
 import { exampleFindings } from '../../figures/every-request.js';
-import { answerOf } from '../../format/answer/answer.js';
-import { isAboutSpeed } from '../../format/answer/subject.js';
+import { openingOf } from '../../format/findings/opening.js';
 import type { Cell } from '../../format/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../format/matrix/matrix.js';
 import { orEmpty } from '../../results/core/query.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
+import { isAboutSpeed } from '../../results/findings/about-speed.js';
 import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { exampleRuns } from '../../results/runs/examples.js';
 import { allRuns } from '../../results/runs/run.js';
@@ -79,7 +79,7 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
 ${parts.warning ? html`<p role="alert">${parts.warning.trim()}</p>\n` : ''}<p id="page-error" role="alert"></p>
 </header>
 <main>
-<p id="main-result">${await answerOf(data)}</p>
+<p id="main-result">${(await openingOf(data)).text}</p>
 ${results}
 ${parts.more ?? ''}
 <nav id="contents" aria-label="Contents"></nav>

@@ -59,7 +59,7 @@ export function losesLeaderOrPeer(one: Pick<Configuration, 'fault' | 'target_rol
   return causesLeaderLoss(one) || (one.leaderless && takesNodeAway(one.fault));
 }
 
-function takesNodeAway(fault: string): boolean {
+export function takesNodeAway(fault: string): boolean {
   return fault.split('+').some((kind) => faultDescription(kind)?.unavailable);
 }
 

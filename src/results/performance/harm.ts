@@ -2,6 +2,7 @@
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { sumOf } from '../core/interval.js';
+import { hasOutage } from './notes.js';
 import { type ConfigurationSummary, countUnbounded } from './summaries.js';
 import type { Metric } from './table.js';
 
@@ -57,6 +58,11 @@ export function exceedsControl(
   const noiseFactor = Math.max(controlRatio, 1 / controlRatio);
   const ratio = mean.ratios[metric];
   return (ratio?.low ?? 1) > noiseFactor || (ratio?.high ?? 1) < 1 / noiseFactor;
+}
+
+/** Whether the cost of a fault is reported as a ratio to its baseline. */
+export function hasRatios(summary: ConfigurationSummary): boolean {
+  return summary.baseline !== null && !hasOutage(summary);
 }
 
 /** Outputs report failed requests above this fraction. */

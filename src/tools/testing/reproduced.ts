@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXAMPLE } from '../../dataset/places.js';
-import { hasRatios } from '../../format/tables/performance.js';
 import { withDataset } from '../../open/dataset.js';
 import { repeats2022 } from '../../results/core/run-filters.js';
 import { published } from '../../results/derived/published.js';
+import { hasRatios } from '../../results/performance/harm.js';
 import { measuredSummaries } from '../../results/performance/summaries.js';
 import { isLimit } from '../../vocabulary/faults.js';
 

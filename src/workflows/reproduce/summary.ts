@@ -1,6 +1,6 @@
 import { counted } from '../../common/counted.js';
 import type { Dataset } from '../../dataset/open.js';
-import { answerOf } from '../../format/answer/answer.js';
+import { openingOf } from '../../format/findings/opening.js';
 import { systemLabels } from '../../format/labels.js';
 import { outageTable } from '../../format/outage-table.js';
 import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
@@ -43,7 +43,7 @@ export async function summarise(data: Dataset): Promise<string> {
   const peaks = systems.flatMap((means) => describePeak(means, systems.length > 1 ? labelOf(means[0]) : ''));
   const { table, remark } = TABLE_FORMATS.table;
   const texts = tables.filter(({ rows }) => rows.length > 0).map(table);
-  return [remark(await answerOf(data)), ...texts, peaks.map(remark).join('')].join('\n');
+  return [remark((await openingOf(data)).text), ...texts, peaks.map(remark).join('')].join('\n');
 }
 
 /** 2022 measured only reads. If it had the fault only at other severities, returns the ratio of the nearest, and names that severity. */

@@ -1,0 +1,57 @@
+// The main result of a dataset, with which every page and the terminal begin.
+
+import type { Dataset } from '../../dataset/open.js';
+import { writtenSummaryOf } from '../../dataset/written-summary.js';
+import type { Finding } from '../../results/findings/finding.js';
+import { findingsOf } from '../../results/findings/findings.js';
+import { roleResults } from '../../results/findings/slowdowns.js';
+import { subjectByRun } from '../../results/findings/subjects.js';
+import { listAll } from '../setup/values.js';
+import { caveatsOn, remarksOnBaseline, remarksOnOutage, remarksOnRole } from './remarks.js';
+import { FINDING_NAMES, statementOf, type Tile } from './statements.js';
+import { type SubjectWords, subjectWords } from './subjects.js';
+
+export type { Tile };
+
+export interface Opening {
+  /** As the dataset's author wrote it. */
+  summary?: string;
+  tiles: Tile[];
+  remarks: string[];
+  /** All of it, as sentences. */
+  text: string;
+}
+
+const MAX_FINDINGS = 3;
+
+/** @param relabel renames systems and faults */
+export async function openingOf(data: Dataset, relabel = (text: string) => text): Promise<Opening> {
+  const written = await writtenSummaryOf(data);
+  const summary = written && relabel(written);
+  const findings = await findingsOf(data);
+  const words = subjectWords([...new Set((await subjectByRun(data)).values())], relabel);
+  const shown = findings.slice(0, MAX_FINDINGS);
+  const statements = shown.map((finding) => statementOf(finding, words));
+
+  const remarks = [...new Set(shown.flatMap((finding) => caveatsOn(finding, words)))];
+  const omitted = new Set(findings.slice(MAX_FINDINGS).map(({ type }) => FINDING_NAMES[type]));
+  if (omitted.size > 0) remarks.push(`Also found: ${listAll([...omitted])}.`);
+  else remarks.push(...(await whyNoOthers(data, findings, words)));
+
+  const sentences = [summary, ...statements.map(({ sentence }) => sentence), ...remarks];
+  const tiles = statements.map(({ sentence: _, ...tile }) => tile);
+  return { summary, tiles, remarks, text: sentences.filter(Boolean).join(' ') };
+}
+
+async function whyNoOthers(
+  data: Dataset,
+  findings: readonly Finding[],
+  words: SubjectWords,
+): Promise<string[]> {
+  const ofRoles = (await roleResults(data)).flatMap((result) => remarksOnRole(result, words));
+  const remarks = [...new Set(ofRoles)];
+  const hasNothing = () => findings.length + remarks.length === 0;
+  if (!findings.some(({ type }) => type === 'outage' || type === 'no-recovery'))
+    remarks.push(...(await remarksOnOutage(data, words, hasNothing())));
+  return hasNothing() ? remarksOnBaseline(data, words) : remarks;
+}

@@ -1,0 +1,91 @@
+// Decides which ratios are evidence of what a fault costs, and which of them show harm.
+
+import { CONTROL_FAULT } from '../../vocabulary/faults.js';
+import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
+import { cached } from '../core/query.js';
+import { isTokenDelay, isZeroLevel } from '../derived/baseline.js';
+import { MAX_LATE_SHARE } from '../outage/rules.js';
+import { countExcluded } from '../performance/excluded-runs.js';
+import { failedFraction, hasRatios } from '../performance/harm.js';
+import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from '../performance/measured.js';
+import { peakComparisons } from '../performance/peaks.js';
+import type { RatioEstimate } from '../performance/ratio.js';
+import {
+  type ConfigurationSummary,
+  configurationSummaries,
+  isMeasured,
+  ratioOf,
+} from '../performance/summaries.js';
+import type { Effect } from './finding.js';
+
+type Measurements = ReadonlyMap<string, Measured[]>;
+
+/** A ratio this close to 1 is no finding. */
+export const MAX_HARMLESS_CHANGE = 0.1;
+/** The first that shows harm is reported. */
+export const LATENCIES = [...new Set(['p99_ms', 'mean_ms', ...PERCENTILE_COLUMNS] as const)];
+
+/** Why the ratios of a configuration are no evidence. */
+export function objectionTo(summary: ConfigurationSummary): 'no effect' | 'unhealthy baseline' | undefined {
+  const missed = isMeasured(summary)
+    ? summary.trials.every(({ fault_confirmed }) => fault_confirmed === false)
+    : countExcluded(summary, 'unconfirmed') > 0;
+  if (missed) return 'no effect';
+  return failedFraction({ rows: summary.baselineRows }) > MAX_LATE_SHARE ? 'unhealthy baseline' : undefined;
+}
+
+/** The injector alone is no fault. */
+export function isInjected(summary: ConfigurationSummary): boolean {
+  return summary.fault !== CONTROL_FAULT && !isZeroLevel(summary) && !isTokenDelay(summary);
+}
+
+/** Every usable ratio of the faults and of the controls, the most harmful first. */
+export const effectsOf = cached(async (data): Promise<Effect[]> => {
+  const measurements = await measuredByRun(data);
+  const effects = (await configurationSummaries(data))
+    .filter((summary) => hasRatios(summary) && !objectionTo(summary))
+    .flatMap((summary) => ownEffects(summary, measurements));
+  for (const peaks of await peakComparisons(data))
+    if (!objectionTo(peaks.peak))
+      effects.push({ configuration: peaks.peak, metric: 'throughput_per_s', ratio: peaks.ratio, peaks });
+  return effects.sort((a, b) => factorOf(b) - factorOf(a) || 0);
+});
+
+function ownEffects(configuration: ConfigurationSummary, measurements: Measurements): Effect[] {
+  const served = configuration.arrivals === 'open' ? servedRatio(configuration, measurements) : null;
+  const ratios = { ...configuration.ratios, served };
+  const metrics = [served ? 'served' : 'throughput_per_s', ...LATENCIES] as const;
+  return metrics.flatMap((metric) => {
+    const ratio = ratios[metric];
+    return ratio ? { configuration, metric, ratio } : [];
+  });
+}
+
+/** Each run of an open loop draws its own arrivals, so its throughput varies by chance. Null for runs that only have totals. */
+function servedRatio(
+  { rows, baselineRows }: ConfigurationSummary,
+  measurements: Measurements,
+): RatioEstimate | null {
+  const asServed = (row: MeasuredRow) => ({ ...row, throughput_per_s: row.served_fraction ?? null });
+  const own = rows.map((row) => withMeasurements(row, measurements.get(row.run_id)));
+  return ratioOf({ rows: own.map(asServed) }, { rows: baselineRows.map(asServed) }, 'throughput_per_s');
+}
+
+export function isRate({ metric }: Pick<Effect, 'metric'>): boolean {
+  return metric === 'throughput_per_s' || metric === 'served';
+}
+
+/** 2 for half the throughput, or twice the latency. */
+export function factorOf(effect: Effect): number {
+  return isRate(effect) ? 1 / effect.ratio.value : effect.ratio.value;
+}
+
+/** Whether a ratio is worse than 1, and further from it than 10% and than its control among `controls`. */
+export function showsHarm(effect: Effect, controls: readonly Effect[]): boolean {
+  const { baseline } = effect.configuration;
+  const control = controls.find(
+    (other) => other.configuration.baseline === baseline && other.metric === effect.metric,
+  );
+  const noise = Math.max(MAX_HARMLESS_CHANGE, Math.abs((control?.ratio.value ?? 1) - 1));
+  return factorOf(effect) > 1 && Math.abs(effect.ratio.value - 1) > noise;
+}

@@ -1,0 +1,33 @@
+import type { Queryable } from '../core/query.js';
+import { impactByRun } from '../derived/impacts.js';
+import { takesNodeAway } from '../derived/leader-losses.js';
+import { failedFraction, hasRatios, MAX_UNREPORTED_FAILURES } from '../performance/harm.js';
+import { type ConfigurationSummary, measuredSummaries } from '../performance/summaries.js';
+import { seriesByRun } from '../runs/series-summary.js';
+import { outageFigures, performanceFigures } from './figures.js';
+import type { Finding } from './finding.js';
+
+/** Finds the configuration with the largest fraction of failed requests, with or without a fault. */
+export async function failedRequests(data: Queryable): Promise<Finding[]> {
+  const impacts = await impactByRun(data);
+  const series = await seriesByRun(data);
+  const wasDown = ({ trials }: ConfigurationSummary) =>
+    trials.some(({ run_id }) => impacts.get(run_id)?.disruption_s || series.get(run_id)?.worst.longest_gap_s);
+  const beganHealthy = ({ trials }: ConfigurationSummary) =>
+    trials.every(({ run_id }) => impacts.get(run_id)?.healthy_before);
+  // the failures after the loss of a node are reported as its outage: their fraction depends on the length of the run
+  const isOutage = (summary: ConfigurationSummary) =>
+    takesNodeAway(summary.fault) && beganHealthy(summary) && wasDown(summary);
+
+  const failing = (await measuredSummaries(data))
+    .filter((summary) => failedFraction(summary) > MAX_UNREPORTED_FAILURES && !isOutage(summary))
+    .sort((a, b) => failedFraction(b) - failedFraction(a));
+  const [worst] = failing;
+  if (!worst) return [];
+
+  const bars = performanceFigures(worst, 'throughput');
+  const overTime = outageFigures(worst);
+  const figures = wasDown(worst) && !hasRatios(worst) ? [...overTime, ...bars] : [...bars, ...overTime];
+  const among = new Set(failing.map(({ setting }) => setting)).size;
+  return [{ type: 'failed-requests', configuration: worst, figures, summary: worst, among }];
+}

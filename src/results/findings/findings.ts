@@ -1,0 +1,20 @@
+import { cached } from '../core/query.js';
+import { failedRequests } from './failed-requests.js';
+import type { Finding } from './finding.js';
+import { harmedRuns } from './harmed-runs.js';
+import { longestOutage } from './outages.js';
+import { roleResults } from './slowdowns.js';
+
+/**
+ * What happened in all runs, including failed ones, in a fixed order: inconsistent data, lost writes, failed runs,
+ * no recovery, failed requests, the worst slowdown of each role, and the longest outage.
+ */
+export const findingsOf = cached(async (data): Promise<Finding[]> => {
+  const slowdowns = (await roleResults(data)).flatMap(({ finding }) => finding ?? []);
+  return [
+    ...(await harmedRuns(data)),
+    ...(await failedRequests(data)),
+    ...slowdowns,
+    ...(await longestOutage(data)),
+  ];
+});

@@ -1,0 +1,74 @@
+// The worst slowdown of each role, and why a role has none.
+
+import { groupBy } from '../../common/group.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { Queryable } from '../core/query.js';
+import { hasOutage } from '../performance/notes.js';
+import { ROLES, type Role, roleOf } from '../performance/order.js';
+import { type ConfigurationSummary, configurationSummaries } from '../performance/summaries.js';
+import { effectsOf, factorOf, isInjected, isRate, LATENCIES, objectionTo, showsHarm } from './effects.js';
+import { performanceFigures } from './figures.js';
+import type { Effect, Finding } from './finding.js';
+import { faultOf, peersOf } from './subjects.js';
+
+/** Latency is stated beside a loss of throughput if it suffers this many times more. */
+const MIN_FURTHER_FACTOR = 5;
+
+/** What is known about the steady faults on one role. */
+export interface RoleResult {
+  role: Role;
+  faults: ConfigurationSummary[];
+  /** Their usable ratios, the most harmful first. */
+  effects: Effect[];
+  /** Those whose ratios are no evidence, by the reason. */
+  objections: Map<ReturnType<typeof objectionTo>, ConfigurationSummary[]>;
+  finding: Finding | undefined;
+}
+
+export async function roleResults(data: Queryable): Promise<RoleResult[]> {
+  const allEffects = await effectsOf(data);
+  const controls = allEffects.filter(({ configuration }) => roleOf(configuration) === 'control');
+  const steady = (await configurationSummaries(data)).filter(
+    (summary) => summary.fault !== NO_FAULT && isInjected(summary) && !hasOutage(summary),
+  );
+  return ROLES.map((role) => {
+    const faults = steady.filter((summary) => roleOf(summary) === role);
+    const ofRole = new Set(faults);
+    const effects = allEffects.filter(({ configuration }) => ofRole.has(configuration));
+    const harmful = effects.filter((effect) => showsHarm(effect, controls));
+    const finding = worstSlowdown(role, harmful, effects, new Set(faults.map(faultOf)).size);
+    return { role, faults, effects, objections: groupBy(faults, objectionTo), finding };
+  });
+}
+
+function worstSlowdown(role: Role, harmful: Effect[], all: Effect[], among: number): Finding | undefined {
+  const rate = harmful.find(isRate);
+  const minFactor = rate ? MIN_FURTHER_FACTOR * factorOf(rate) : 0;
+  const latency = worstLatency(harmful.filter((effect) => factorOf(effect) > minFactor));
+  const worst = rate ?? latency;
+  if (!worst) return undefined;
+
+  const { configuration, metric, peaks } = worst;
+  const alike = all.filter(
+    (other) =>
+      other.metric === metric && other.configuration.kind === configuration.kind && !other.peaks === !peaks,
+  );
+  const bars = performanceFigures(configuration, rate ? 'throughput' : 'latency');
+  return {
+    type: 'slowdown',
+    configuration,
+    figures: peaks ? ['fault-curves'] : ['overview', ...bars],
+    role,
+    worst,
+    peers: peersOf(worst, alike),
+    further: rate && latency,
+    among,
+  };
+}
+
+/** The p99 is the usual statistic. Another takes its place if that suffers far more. */
+function worstLatency(harmful: readonly Effect[]): Effect | undefined {
+  const worstOfEach = LATENCIES.flatMap((name) => harmful.find(({ metric }) => metric === name) ?? []);
+  const largest = Math.max(...worstOfEach.map(factorOf));
+  return worstOfEach.find((effect) => MIN_FURTHER_FACTOR * factorOf(effect) > largest);
+}

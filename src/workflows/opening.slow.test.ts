@@ -1,0 +1,169 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { packagePath } from '../common/paths.js';
+import { openingOf } from '../format/findings/opening.js';
+import { ingest } from '../ingest/ingest.js';
+import { withDataset } from '../open/dataset.js';
+import { pageFromData } from '../pages/readme/dataset-page.js';
+import { packedPage } from '../pages/readme/packed-page.js';
+import { writeFiles } from '../tools/testing/logs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+
+const opening = async (folder: string) => (await withDataset(folder, (data) => openingOf(data))).text;
+
+const HEADER = 'fault,role,throughput';
+
+/** Three trials around a throughput. */
+const trials = (columns: string, throughput: number, spread = 1, rest = '') =>
+  [-spread, 0, spread].map((offset) => `${columns},${throughput + offset}${rest}`).join('\n');
+const BASELINE = trials('none,', 100);
+
+test.for([
+  [
+    'each role has its worst fault',
+    `${HEADER}\n${BASELINE}\n${trials('cpu-limit,leader', 88)}\n${trials('memory-limit,leader', 5, 0)}\n${trials('cpu-limit,follower', 99)}`,
+    'The worst fault on the leader (memory limit) leaves 5.0% of the throughput. No fault on a follower lowers throughput by more than 10%.',
+  ],
+  [
+    'other systems are compared under the same fault',
+    `system,${HEADER}\nBeta,none,,200\nBeta,flood,leader,50\nAlpha,none,,100\nAlpha,flood,leader,80\nGamma,none,,100\nGamma,drought,leader,90`,
+    'The worst fault on the leader (flood) leaves 25% of the throughput in Beta (one trial), against 80% in Alpha.',
+  ],
+  [
+    'systems are not compared at different settings',
+    `system,payload,${HEADER}\nA,1,none,,100\nA,1,flood,leader,90\nA,9,none,,100\nA,9,flood,leader,20\nB,1,none,,100\nB,1,flood,leader,95`,
+    'A fault on the leader (flood, payload=9) leaves 20% of the throughput in A (one trial).',
+  ],
+  [
+    'a confidence interval that includes 100% is named',
+    `${HEADER}\n${trials('none,', 100, 0)}\n${trials('flood,leader', 80, 20)}`,
+    // 80 ± 4.303 × 20 / √3
+    'A fault on the leader (flood) leaves 80% of the throughput (inconclusive: the 95% confidence interval is 30 to 130%).',
+  ],
+  [
+    'a ratio within that of the control is no finding',
+    `${HEADER}\n${BASELINE}\n${trials('healthy-control,', 125)}\n${trials('flood,follower', 80)}`,
+    'No fault on a follower lowers throughput by more than the control differs from the baseline.',
+  ],
+  [
+    'a ratio to a baseline that fails is no finding',
+    `${HEADER},failed_per_s\nnone,,20,80\nflood,leader,10,10`,
+    '80% of the requests failed without a fault; 1 other configuration also had failures. Ratios to a baseline in which 80% of the requests failed are left out.',
+  ],
+  [
+    'latency stands in for throughput that did not fall',
+    `${HEADER},p99_ms\nnone,,100,10\nflood,follower,100,30`,
+    'A fault on a follower (flood) makes the p99 latency 3.0× as long (one trial).',
+  ],
+  [
+    'a far larger loss of latency is stated too',
+    `${HEADER},p95_ms\nnone,,100,10\nflood,leader,50,20\ndrought,leader,99,900`,
+    'The worst fault on the leader (flood) leaves 50% of the throughput (one trial); another (drought) makes the p95 latency 90× as long (one trial).',
+  ],
+  [
+    'failed requests come before slowdowns',
+    `${HEADER},failed_per_s\nnone,,100,2\nflood,leader,50,150`,
+    '75% of the requests failed under a fault on the leader (flood), against 2% without the fault; 1 other configuration also had failures. A fault on the leader (flood) leaves 50% of the throughput (one trial).',
+  ],
+  [
+    'failed runs come first, and a fourth finding is named',
+    `${HEADER},failed_per_s\nnone,,100,0\nflood,leader,50,50\nflood,follower,80,0\ndrought,leader,crashed,\ndrought,leader,crashed,`,
+    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: a slowdown.',
+  ],
+  [
+    'without faults, the peak is named with its load',
+    'workers,throughput\n1,30\n8,60\n8,140',
+    'Without a fault (8 workers), throughput reaches 100 requests/s (mean of 2 trials).',
+  ],
+  [
+    'the longest stated time is a finding, whichever its measure',
+    'fault,role,outage_s,failover_s\ncrash,leader,,30\ncrash,follower,1.1,',
+    'A fault on the leader (crash) causes the longest failover time: 30 s (one run, as stated).',
+  ],
+  [
+    'stated trials that did not recover come before the mean of the others',
+    'fault,role,outage_s,recovered\ncrash,leader,4,true\ncrash,leader,6,true\ncrash,leader,,false',
+    '1 of 3 runs ended before recovery under a fault on the leader (crash). A fault on the leader (crash) causes an outage of 5 s (mean of the trials that recovered, as stated).',
+  ],
+  [
+    'every gap of a time series counts',
+    `time_s,ops_per_sec\n${[9, 9, 0, 9, 9, 0, 0, 9, 9, 9].map((rate, i) => `${i},${rate}`).join('\n')}`,
+    'Throughput is at zero 2 times, for 3 s in all (longest 2 s).',
+  ],
+] as const)('%s', async ([, table, expected], context) => {
+  const folder = writeFiles(context, { 'runs.csv': `${table}\n` });
+  await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
+  assert.equal(await opening(join(folder, 'data')), expected);
+});
+
+test.for([
+  [
+    "'crash' as fault, role as target_role, 10 as inject_at_s",
+    "('leader', 2), ('follower', 15)",
+    /^A fault on a follower \(crash\) causes the longest outage: 15 s/,
+  ],
+  [
+    "role as database, 'pause' as fault, 'leader' as target_role, down as severity, 10 as inject_at_s",
+    "('A', 3), ('B', 15)",
+    /^A fault on the leader \(freeze, 15\) causes the longest outage: 15 s in B \(one run\)\.$/,
+  ],
+  [
+    "'crash' as fault, role as target_role, 10 as inject_at_s",
+    "('follower', 0)",
+    /^No outage over 1 s under a fault on a follower \(crash\)/,
+  ],
+  ["'none' as fault", "('', 6)", /^15% of the requests failed\. The outage is 6\.0 s/],
+] as const)(
+  'the longest outage of any log is a finding: %s',
+  async ([columns, outages, expected], context) => {
+    const out = join(temporaryFolder(context), 'data');
+    const query = `select ${columns}, range / 50 as sent_s, 5 as latency_ms, if(sent_s >= 10 and sent_s < 10 + down, 'error', 'ok') as outcome
+    from range(2000), (values ${outages}) outages(role, down)`;
+    await ingest({ paths: [], query, out });
+    assert.match(await opening(out), expected);
+  },
+);
+
+test('in an open loop, requests that wait until the fault is lifted count as not served', async (context) => {
+  const out = join(temporaryFolder(context), 'data');
+  // by chance, the runs with a fault are offered a fifth fewer requests
+  const query = `select fault, role as target_role, 'open' as arrivals, if(fault = 'none', null, 10) as inject_at_s,
+      if(fault = 'none', null, 20) as lift_at_s, range / 50 as due_s, 'ok' as outcome,
+      if(role = 'leader' and due_s between 10 and 20 and range % 2 = 0, 1000 * (20.5 - due_s), 5) as latency_ms
+    from range(2000), (values ('none', null), ('flood', 'leader'), ('flood', 'follower')) runs(fault, role)
+    where fault = 'none' or range % 10 > 1`;
+  await ingest({ paths: [], query, out });
+  const text = await opening(out);
+  assert.match(text, /the leader \(flood\) leaves 50% of the offered requests served/);
+  assert.match(text, /No fault on a follower lowers throughput/);
+});
+
+test('inconsistent data comes before all else, after what the authors wrote', async () => {
+  const { summary = '', text } = await withDataset(packagePath('data/known-bugs'), (data) => openingOf(data));
+  assert.ok(text.startsWith(`${summary} 15 of 45 runs returned inconsistent data`.trim()), text);
+});
+
+test('a replaced leader and a gain on a shared machine are noted', async () => {
+  assert.match(await opening(packagePath('data/shipped/severity')), /111% .* The leader was replaced in /);
+  assert.match(await opening(packagePath('data/shipped/disks')), /149% .* A gain may be an artefact/);
+});
+
+test('a lost write is never left out', async (context) => {
+  const out = join(temporaryFolder(context), 'data');
+  const query = `select range / 50 as sent_s, 5 as latency_ms, if(sent_s >= 10 and sent_s < 12, 'error', 'ok') as outcome,
+    range = 1999 as final, if(final, 'read', 'write') as kind, range % 1999 as key, if(final, null, range) as value from range(2000)`;
+  await ingest({ paths: [], query, out, fault: 'crash', role: 'leader', injectAt: 10 });
+  assert.match(await opening(out), /One run ended with ≥ 1 write lost .* outage of 2\.0 s/);
+});
+
+test('a new page starts with its answer, also in a package', async (context) => {
+  const folder = writeFiles(context, {
+    'runs.csv': 'fault,role,throughput\nnone,,100\ncpu-limit,leader,40\ncpu-limit,follower,80\n',
+  });
+  const out = join(folder, 'data');
+  await ingest({ paths: [join(folder, 'runs.csv')], out });
+  const answer = /<!-- \/title -->\n\n<!-- answer -->\n.* leader .* leaves 40% .* follower .* leaves 80% /;
+  assert.match((await pageFromData(out)).after, answer);
+  assert.match(await packedPage(out), answer);
+});
