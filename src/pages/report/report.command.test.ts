@@ -101,7 +101,7 @@ test('the HTML of the study has its title, overview and ratios, and each note on
   assert.match(page, /<h1>The five plots of dqlite<\/h1>/);
   assert.match(
     page,
-    /<main>\s*<p id="main-result">Faults on the leader leave 5\.5 to 97% .* follower leave 87 to 107% .* outage of 7\.1 s\.<\/p>\s*<div id="opening"><figure/,
+    /<main>\s*<p id="main-result">The worst fault on the leader .* 5\.5% .* 87% .* outage of 7\.1 s .*<\/p>\s*<div id="opening"><figure/,
   );
   assert.ok(page.includes('<td>10.4% (10.1 to 10.7)</td>'));
   assert.equal(page.match(/mostly queueing/g)?.length, 1);

@@ -26,7 +26,7 @@ export async function failedRequests(data: Queryable): Promise<Finding[]> {
   if (!worst) return [];
 
   const bars = performanceFigures(worst, 'throughput');
-  const overTime = outageFigures(worst);
+  const overTime = await outageFigures(data, worst);
   const figures = wasDown(worst) && !hasRatios(worst) ? [...overTime, ...bars] : [...bars, ...overTime];
   const among = new Set(failing.map(({ setting }) => setting)).size;
   return [{ type: 'failed-requests', configuration: worst, figures, summary: worst, among }];

@@ -1,7 +1,10 @@
 // The figures that show the results of a configuration, the best first.
 
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
+import { bySystem } from '../derived/systems.js';
+import { runsAsTrials } from '../derived/trials.js';
 import { roleOf } from '../performance/order.js';
 import type { Subject } from './finding.js';
 
@@ -14,8 +17,10 @@ export function performanceFigures(subject: Subject, first: 'throughput' | 'late
   return [first, second].flatMap((quantity) => roles.map((name) => `${name}-${quantity}`));
 }
 
-/** A timeline has a user's logs and series, but only some faults of a campaign. */
-export function outageFigures(subject: Subject): string[] {
-  const figures = isOwnLoad(subject) ? ['timeline', 'databases'] : ['databases', 'timeline'];
+/** A timeline has all of a user's logs, and the worst faults of one system. Of several systems, it only has one fault. */
+export async function outageFigures(data: Queryable, subject: Subject): Promise<string[]> {
+  const hasSeveralSystems = bySystem(await runsAsTrials(data)).length > 1;
+  const figures =
+    hasSeveralSystems && !isOwnLoad(subject) ? ['databases', 'timeline'] : ['timeline', 'databases'];
   return ['stated-outages', ...figures, 'every-request'];
 }

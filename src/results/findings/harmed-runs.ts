@@ -88,7 +88,7 @@ async function countHarm(
   );
   if (!first?.subject || first.hit === 0) return [];
   const { subject: configuration, hit, runs, longestS } = first;
-  const figures = figuresFor(type, configuration);
+  const figures = [...ownFigures(type, configuration), ...(await outageFigures(data, configuration))];
   const [total, impacts] = [tally(outcomes), impactsOf(outcomes)];
   return [{ type, configuration, figures, total, worst: { hit, runs }, impacts, longestS }];
 }
@@ -97,9 +97,7 @@ function tally(outcomes: readonly Outcome[]): Tally {
   return { hit: outcomes.filter(({ isHit }) => isHit).length, runs: outcomes.length };
 }
 
-function figuresFor(type: HarmedRuns['type'], configuration: Subject): string[] {
-  if (type === 'inconsistent') return ['witness', ...outageFigures(configuration)];
-  if (type === 'failed-runs')
-    return [...performanceFigures(configuration, 'throughput'), ...outageFigures(configuration)];
-  return outageFigures(configuration);
+function ownFigures(type: HarmedRuns['type'], configuration: Subject): string[] {
+  if (type === 'inconsistent') return ['witness'];
+  return type === 'failed-runs' ? performanceFigures(configuration, 'throughput') : [];
 }

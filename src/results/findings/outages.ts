@@ -15,7 +15,7 @@ export async function longestOutage(data: Queryable): Promise<Finding[]> {
   const [worst] = all;
   if (!worst?.seconds) return [];
   const { configuration } = worst;
-  const figures = 'series' in worst ? ['timeline'] : outageFigures(configuration);
+  const figures = 'series' in worst ? ['timeline'] : await outageFigures(data, configuration);
   return [{ type: 'outage', configuration, figures, worst, peers: peersOf(worst, all), among: all.length }];
 }
 

@@ -7,6 +7,7 @@ import { findCapacity } from '../../../collect/runtimes/capacity.js';
 import { contendedCores } from '../../../collect/study/cpu-faults.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
+import { mainFigureNames } from '../../figures/output/main-figure.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import type { IngestReport } from '../../ingest/ingest.js';
 import { describeIngest } from '../../ingest/report.js';
@@ -85,7 +86,10 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
   const figures = await drawDataset(folders.dataset, folders.figures);
   const summary = await withDataset(folders.dataset, summarise);
   const notices = [setup.notice, swapNotice].filter((notice) => notice !== '');
-  const mainFigure = mainFigureAmong(figures, plan.mainFigure);
+  const candidates = [plan.mainFigure, ...(await withDataset(folders.dataset, mainFigureNames))];
+  const mainFigure = candidates.find((candidate) =>
+    figures.some(({ figure, missing }) => figure.name === candidate && missing === undefined),
+  );
   return {
     datasetFolder: folders.dataset,
     figuresFolder: folders.figures,
@@ -94,21 +98,6 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
     notices,
     summary,
   };
-}
-
-function mainFigureAmong(
-  figures: readonly FigureOutcome[],
-  preferred: string | undefined,
-): string | undefined {
-  const drawn = figures.filter(({ missing }) => missing === undefined).map(({ figure }) => figure);
-  const candidates = [
-    preferred,
-    drawn.find(({ isMain }) => isMain)?.name,
-    'overview',
-    'baseline',
-    'timeline',
-  ];
-  return candidates.find((candidate) => drawn.some(({ name }) => name === candidate));
 }
 
 /** Returns what `reproduce` would measure, as text. Starts and installs nothing. */
