@@ -4,6 +4,7 @@ import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import { spreadsheetCsv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
+import { naturalOrder } from '../common/natural-order.js';
 import { configurationLabel } from '../format/labels.js';
 import { faultLabel, joinWithCommas, labelOnRole } from '../format/phrases.js';
 import { formatRatio, formatRatioValue } from '../format/ratio.js';
@@ -75,7 +76,13 @@ async function query(data: Queryable, options: FigureOptions): Promise<PeakPlot>
   const faults = chooseFaults(await faultsOf(data), choicesIn(options));
   const comparisons = (await peakComparisons(data))
     .filter(({ peak }) => faults.means.includes(peak))
-    .sort((a, b) => a.peak.systemNumber - b.peak.systemNumber || compareFaults(a.peak, b.peak, faults.means));
+    .sort(
+      ({ peak: a }, { peak: b }) =>
+        a.systemNumber - b.systemNumber ||
+        naturalOrder(variantOf(a), variantOf(b)) ||
+        naturalOrder(a.kind, b.kind) ||
+        compareFaults(a, b, faults.means),
+    );
   if (comparisons.length === 0)
     throw new MissingData('no chosen fault has a load curve with loads of its own');
 
