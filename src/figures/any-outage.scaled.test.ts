@@ -210,8 +210,10 @@ test.for(SEEDS)('the figure of stated outages %i agrees with its trials', async 
     const [below = 0, above = 0] = [Math.floor, Math.ceil].map((rounded) => times[rounded(p95Position)]);
     assert.ok(isNear(Number(row['p95']), below + (above - below) * (p95Position % 1)), JSON.stringify(row));
 
-    if (trialCount < 20) {
+    if (trialCount < 20 || configurations.length > 6) {
       assert.ok(barsPx.some((px) => Math.abs(px - pxPerSecond * average(times)) < 0.1));
+      // marginOf knows Student's t for fewer than 20 trials
+      if (trialCount >= 20) continue;
       assert.ok(trialCount === 1 || isNear(Number(row['ci_high']), average(times) + marginOf(times), 1e-3));
       continue;
     }
@@ -229,6 +231,19 @@ test.for(SEEDS)('the figure of stated outages %i agrees with its trials', async 
       assert.ok(isNear(timeS, Number(row[quantile]), 6e-3), figure.text);
     }
   }
+});
+
+test('a CDF ends at the fraction that recovered, and its quantiles are those of all trials', async (t) => {
+  const rows = Array.from({ length: 40 }, (_, i) => `crash,${i < 30 ? 11 + i : 'inf'}`);
+  const figure = await drawScene(await openRows(t, ['fault,outage_s', ...rows]), 'stated-outages');
+  assert.ok(figure);
+  const points = figure.panels.flatMap((panel) => linesIn(panel)).flat();
+  assert.ok(isNear(Math.max(...points.map(({ y }) => y)), 0.75));
+  assertTells(figure.text, 'median 30.5 s, p95 not reached', '10 of 40 trials did not recover');
+  assert.deepEqual(
+    figure.csv.map(({ median, p95 }) => [median, p95]),
+    [['30.5', '']],
+  );
 });
 
 test('a CDF from 0 to 400 s has a log axis, says where its zeros are, and quotes a single trial', async (t) => {

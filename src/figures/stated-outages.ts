@@ -12,6 +12,7 @@ import {
   type StatedMeasure,
   type StatedOutages,
   statedOutages,
+  suitsCdfs,
 } from '../results/performance/stated-outages.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { type Choices, textChoicesIn } from './parts/choices.js';
@@ -59,7 +60,7 @@ export default figure<StatedPlot>({
 
 function spec(plot: StatedPlot, widthPx = COLUMN_PX): Spec {
   const width = contentWidth(widthPx);
-  const strips = hasManyTrials(plot.all) ? distributions(plot, width) : bars(plot, width);
+  const strips = suitsCdfs(plot.all) ? distributions(plot, width) : bars(plot, width);
   return stackSpec(strips, subjectOf(plot), caption(plot), widthPx);
 }
 
@@ -92,7 +93,7 @@ function distributions(plot: StatedPlot, width: number): Strip[] {
     const rows = rowsOf(plot).map(({ configuration, label, details, group }) => ({
       label: joinWithCommas(group !== label && group, label),
       time: configuration.times[measure],
-      remark: joinWithCommas(remarkOn(configuration, measure), ...details),
+      remark: joinWithCommas(remarkOnCdf(configuration, measure), ...details),
     }));
     return cdfStrips(rows, titleOf(measure), width);
   });
@@ -149,6 +150,12 @@ function remarkOn(configuration: StatedOutages, measure: StatedMeasure): string 
   return inSomeTrials(configuration, measure) || (configuration.times[measure] ? '' : 'not stated');
 }
 
+function remarkOnCdf(configuration: StatedOutages, measure: StatedMeasure): string {
+  const time = configuration.times[measure];
+  if (!time || time.trials === time.allTrials) return remarkOn(configuration, measure);
+  return `${time.allTrials - time.trials} of ${time.allTrials} trials did not recover`;
+}
+
 function cellOf(configuration: StatedOutages, measure: StatedMeasure, { perSecond }: TimeUnit): TrialCell {
   const stated = configuration.times[measure];
   const time = stated && scaleEstimate({ ...stated, singles: stated.values }, perSecond);
@@ -167,12 +174,15 @@ function caption(plot: StatedPlot): CaptionParts {
   const { all, measures, choices } = plot;
   const measured = all.filter(({ trials }) => trials.length > 0);
   const hasIntervals = measured.some(({ trials }) => trials.length > 1);
-  const isCdf = hasManyTrials(all);
+  const isCdf = suitsCdfs(all);
   const ofMeans = `${capitalize(trialsWordsOf(measured))}${hasIntervals ? '; error bars: 95% confidence intervals' : ''}.`;
   const method = isCdf ? `${trialCount(measured)}${measured.length > 1 ? ' each' : ''}.` : ofMeans;
   const quantities = measures.map(headingOf).join(' and ');
+  const ofAll = all.some(({ unrecovered }) => unrecovered)
+    ? ' of all trials. A curve ends at the fraction that recovered'
+    : '';
   const marks = isCdf
-    ? `CDF of ${quantities}, as stated, with the median and p95.`
+    ? `CDF of ${quantities}, as stated, with the median and p95${ofAll}.`
     : `${capitalize(quantities)} in ${UNIT_WORDS[unitOfBars(plot).name]}, as stated, with a point for each trial.`;
   const failed = all.flatMap((configuration) => configuration.failed);
   const subject = subjectOf(plot);

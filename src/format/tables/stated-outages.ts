@@ -50,8 +50,12 @@ export function quantileCells({ times }: StatedOutages, measure: StatedMeasure):
   const time = times[measure];
   return (['median', 'p95'] as const).map((name) => [
     `${name} ${headingWithUnit(measure)}`,
-    time ? number(time[name]) : null,
+    time ? formatQuantile(time[name], number) : null,
   ]);
+}
+
+export function formatQuantile(timeS: number | null, format: (timeS: number) => string): string {
+  return timeS === null ? 'not reached' : format(timeS);
 }
 
 /** Returns `1.50 ± 0.25 (1.4 to 1.6)`. */

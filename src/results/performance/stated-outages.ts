@@ -1,6 +1,5 @@
 // Outages that their authors measured, and imported as one number for each trial.
 
-import jstat from 'jstat';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
@@ -12,13 +11,18 @@ import { faultName } from './names.js';
 export const STATED_MEASURES = ['disruption_s', 'failover_s'] as const;
 export type StatedMeasure = (typeof STATED_MEASURES)[number];
 
-export interface StatedTime extends Estimate, Record<'median' | 'p95' | 'max', number> {
+/** The mean is of the trials that recovered. A quantile is of all, and null if it falls on one that did not. */
+export interface StatedTime extends Estimate, Record<'median' | 'p95', number | null> {
+  max: number;
+  /** The trials with a value, and those that lack it because they did not recover. */
+  allTrials: number;
   /** In ascending order. */
   values: number[];
 }
 
 /** From this many trials on, the distribution says more than the mean: such times are skewed. */
 const MIN_TRIALS_FOR_QUANTILES = 20;
+const MAX_CDFS = 6;
 
 export interface StatedOutages extends NamedConfiguration {
   /** A measure is missing if no trial states it. */
@@ -52,10 +56,13 @@ export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
   );
 
   return expected.map((configuration) => {
+    const stated = configuration.trials.flatMap(({ run_id }) => byRun.get(run_id) ?? []);
+    const unrecovered = stated.filter(({ recovered }) => recovered === false);
     const times: StatedOutages['times'] = {};
     for (const measure of STATED_MEASURES) {
-      const values = configuration.trials.flatMap(({ run_id }) => byRun.get(run_id)?.[measure] ?? []);
-      if (values.length > 0) times[measure] = statedTime(values);
+      const values = stated.flatMap((run) => run[measure] ?? []);
+      const endless = unrecovered.filter((run) => run[measure] === null);
+      if (values.length > 0) times[measure] = statedTime(values, values.length + endless.length);
     }
     const runIds = new Set(configuration.trials.map(({ run_id }) => run_id));
     const failed = new Set(
@@ -65,24 +72,37 @@ export const statedOutages = cached(async (data): Promise<StatedOutages[]> => {
       ...(statesFaults ? configuration : withUnstatedFault(configuration)),
       times,
       failed: [...failed],
-      unrecovered: [...runIds].filter((id) => byRun.get(id)?.recovered === false).length,
+      unrecovered: unrecovered.length,
     };
   });
 });
 
-/** With both parameters at 1, quantiles are interpolated as in pandas. `jstat.percentile` is wrong between the last two values. */
-function statedTime(times: readonly number[]): StatedTime {
+/** Quantiles are interpolated as in pandas. */
+function statedTime(times: readonly number[], allTrials: number): StatedTime {
   const values = times.toSorted((a, b) => a - b);
-  const max = values.at(-1) ?? 0;
-  const [median = max, p95 = max] = values.length > 1 ? jstat.quantiles(values, [0.5, 0.95], 1, 1) : [];
-  return { ...meanEstimate(times), values, median, p95, max };
+  const quantile = (percent: number): number | null => {
+    const position = (percent * (allTrials - 1)) / 100;
+    const [below, above] = [values[Math.floor(position)], values[Math.ceil(position)]];
+    return below === undefined || above === undefined ? null : below + (above - below) * (position % 1);
+  };
+  return {
+    ...meanEstimate(times),
+    values,
+    allTrials,
+    median: quantile(50),
+    p95: quantile(95),
+    max: values.at(-1) ?? 0,
+  };
 }
 
 export function hasManyTrials(all: readonly StatedOutages[]): boolean {
   return all.some(({ times }) =>
-    Object.values(times).some(({ trials }) => trials >= MIN_TRIALS_FOR_QUANTILES),
+    Object.values(times).some(({ allTrials }) => allTrials >= MIN_TRIALS_FOR_QUANTILES),
   );
 }
+
+export const suitsCdfs = (all: readonly StatedOutages[]): boolean =>
+  hasManyTrials(all) && all.length <= MAX_CDFS;
 
 export function runIdsOf({ trials, failed }: StatedOutages): string[] {
   return [...trials.map(({ run_id }) => run_id), ...failed];

@@ -2,13 +2,14 @@
 
 import { number } from '../../../common/quantities.js';
 import { joinWithCommas, round } from '../../../format/phrases.js';
+import { formatQuantile } from '../../../format/tables/stated-outages.js';
 import type { StatedTime } from '../../../results/performance/stated-outages.js';
-import { beside, chunks, OWN_COLOUR, paragraphs, type Strip } from '../layout/layout.js';
+import { beside, OWN_COLOUR, paragraphs, type Strip } from '../layout/layout.js';
 import { legend } from '../layout/legend.js';
 import { margin, marks, panel, textAbove } from '../layout/panel.js';
 import { exactly } from '../layout/scale-estimate.js';
 import { type Axis, clamp, scaleFor } from '../layout/ticks.js';
-import { distributionStyle, MAX_CURVES } from '../styles.js';
+import { distributionStyle } from '../styles.js';
 
 export interface CdfRow {
   label: string;
@@ -41,10 +42,9 @@ function formatTime(timeS: number): string {
   return `${number(round(timeS, 3) * perSecond)} ${name}`;
 }
 
-/** More curves than there are colours continue in another panel with the same axis. */
 export function cdfStrips(rows: readonly CdfRow[], title: string, width: number): Strip[] {
   const stated = rows.flatMap(({ time }) => time ?? []);
-  const unit = unitFor(stated.map(({ median }) => median));
+  const unit = unitFor(stated.map(({ median, max }) => median ?? max));
   const ends = stated.flatMap(({ values, max }) => [values.find(Boolean) ?? 0, max]).filter(Boolean);
   const isLog = Math.max(...ends) > MAX_LINEAR_RATIO * Math.min(...ends);
   const scale = scaleFor(
@@ -56,49 +56,49 @@ export function cdfStrips(rows: readonly CdfRow[], title: string, width: number)
   const drawn = rows.flatMap((row, index) =>
     row.time ? { ...row, time: row.time, style: distributionStyle(index) } : [],
   );
-  const strips = chunks(drawn, MAX_CURVES).flatMap((group) => {
-    const lines = group.map(({ label, time, style }) => ({
-      label,
-      colour: style.color,
-      dash: style.strokeDash,
-      ...stepsOf(time.values.map((timeS) => clamp(x, timeS * unit.perSecond))),
-    }));
-    const curves = {
-      ...marks('line', lines as object[], { strokeWidth: 1.3, interpolate: 'step-after', order: false }),
-      hasLists: true,
-      encoding: {
-        detail: { field: 'label' },
-        color: OWN_COLOUR,
-        strokeDash: { field: 'dash', type: 'nominal', scale: null },
-      },
-    };
-    const texts = [textAbove('Fraction of trials (CDF)', 0, false)];
-    const plot = panel({
-      x,
-      y: CDF_AXIS,
-      width: width - MARGIN_PX,
-      height: HEIGHT_PX,
-      layers: [curves],
-      texts,
-    });
-    const entries = group.map(({ label, time, remark, style }) => ({
-      label: joinWithCommas(
-        `${label}: median ${formatTime(time.median)}`,
-        `p95 ${formatTime(time.p95)}`,
-        scale.isLog && time.values.includes(0) && 'zeros at the left edge',
-        remark,
-      ),
-      style,
-    }));
-    return [beside(margin(MARGIN_PX), plot), legend(entries, width)];
+  const lines = drawn.map(({ label, time, style }) => ({
+    label,
+    colour: style.color,
+    dash: style.strokeDash,
+    ...stepsOf(time, x, unit),
+  }));
+  const curves = {
+    ...marks('line', lines as object[], { strokeWidth: 1.3, interpolate: 'step-after', order: false }),
+    hasLists: true,
+    encoding: {
+      detail: { field: 'label' },
+      color: OWN_COLOUR,
+      strokeDash: { field: 'dash', type: 'nominal', scale: null },
+    },
+  };
+  const texts = [textAbove('Fraction of trials (CDF)', 0, false)];
+  const plot = panel({
+    x,
+    y: CDF_AXIS,
+    width: width - MARGIN_PX,
+    height: HEIGHT_PX,
+    layers: [curves],
+    texts,
   });
+  const entries = drawn.map(({ label, time, remark, style }) => ({
+    label: joinWithCommas(
+      `${label}: median ${formatQuantile(time.median, formatTime)}`,
+      `p95 ${formatQuantile(time.p95, formatTime)}`,
+      scale.isLog && time.values.includes(0) && 'zeros at the left edge',
+      remark,
+    ),
+    style,
+  }));
+  const strips = drawn.length > 0 ? [beside(margin(MARGIN_PX), plot), legend(entries, width)] : [];
   const withoutCurve = rows.flatMap(({ label, time, remark }) => (time ? [] : `${label}: ${remark}`));
   return [...strips, ...paragraphs(withoutCurve, width)];
 }
 
 /** Times that agree in four digits share a step, which bounds the size of the spec. */
-function stepsOf(sorted: readonly number[]): Record<'x' | 'y', number[]> {
-  const fractions = new Map(sorted.map((time, i) => [round(time, 4), round((i + 1) / sorted.length)]));
+function stepsOf({ values, allTrials }: StatedTime, x: Axis, unit: TimeUnit): Record<'x' | 'y', number[]> {
+  const sorted = values.map((timeS) => clamp(x, timeS * unit.perSecond));
+  const fractions = new Map(sorted.map((time, i) => [round(time, 4), round((i + 1) / allTrials)]));
+  if (values.length < allTrials) fractions.set(round(x.domain[1], 4), round(values.length / allTrials));
   const times = [...fractions.keys()];
   return { x: [...times.slice(0, 1), ...times], y: [0, ...fractions.values()] };
 }
