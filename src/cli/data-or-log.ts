@@ -48,7 +48,7 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
   const { interruptible } = await import('../common/interrupt.js');
   const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
   const { withDataset } = await import('../open/dataset.js');
-  const { formatRunResults } = await import('../format/run-results.js');
+  const { formatMainResults } = await import('../format/run-results.js');
 
   const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
@@ -58,7 +58,7 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
   printAside(reading);
   for (const note of notes) printAside(`note: ${note}\n`);
   try {
-    const resultsText = await withDataset(folder, formatRunResults);
+    const resultsText = await withDataset(folder, formatMainResults);
     return { data: folder, database: undefined, resultsText, facts, [Symbol.dispose]: remove };
   } catch (error) {
     remove();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { formatRunResults } from '../format/run-results.js';
 import { openDataset } from '../open/dataset.js';
-import { areasIn, silenceIn } from '../tools/testing/drawn-steps.js';
+import { areasIn, bracketsIn, silenceIn } from '../tools/testing/drawn-steps.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { ingestLogs } from '../tools/testing/logs.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
@@ -44,7 +44,7 @@ test('the picture, caption, CSV and LaTeX values of a series agree on its outage
   assert.doesNotMatch(caption, /requests|latency|outage/i);
   assert.equal(values['leader/crash/throughput-during'], '850');
   assert.equal(values['leader/crash/time-at-zero'], '6');
-  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,request,1,900,1000,850,,6,20,false,false,0\n$/);
+  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,request,1,900,1000,850,,6,20,false,false,0,1,6\n$/);
 });
 
 test.for([
@@ -73,6 +73,19 @@ test('trials report the range of their times at zero, with a bound if one never 
   const { areas, caption } = await draw(t, ['time_s,trial,throughput', ...trials]);
   assert.deepEqual(areas.map(silenceIn), [[0, 8]]);
   assertTells(caption, '2 to ≥ 40 s at zero', '3 trials');
+});
+
+test('every outage is marked and counted, and the key time-at-zero is still the longest', async (t) => {
+  const rates = linesOf((s) => [Math.min(rateAt(s, 7), rateAt(s - 15, 4), rateAt(s - 25, 6))]);
+  const { spec, caption, values } = await draw(t, ['time_s,throughput', ...rates]);
+  assert.deepEqual(bracketsIn(spec), [
+    [0, 7],
+    [15, 19],
+    [25, 31],
+  ]);
+  assertTells(caption, 'at zero 3 times, for 17 s in all (longest 7 s)');
+  assert.equal(values['leader/crash/time-at-zero'], '7');
+  assert.equal(values['leader/crash/total-time-at-zero'], '17');
 });
 
 test('missing rows are neither drawn nor quoted as a time at zero', async (t) => {
@@ -124,7 +137,7 @@ test('a data rate has its unit on the axis, in the caption, in the CSV file and 
   });
   assertTells(JSON.stringify(spec), 'Throughput (MB/s)', 'peak cut off');
   assertTells(caption, '1,000 MB/s before, 950 MB/s during');
-  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s\n$/);
+  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s,1,6\n$/);
   assertTells(await formatRunResults(data), '1,000 MB/s before the fault');
 });
 

@@ -131,6 +131,15 @@ test('the bracket of an outage that begins before the stated fault has the lengt
   assert.deepEqual(bracketsIn(spec).at(-1), [-0.8, 4]);
 });
 
+test('without a stated fault, the bracket begins with the outage', async (t) => {
+  const lines = Array.from(
+    { length: 3000 },
+    (_, i) => `${i / 100},5,${i >= 2000 && i < 2400 ? 'error' : 'ok'}`,
+  );
+  const spec = await specOf(await openLog(t, ['due_s,latency_ms,outcome', ...lines], {}), 'timeline');
+  assert.deepEqual(bracketsIn(spec).at(-1), [20, 24]);
+});
+
 test('requests that time out after the recovery stand where they were sent', async (t) => {
   const lines = Array.from({ length: 3000 }, (_, i) =>
     i >= 1000 && i < 1200 ? `${i / 100},7000,timeout` : `${i / 100},5,ok`,

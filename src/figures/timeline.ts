@@ -197,7 +197,7 @@ function caption(plot: TimelinePlot): CaptionParts {
 
 /** The longest time at zero comes first. */
 function seriesFindings(plot: TimelinePlot): string[] {
-  const gapOf = ({ series }: TimelineRow) => series?.trials.at(-1)?.longest_gap_s ?? 0;
+  const gapOf = ({ series }: TimelineRow) => series?.trials.at(-1)?.total_gap_s ?? 0;
   const rows = plot.rows.filter(isSeries).sort((a, b) => gapOf(b) - gapOf(a));
   return rows.map((row) => {
     const trials =

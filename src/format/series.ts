@@ -2,11 +2,13 @@
 
 import { capitalize } from '../common/capitalize.js';
 import { number } from '../common/quantities.js';
-import type { SeriesSummary } from '../results/runs/series-summary.js';
+import { asOneGap, hasSeveralGaps, type SeriesSummary } from '../results/runs/series-summary.js';
 import type { SeriesSummaryRow } from '../results/series/summary-table.js';
 import { NOT_MEASURED } from './measures.js';
 import { joinWithCommas } from './phrases.js';
 import { numberText, type Unit } from './units.js';
+
+export { asOneGap };
 
 export const SERIES_NOTE = `A time series has no single requests, so partial outages, failover time, lost writes and consistency are ${NOT_MEASURED}.`;
 
@@ -53,18 +55,10 @@ function gapsWords(row: SeriesSummaryRow): string {
   );
 }
 
-export const hasSeveralGaps = ({ gaps }: SeriesSummaryRow): boolean => (gaps ?? 0) > 1;
-
 /** Returns `for 7 s`, or `3 times, for 17 s in all (longest 7 s)`. */
 export function formatTimeAtZero(row: SeriesSummaryRow): string {
   if (!hasSeveralGaps(row)) return `for ${gapText(asOneGap(row))}`;
   return `${number(row.gaps ?? 0)} times, for ${gapText(asOneGap(row))} in all (longest ${gapText(row)})`;
-}
-
-/** The row with the sum of its gaps in place of the longest. Missing rows that cannot hide a longer gap can still add to that sum. */
-export function asOneGap(row: SeriesSummaryRow): SeriesSummaryRow {
-  const mayBeMore = hasSeveralGaps(row) && row.missing_s > 0;
-  return { ...row, longest_gap_s: row.total_gap_s, is_lower_bound: row.is_lower_bound || mayBeMore };
 }
 
 /** @param limitS a gap above it gets as many decimals as it takes to show that */

@@ -103,6 +103,18 @@ test('summary has the mean time at zero of the trials', async () => {
   assert.match(await run('summary --data quick'), /requests +3 .* 4\.0+ ± 2\.\d/);
 });
 
+test('beyond five runs, the terminal has the configurations and only the worst runs', async () => {
+  await ingestTrials('many', [0, 0, 0, 0, 0, 0, 14]);
+  const options = '--data many.csv --fault crash --role leader --inject-at 20';
+  for (const command of ['summary', 'figures --only timeline --out drawn']) {
+    const text = await run(`${command} ${options}`);
+    assert.deepEqual(text.match(/^trial-\d/gm), ['trial-7']);
+    assert.match(text, /requests +7 .* 2\.0+ ± 4\.\d/);
+  }
+  assert.match(await run('summary --data many --format markdown'), /trial-1/);
+  assert.match(await run('check --data many --max-disruption 5s', 1), /trial-7.*14 s/);
+});
+
 test('compare finds the longer time at zero', async () => {
   assert.match(await run('compare quick slow --fail-if-worse', 1), /longest gap.*5\.0+×.*worse/s);
 });

@@ -15,6 +15,7 @@ import {
 import type { LatencyStatistic, Metric } from '../../results/performance/table.js';
 import { totalsOf } from '../../results/performance/totals.js';
 import { allRuns } from '../../results/runs/run.js';
+import { seriesByRun } from '../../results/runs/series-summary.js';
 import { PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { formatNoTrials } from '../failed-runs.js';
@@ -26,17 +27,20 @@ import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
 import { byRoleAndFault, formatFailed, shownLatencies } from './performance.js';
 import { phaseTable } from './phases.js';
-import { seriesTables } from './series.js';
+import { MAX_LISTED_RUNS, seriesTables } from './series.js';
 import { statedOutagesSummary } from './stated-outages.js';
 import type { FindingsRow } from './table.js';
+
+export const EACH_RUN_NOTE = 'For the results of each run, open the same data with "npm run explore".';
 
 /** Returns the tables of `summary`: outages, throughput, latency and failed runs, and then the runs that are in no mean. */
 export async function performanceText(data: Queryable, format: TableFormat = 'table'): Promise<string> {
   const all = (await configurationSummaries(data)).toSorted(byRoleAndFault);
+  const isBrief = format === 'table' && (await seriesByRun(data)).size > MAX_LISTED_RUNS;
   const tables = [
     await outageTable(data),
     await statedOutagesSummary(data),
-    ...(await seriesTables(data)),
+    ...(await seriesTables(data, isBrief)),
     await phaseTable(data),
     throughputTable(all),
     totalTable(all),
@@ -44,6 +48,7 @@ export async function performanceText(data: Queryable, format: TableFormat = 'ta
     failureTable(all),
   ];
   const remarks = [
+    ...(isBrief ? [EACH_RUN_NOTE] : []),
     ...(await unmeasuredNotes(data)),
     ...(await leftOutLines(data, [
       ...all.flatMap(({ rows }) => rows),

@@ -1,6 +1,6 @@
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
-import { seriesByRun } from '../runs/series-summary.js';
+import { asOneGap, seriesByRun } from '../runs/series-summary.js';
 import { type ConfigurationSummary, measuredSummaries } from './summaries.js';
 
 export interface SeriesMean {
@@ -8,18 +8,19 @@ export interface SeriesMean {
   trials: number;
   before: Estimate | null;
   during: Estimate | null;
-  /** The longest time at zero, over the trials in which it is no lower bound. */
+  /** The total time at zero, over the trials in which it is no lower bound. */
   gap: Estimate | null;
 }
 
-/** The means of each configuration and operation type that has several time series. */
+/** The means of each configuration and operation type that has a time series. */
 export const seriesMeans = cached(async (data): Promise<SeriesMean[]> => {
   const byRun = await seriesByRun(data);
   return (await measuredSummaries(data)).flatMap((configuration) => {
     const trials = configuration.rows
       .flatMap(({ run_id }) => byRun.get(run_id)?.kinds ?? [])
-      .filter(({ kind }) => kind === configuration.kind);
-    if (trials.length < 2) return [];
+      .filter(({ kind }) => kind === configuration.kind)
+      .map(asOneGap);
+    if (trials.length === 0) return [];
     return {
       configuration,
       trials: trials.length,

@@ -20,6 +20,14 @@ export const seriesByRun = cached(async (data): Promise<ReadonlyMap<string, Seri
   return new Map([...byRun].map(([runId, kinds]) => [runId, { kinds, worst: kinds.reduce(withLongerGap) }]));
 });
 
+export const hasSeveralGaps = ({ gaps }: SeriesSummaryRow): boolean => (gaps ?? 0) > 1;
+
+/** The row with the sum of its gaps in place of the longest. Missing rows that cannot hide a longer gap can still add to that sum. */
+export function asOneGap(row: SeriesSummaryRow): SeriesSummaryRow {
+  const mayBeMore = hasSeveralGaps(row) && row.missing_s > 0;
+  return { ...row, longest_gap_s: row.total_gap_s, is_lower_bound: row.is_lower_bound || mayBeMore };
+}
+
 function withLongerGap(a: SeriesSummaryRow, b: SeriesSummaryRow): SeriesSummaryRow {
   return (b.longest_gap_s ?? -1) > (a.longest_gap_s ?? -1) ? b : a;
 }

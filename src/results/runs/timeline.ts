@@ -4,6 +4,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { Queryable } from '../core/query.js';
 import { faultWindows } from '../derived/fault-windows.js';
 import { type Impact, impactByRun, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
+import { outageIntervals } from '../derived/outage-intervals.js';
 import { type Bin, usualWidthS } from './bins.js';
 import { faultPeriods, marksByRun } from './milestones.js';
 import { type PhaseRates, phaseRatesByRun } from './phase-rates.js';
@@ -11,7 +12,13 @@ import { allRuns } from './run.js';
 import { type SentBin, sentRequests } from './sent-requests.js';
 import { silenceOf } from './silences.js';
 import { type AlignedRun, type RunToBin, storedSeries, type TimeRange, timeSeries } from './time-series.js';
-import { type SeriesChoice, type SeriesResult, seriesContents, seriesCurves } from './timeline-series.js';
+import {
+  gapsOf,
+  type SeriesChoice,
+  type SeriesResult,
+  seriesContents,
+  seriesCurves,
+} from './timeline-series.js';
 
 export interface Timeline {
   rows: TimelineRow[];
@@ -32,6 +39,8 @@ export interface TimelineRow {
   silence?: TimeRange;
   /** The result of each fault, if the run has one for each, and when the fault came. */
   outages: (Partial<RunImpact> & { faultS: number })[];
+  /** When each outage was: for a series, and for a run without a fault from which to count. */
+  outagePeriods: TimeRange[];
   faultPeriods: TimeRange[];
   /** Of all trials of the configuration, by run. Empty for a series. */
   phaseRates: ReadonlyMap<string, PhaseRates>;
@@ -90,6 +99,7 @@ export async function timelineOf(
           sent: [],
           series,
           ...(await resultsOf(data, trial.aligned, configuration)),
+          outagePeriods: await gapsOf(data, trial.aligned, series?.kind),
         });
     }
   }
@@ -156,12 +166,16 @@ async function resultsOf(
   data: Queryable,
   { run, zeroS }: AlignedRun,
   configuration: Impact,
-): Promise<Pick<TimelineRow, 'runId' | 'impact' | 'outages' | 'faultPeriods' | 'phaseRates'>> {
+): Promise<
+  Pick<TimelineRow, 'runId' | 'impact' | 'outages' | 'outagePeriods' | 'faultPeriods' | 'phaseRates'>
+> {
   const marks = (await marksByRun(data)).get(run.run_id) ?? [];
   const windows = run.faults ? (await faultWindows(data)).get(run.run_id) : undefined;
   const impact = configuration.runs.find(({ run_id }) => run_id === run.run_id);
   const periods = faultPeriods(run, marks);
   const outages = windows ?? [{ ...impact, inject_at_s: periods[0]?.[0] ?? 0 }];
+  const hasOutageWithoutFault = periods.length === 0 && impact?.disruption_s;
+  const intervals = hasOutageWithoutFault ? (await outageIntervals(data)).get(run.run_id) : undefined;
   const rates = [...(await phaseRatesByRun(data))];
   return {
     phaseRates: new Map(
@@ -170,6 +184,7 @@ async function resultsOf(
     runId: run.run_id,
     impact,
     outages: outages.map((outage) => ({ ...outage, faultS: outage.inject_at_s - zeroS })),
+    outagePeriods: (intervals ?? []).map(({ from_s, to_s }) => [from_s - zeroS, to_s - zeroS]),
     faultPeriods: periods.map(([fromS, toS]) => [fromS - zeroS, toS - zeroS]),
   };
 }

@@ -107,6 +107,9 @@ export const POSSIBLE_GAPS_SQL = `
   WHERE run_id IN (SELECT run_id FROM builtin.series_summary GROUP BY run_id HAVING bool_or(is_lower_bound) AND NOT bool_or(ends_at_zero))
   GROUP BY run_id`;
 
+/** SQL for when each gap began and ended. */
+export const GAPS_SQL = `WITH means AS MATERIALIZED (${MEANS_SQL}) FROM (${joinedSpansSql(ZEROS_SQL)}) ORDER BY start_s`;
+
 /** The longest time in which the gaps of all operation types overlap. */
 const RUN_GAPS_SQL = `
   SELECT run_id, round(max(length_s), 6) AS run_gap_s FROM (

@@ -2,8 +2,10 @@
 
 import { round } from '../../../format/phrases.js';
 import { runReading, valueText } from '../../../format/readings.js';
+import { gapText } from '../../../format/series.js';
 import { isUnrecovered } from '../../../results/derived/impacts.js';
 import { areAdjacent, type Bin, usualWidthS } from '../../../results/runs/bins.js';
+import { asOneGap, hasSeveralGaps } from '../../../results/runs/series-summary.js';
 import { MIN_SILENCE_S } from '../../../results/runs/silences.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { FONT_PX, LINE_PX, type TextLine } from '../layout/layout.js';
@@ -24,11 +26,27 @@ const TEXT_GAP_PX = 4;
 
 /** From top to bottom. */
 export function bracketsOf(row: TimelineRow): Bracket[] {
-  return [outageBracket(row), silenceBracket(row)].filter((bracket) => bracket !== undefined);
+  const brackets = row.series ? [zeroBracket(row)] : [outageBracket(row), silenceBracket(row)];
+  return brackets.filter((bracket) => bracket !== undefined);
+}
+
+function zeroBracket({ series, runId, outagePeriods }: TimelineRow): Bracket | undefined {
+  const trial = series?.trials.find(({ run_id }) => run_id === runId);
+  if (!trial?.gaps) return undefined;
+  return {
+    spans: outagePeriods.map(([fromS, toS]) => ({ fromS, toS })),
+    text: `at zero ${gapText(asOneGap(trial))}${hasSeveralGaps(trial) ? ' in all' : ''}`,
+    colour: '$fail',
+  };
 }
 
 /** A span is dashed if the outage only lies somewhere within it, or has no known end. */
-function outageBracket({ outages, bins }: TimelineRow): Bracket | undefined {
+function outageBracket({ outages, outagePeriods, impact, bins }: TimelineRow): Bracket | undefined {
+  if (outagePeriods.length > 0) {
+    const isOpen = (index: number): boolean => !impact?.back_s && index === outagePeriods.length - 1;
+    const spans = outagePeriods.map(([fromS, toS], index) => ({ fromS, toS, isDashed: isOpen(index) }));
+    return { spans, text: 'outage', colour: '$leader' };
+  }
   const endS = bins.at(-1)?.toS ?? 0;
   const parts = outages.flatMap((outage) => {
     const length = runReading(outage, 'disruption_s');
@@ -85,6 +103,18 @@ interface Frame extends Record<'width' | 'height', number> {
   y: Axis;
 }
 
+/** Joins the spans that would touch, because a sparse series has thousands and each is a layer. */
+function joinedSpans(spans: Bracket['spans'], time: Axis, width: number): Bracket['spans'] {
+  const joined: Bracket['spans'] = [];
+  for (const span of spans) {
+    const last = joined.at(-1);
+    const gapPx = last ? width * (placeOn(time, span.fromS) - placeOn(time, last.toS)) : Infinity;
+    if (last && gapPx < MIN_BRACKET_PX && last.isDashed === span.isDashed) last.toS = span.toS;
+    else joined.push({ ...span });
+  }
+  return joined;
+}
+
 /** Stacks the brackets above the panel. A text follows its bracket, or stands above it if there is no room. */
 export function drawBrackets(brackets: readonly Bracket[], { time, y, width, height }: Frame) {
   const layers: Marks[] = [];
@@ -96,7 +126,7 @@ export function drawBrackets(brackets: readonly Bracket[], { time, y, width, hei
     if (visible.length === 0) continue;
     const middlePx = abovePx + LINE_PX / 2 + 1;
     const level = valueAt(y, 1 + middlePx / height);
-    for (const { fromS, toS, isDashed } of visible) {
+    for (const { fromS, toS, isDashed } of joinedSpans(visible, time, width)) {
       const end = Math.max(clamp(time, toS), valueAt(time, placeOn(time, fromS) + MIN_BRACKET_PX / width));
       const style = { color: colour, strokeWidth: 2.2, strokeDash: isDashed ? [2, 1.5] : [] };
       const ends = [clamp(time, fromS), end].map((timeS) => ({ x: round(timeS), y: level }));

@@ -2,8 +2,15 @@
 
 import { spreadsheetCsv } from '../../../common/csv.js';
 import { joinWithCommas, number } from '../../../format/phrases.js';
-import { ENDED_EARLY, formatSeriesRate, gapText, seriesTime } from '../../../format/series.js';
+import {
+  ENDED_EARLY,
+  formatSeriesRate,
+  formatTimeAtZero,
+  gapText,
+  seriesTime,
+} from '../../../format/series.js';
 import type { ExcludedTrials } from '../../../results/performance/excluded-trials.js';
+import { asOneGap, hasSeveralGaps } from '../../../results/runs/series-summary.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
 import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-series.js';
 import type { SeriesSummaryRow } from '../../../results/series/summary-table.js';
@@ -53,12 +60,19 @@ export function seriesOutcome(series: SeriesResult): string {
   const parts = [
     joinWithCommas(rate(before_per_s, 'before'), rate(during_per_s, 'during')) ||
       rate(throughput_per_s, 'on average'),
-    series.trials.some(({ longest_gap_s }) => longest_gap_s) ? `${gapRange(series)} s at zero` : '',
+    atZeroWords(series),
     missingWords(series),
     endedEarlyWords(series),
   ];
   // a line only breaks at a comma
   return joinWithCommas(...parts).replace(/(?<!,) /g, '\u00a0');
+}
+
+function atZeroWords({ trials }: SeriesResult): string {
+  const [first, second] = trials;
+  if (!first || !trials.some(({ gaps }) => gaps)) return '';
+  if (!trials.some(hasSeveralGaps)) return `${totalRange(trials)} s at zero`;
+  return second ? `${totalRange(trials)} s at zero in all` : `at zero ${formatTimeAtZero(first)}`;
 }
 
 /** Says how precise the times are. An outage shorter than two intervals need not leave one at zero. */
@@ -70,7 +84,7 @@ export function precisionSentence(rows: readonly SeriesRow[]): string {
     return 'Nothing is known of the time after the load tool ended.';
   if (!trials.some(({ longest_gap_s }) => longest_gap_s))
     return `No reported ${step} interval${since} is at zero.`;
-  return `Time at zero is the longest stretch${since}, in steps of ${step}.`;
+  return `Time at zero is the sum of all stretches${since}, in steps of ${step}.`;
 }
 
 export function seriesNumbers(
@@ -80,14 +94,21 @@ export function seriesNumbers(
 ): FigureNumbers | undefined {
   if (rows.length === 0) return undefined;
   const rates = SERIES_RATES.filter((name) => rows.some(({ series }) => name in series.means));
+  const hasSeveral = rows.some(({ series }) => series.trials.some(hasSeveralGaps));
   const cellsOf = (series: SeriesResult) => [
     String(series.trials.length),
     ...rates.map((name) => rateText(series.means[name]) || ABSENT),
-    gapRange(series) || ABSENT,
+    totalRange(series.trials) || ABSENT,
+    ...(hasSeveral ? [countRange(series.trials) || ABSENT, gapRange(series.trials) || ABSENT] : []),
   ];
   const section = {
     title: throughputTitle(rows),
-    headings: ['Trials', ...rates.map((name) => RATE_NAMES[name].heading), 'At zero (s)'],
+    headings: [
+      'Trials',
+      ...rates.map((name) => RATE_NAMES[name].heading),
+      'At zero (s)',
+      ...(hasSeveral ? ['Times', 'Longest (s)'] : []),
+    ],
     rows: rows.map((row) => ({ label: nameOf(row), cells: cellsOf(row.series) })),
   };
   const keys = configurationKeys([...new Set(rows.map(({ configuration }) => configuration))]);
@@ -113,7 +134,7 @@ export function seriesCsv(rows: readonly SeriesRow[], nameOf: NameOf): Record<st
   const columns = rows.some(({ series }) => unitOf(series))
     ? [...CSV_COLUMNS, 'throughput_unit']
     : CSV_COLUMNS;
-  return lines.length > 0 ? { csv: spreadsheetCsv(columns, lines) } : {};
+  return lines.length > 0 ? { csv: spreadsheetCsv([...columns, 'gaps', 'total_gap_s'], lines) } : {};
 }
 
 function valuesOf(
@@ -132,16 +153,25 @@ function valuesOf(
       prefix + RATE_NAMES[name].key + suffix,
       rateText(series.means[name]),
     ]),
-    [`${prefix}time-at-zero${suffix}`, gapRange(series)],
+    [`${prefix}time-at-zero${suffix}`, gapRange(series.trials)],
+    [`${prefix}total-time-at-zero${suffix}`, totalRange(series.trials)],
     [`${configurationKey}/step`, stepRange(series.trials)],
     [`${configurationKey}/trials`, String(series.trials.length)],
   ];
   return values.filter(([, text]) => text !== '');
 }
 
+export const totalRange = (trials: readonly SeriesSummaryRow[]): string => gapRange(trials.map(asOneGap));
+
+function countRange(trials: readonly SeriesSummaryRow[]): string {
+  const counts = trials.flatMap(({ gaps }) => gaps ?? []);
+  return counts.length > 0 ? describeRange(counts) : '';
+}
+
 /** Returns `6`, or `2 to ≥ 8` for trials. Empty if it is not known. */
-export function gapRange({ trials }: Pick<SeriesResult, 'trials'>): string {
+function gapRange(trials: readonly SeriesSummaryRow[]): string {
   const known = trials.filter(({ longest_gap_s }) => longest_gap_s !== null);
+  known.sort((a, b) => (a.longest_gap_s ?? 0) - (b.longest_gap_s ?? 0));
   const [shortest, longest] = [known[0], known.at(-1)];
   // if any trial may have been longer, so may the longest
   const isBound = trials.some((trial) => trial.is_lower_bound || trial.longest_gap_s === null);

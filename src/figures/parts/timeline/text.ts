@@ -30,11 +30,11 @@ import { describeRange } from '../text/range.js';
 import { hasBacklogPeak, latenciesOf } from './marks.js';
 import {
   endedEarlyWords,
-  gapRange,
   isSeries,
   precisionSentence,
   type SeriesRow,
   seriesOutcome,
+  totalRange,
 } from './series-numbers.js';
 
 const LATENCY_NAMES = {
@@ -119,9 +119,10 @@ function seriesTrialOutcome(series: SeriesResult, runId: string): string {
   );
   const listed = others.length > MAX_LISTED_TRIALS ? [others] : others.map((trial) => [trial]);
   const hasGaps = series.trials.some(({ longest_gap_s }) => longest_gap_s);
-  const gaps = hasGaps && joinWithCommas(...listed.map((trials) => gapRange({ trials })));
+  const gaps = hasGaps && joinWithCommas(...listed.map(totalRange));
   const outcome = seriesOutcome({ ...series, trials: own, means: meanRates(own) });
-  const ofOthers = joinWithCommas(gaps && `${gaps} s`, endedEarlyWords({ trials: others }));
+  const unit = own.some((trial) => trial.gaps) ? 's' : 's at zero';
+  const ofOthers = joinWithCommas(gaps && `${gaps} ${unit}`, endedEarlyWords({ trials: others }));
   return ofOthers ? `${outcome} (other trials: ${ofOthers})` : outcome;
 }
 
