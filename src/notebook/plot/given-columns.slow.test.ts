@@ -203,3 +203,10 @@ test('a plot says which outages are lower bounds, and where the leader was repla
     /In 6 of 150 rows, the leader was replaced/,
   );
 });
+
+test('a long note wraps, so that its plot fits a column', async () => {
+  const rows = await data.sql(`select label, throughput_per_s ${ON_LEADER}`);
+  const drawing = await plot(rows, { ...RATIOS, width: 'column' });
+  assert.match(drawing.svg, /may mix configurations/);
+  assert.match(drawing.svg, /^<svg[^>]* width="320"/);
+});

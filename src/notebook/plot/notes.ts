@@ -1,10 +1,21 @@
 /** The notes below a plot, which tell of values that cannot be seen. */
 import { groupBy } from '../../common/group.js';
+import { noteBelow } from '../../figures/parts/layout/axis.js';
+import { contentWidth } from '../../figures/parts/layout/layout.js';
+import { wrapPx } from '../../figures/parts/layout/wrap.js';
+import { MIN_FONT_PX } from '../../figures/render/theme.js';
+import { widthInPx } from '../../figures/render/width.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import type { Columns, DataRow } from '../data/rows.js';
 import type { DrawnRows } from './drawn-rows.js';
 import { numberOf, type PlotChannel, typeOf } from './encoding.js';
 import { AXES, channelOptions, type PlotOptions } from './options.js';
+
+/** Vega-Lite has no footnotes, so the notes are a title below the plot. They wrap, because a saved plot may be redrawn in a column. */
+export function notesTitle(notes: readonly string[]): ReturnType<typeof noteBelow> {
+  const maxPx = contentWidth(widthInPx('column'));
+  return noteBelow(notes.flatMap((note) => wrapPx(note, MIN_FONT_PX, maxPx)));
+}
 
 export const outOf = (part: number, all: number) =>
   `${part.toLocaleString('en')} of ${all.toLocaleString('en')}`;

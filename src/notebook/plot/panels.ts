@@ -1,6 +1,6 @@
 import { UserError } from '../../common/errors.js';
 import type { Spec } from '../../figures/parts/figure.js';
-import { noteBelow, plotHeading } from '../../figures/parts/layout/axis.js';
+import { plotHeading } from '../../figures/parts/layout/axis.js';
 import { invalidOption } from '../../figures/parts/options.js';
 import type { Theme } from '../../figures/render/theme.js';
 import { type Drawing, layouts, type PendingDrawing, pendingDrawing } from '../display/drawing.js';
@@ -9,6 +9,7 @@ import { drawPlotSpec } from '../display/vega-lite.js';
 import type { Tooltips } from '../interactive/tooltips.js';
 import { drawFigurePanels } from './figure-panels.js';
 import { gridOf, named } from './grid.js';
+import { notesTitle } from './notes.js';
 import { channelOptions } from './options.js';
 import { type PlotSource, plotSources } from './plot.js';
 
@@ -72,6 +73,6 @@ function gridSpec(sources: readonly PlotSource[], columns: number, theme?: Theme
   const notes = [...new Set(sources.flatMap((one) => one.notes))];
   return {
     ...gridOf(plots, columns, ownScales),
-    ...(notes.length > 0 && { title: noteBelow(notes) }),
+    ...(notes.length > 0 && { title: notesTitle(notes) }),
   } as Spec;
 }

@@ -1,7 +1,6 @@
 // The notebook's `plot`: from a table and options to the rows to draw, a Vega-Lite spec, and a drawing.
 
 import type { Spec } from '../../figures/parts/figure.js';
-import { noteBelow } from '../../figures/parts/layout/axis.js';
 import type { Theme } from '../../figures/render/theme.js';
 import { isMissing } from '../../frames/values.js';
 import {
@@ -28,7 +27,7 @@ import { widthForCellLabels } from './labels.js';
 import { requireLogAggregates, requireLogValues } from './log-scale.js';
 import { fewRequestsNotes, impliedMean, meanNotes, withSpread } from './means.js';
 import { renamed, sorted } from './names.js';
-import { caveatNotes, cutOffNotes, missingNotes } from './notes.js';
+import { caveatNotes, cutOffNotes, missingNotes, notesTitle } from './notes.js';
 import { channelOptions, type PlotOptions, plotWidth } from './options.js';
 import { panelOf, valueAxisOf } from './panel.js';
 import { withRoleColours } from './roles.js';
@@ -184,9 +183,8 @@ function render(source: PlotSource, rows: DrawnRows, title: string): Promise<Dra
   );
 }
 
-/** Vega-Lite has no footnotes, so the notes are a title that is placed below the plot. */
 function specWithNotes({ specFor, notes }: PlotSource, theme?: Theme): Spec {
   const spec = specFor(theme);
   if (notes.length === 0) return spec as Spec;
-  return { ...spec, title: noteBelow(notes) } as Spec;
+  return { ...spec, title: notesTitle(notes) } as Spec;
 }
