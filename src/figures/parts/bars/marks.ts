@@ -5,7 +5,7 @@ import type { Layer } from '../figure.js';
 import { layersWithRows } from '../layout/layers.js';
 import { LINE_PX, linesOf, OWN_COLOUR } from '../layout/layout.js';
 import { scaleEstimate } from '../layout/scale-estimate.js';
-import { type Axis, clamp, encodeAxis, horizontalTicks, type Interval } from '../layout/ticks.js';
+import { type Axis, clamp, encodeAxis, horizontalTicks, type Interval, valueAt } from '../layout/ticks.js';
 import type { BarCell } from './types.js';
 
 export interface PlacedBar extends BarCell {
@@ -13,6 +13,8 @@ export interface PlacedBar extends BarCell {
   label: string;
   /** In px from the top of the panel. */
   middle: number;
+  /** Set if a text interrupts the stem. */
+  stemEndPx?: number;
 }
 
 /** A rectangle or a line in the spec. `from` and `to` are values on the axis; `row` and `row2` are in px. */
@@ -25,14 +27,16 @@ interface Box {
 }
 
 const CAP_HEIGHT_PX = 5;
+const STEM_HEIGHT_PX = 2;
 const TRIAL_MARK = { type: 'point', filled: true, size: 8, color: '$ink', opacity: 0.85 };
 
 export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number, height: number): Layer[] {
   const rounded = bars.map((placed) => ({ ...placed, bar: scaleEstimate(placed.bar) }));
   const shades = rounded.flatMap((placed) => baselineShade(placed, axis));
+  const stems = rounded.flatMap((placed) => stem(placed, axis, width));
   const values = rounded.map((placed) => valueMark(placed, axis));
   const errorBars = rounded.flatMap((placed) => errorBar(placed, axis));
-  const rectangles = axis.isLog ? shades : [...shades, ...values];
+  const rectangles = axis.isLog ? stems : [...shades, ...values];
   const dots = axis.isLog ? values : [];
   const singles = rounded.flatMap(({ bar, middle }) =>
     (bar.singles ?? []).map((to) => ({ to: clamp(axis, to), row: middle })),
@@ -54,6 +58,17 @@ export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number,
 function baselineShade({ reference, middle }: PlacedBar, axis: Axis): Box[] {
   if (!reference) return [];
   return [boxOn(axis, { from: 0, to: reference, middle, height: LINE_PX }, '$neutral')];
+}
+
+/** A log axis has no zero for a bar to start at, so a stem leads from the baseline to the dot. */
+function stem(
+  { reference, bar, middle, stemEndPx, colour = '$measured' }: PlacedBar,
+  axis: Axis,
+  width: number,
+): Box[] {
+  if (!reference) return [];
+  const to = stemEndPx === undefined ? bar.value : Math.max(reference, valueAt(axis, stemEndPx / width));
+  return [boxOn(axis, { from: reference, to, middle, height: STEM_HEIGHT_PX }, colour)];
 }
 
 /** The bar or the dot. It also carries its label and its unclipped values, for readers of the spec. */

@@ -32,6 +32,8 @@ export interface CellLayout extends BarCell {
   barLine: number;
   /** Where the text on that line starts, in px from the left. */
   textOffset: number;
+  /** Set if that text interrupts the stem of a dot. */
+  stemEndPx?: number;
 }
 
 export const ROW_GAP_PX = 3;
@@ -68,13 +70,11 @@ function layOutCell(cell: BarCell, axis: Axis, width: number): CellLayout {
   const fullText = joinWithCommas(text, warning);
   if (!bar || (axis.isLog && bar.value <= 0)) return textOnlyCell(fullText, width);
 
-  const fullTextOffset = findTextOffset(fullText, bar, axis, width);
-  if (fullTextOffset !== undefined)
-    return { ...cell, lines: [fullText], barLine: 0, textOffset: fullTextOffset };
+  const fullTextPlace = placeText(fullText, { ...cell, bar }, axis, width);
+  if (fullTextPlace) return { ...cell, lines: [fullText], barLine: 0, ...fullTextPlace };
 
-  const textOffset = findTextOffset(text, bar, axis, width);
-  if (textOffset !== undefined)
-    return { ...cell, lines: [text, ...linesOf(warning, width)], barLine: 0, textOffset };
+  const textPlace = placeText(text, { ...cell, bar }, axis, width);
+  if (textPlace) return { ...cell, lines: [text, ...linesOf(warning, width)], barLine: 0, ...textPlace };
 
   const linesAbove = linesOf(fullText, width);
   return { ...cell, lines: [...linesAbove, ''], barLine: linesAbove.length, textOffset: 0 };
@@ -84,18 +84,26 @@ function textOnlyCell(text: string, width: number): CellLayout {
   return { text, lines: linesOf(text, width), barLine: 0, textOffset: 0 };
 }
 
-/** Places a text left of the error bar, or else right of it. Returns undefined if neither has room. */
-function findTextOffset(text: string, bar: Interval, axis: Axis, width: number): number | undefined {
+/** Places a text left of the error bar, or else right of it, and off the stem if it can. Returns undefined if there is no room. */
+function placeText(
+  text: string,
+  { bar, reference = bar.value }: BarCell & { bar: Interval },
+  axis: Axis,
+  width: number,
+): Pick<CellLayout, 'textOffset' | 'stemEndPx'> | undefined {
   const { singles = [] } = bar;
   const marginPx = axis.isLog ? DOT_MARGIN_PX : 0;
+  const stemStart = axis.isLog ? reference : bar.value;
   const errorBarStart = width * placeOn(axis, Math.min(bar.low ?? bar.value, ...singles)) - marginPx;
-  const errorBarEnd = width * placeOn(axis, Math.max(bar.high ?? bar.value, ...singles)) + marginPx;
+  const marksEnd = width * placeOn(axis, Math.max(bar.high ?? bar.value, stemStart, ...singles)) + marginPx;
   const neededPx = textPx(text, FONT_PX) + TEXT_GAP_PX;
 
+  const leftOffset = axis.isLog ? errorBarStart - neededPx : TEXT_INSET_PX;
   const fitsLeft = errorBarStart >= neededPx + TEXT_INSET_PX;
-  if (fitsLeft) return axis.isLog ? errorBarStart - neededPx : TEXT_INSET_PX;
-  const fitsRight = errorBarEnd + neededPx <= width + GAP_PX / 2;
-  return fitsRight ? errorBarEnd + TEXT_GAP_PX : undefined;
+  const isStemLeft = stemStart < bar.value;
+  if (fitsLeft && !isStemLeft) return { textOffset: leftOffset };
+  if (marksEnd + neededPx <= width + GAP_PX / 2) return { textOffset: marksEnd + TEXT_GAP_PX };
+  return fitsLeft ? { textOffset: leftOffset, stemEndPx: leftOffset - TEXT_INSET_PX } : undefined;
 }
 
 /** All bars of a row are on the same line, whatever texts are above or below them. */

@@ -21,7 +21,7 @@ export interface BarCell {
   warning?: string;
   /** The value and its error bar. Without it, the cell only shows its text. */
   bar?: Interval;
-  /** The value of the baseline, which is shaded behind the bar. */
+  /** The value of the baseline, which is shaded behind the bar. On a log axis, the stem of the dot starts there. */
   reference?: number;
   colour?: string;
 }
