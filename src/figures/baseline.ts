@@ -2,6 +2,7 @@
 
 import { capitalize } from '../common/capitalize.js';
 import { formerLabels, withoutCampaignNames } from '../compat/figure-labels.js';
+import { configurationLabel } from '../format/labels.js';
 import { NO_FAULT_STATED } from '../format/phrases.js';
 import { CHOICE_NAMES, choicesIn, labelFor, type Names, type Offer, relabel } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
@@ -33,7 +34,7 @@ import {
   statisticsOf,
 } from './parts/load/plot.js';
 import { axisNames, formatStatistic } from './parts/statistic.js';
-import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
+import { type CaptionParts, captionsFrom, failedRequests, methodSentences } from './parts/text/captions.js';
 import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
 
@@ -133,6 +134,7 @@ function baselineCaption(plot: LoadPlot): CaptionParts {
   return {
     subject: `${subject}.`,
     method: methodSentences(plot.curves.flat(), choices, errorBarScope(baselinePanels(plot))),
+    failures: failedRequests(plot.curves.flat(), configurationLabel),
     findings: [plateauSentence(plot), ...quotedPoints(plot)],
     notes: loadNotes(plot),
     details: leftOut.length > 0 ? [`Not drawn: ${leftOut.join('; ')}.`] : [],

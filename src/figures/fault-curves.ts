@@ -45,7 +45,13 @@ import {
   statisticsFor,
   THROUGHPUT,
 } from './parts/statistic.js';
-import { type CaptionParts, captionsFrom, caveats, methodSentences } from './parts/text/captions.js';
+import {
+  type CaptionParts,
+  captionsFrom,
+  caveats,
+  failedRequests,
+  methodSentences,
+} from './parts/text/captions.js';
 import { NO_FAULT_NAMES, systemLabel } from './parts/text/names.js';
 
 interface PeakPlot extends FaultPlot {
@@ -207,6 +213,7 @@ function caption(plot: PeakPlot): CaptionParts {
     subject: `${subjectOf(plot)}. Percentages are of the peak throughput without a fault.`,
     method: methodSentences(points, choices, errorBarScope(panelsOf(plot))),
     findings,
+    failures: failedRequests(points, configurationLabel),
     definitions: saturationNotes(plot),
     notes: caveats(points, configurationLabel, false, [THROUGHPUT, statistic]),
     details: omissions(plot),

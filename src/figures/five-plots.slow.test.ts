@@ -74,11 +74,11 @@ test('a configuration without a bar keeps a row that says why', async () => {
       'Memory limit, 100 MB: 1.00× limit not reached',
       'Memory limit, 50 MB: 2.0×',
       'Memory limit, 10 MB: 1 run failed',
-      'Packet loss: over 1% failed',
+      'Packet loss: 30% failed',
       'Crash: 50 writes lost down for 4.0 s',
     ],
   );
-  assertTells(etcd?.join(), 'No fault: over 1% failed', '50 MB: 5 ms', 'no baseline', 'Crash: not measured');
+  assertTells(etcd?.join(), 'No fault: 30% failed', '50 MB: 5 ms', 'no baseline', 'Crash: not measured');
 });
 
 test('only the long caption repeats a warning that is shown in its row', async () => {
@@ -121,8 +121,7 @@ test('the caption has lost writes first', async () => {
     'Crash',
     '50 writes lost',
     '4.0 s',
-    'Packet loss',
-    'over 1%',
+    '30% failed (Packet loss',
   );
 });
 

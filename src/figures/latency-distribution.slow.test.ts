@@ -98,7 +98,7 @@ test('with 50 successes, the tail ends above 1 in 50, the caption has no p99, an
   const { tails, caption, text } = await draw({ faults: ['memory-limit'] });
   assert.equal(tails[0]?.[1]?.y.at(-1)?.toFixed(3), '0.025');
   assert.match(caption, /p95 write latency rises from 4 ms to 20 ms/);
-  assert.match(text, /Memory limit \(7[56]% errors\)/);
+  assert.match(text, /Memory limit \(7[56]% failed\)/);
 });
 
 test('the caption calls faults on a follower harmless only if they were compared with a baseline', async () => {

@@ -1,4 +1,5 @@
 import { capitalize } from '../common/capitalize.js';
+import { configurationLabel } from '../format/labels.js';
 import { MissingData } from '../results/core/query.js';
 import { textChoicesIn } from './parts/choices.js';
 import { curvePanel } from './parts/curve-panel.js';
@@ -20,7 +21,7 @@ import {
 } from './parts/load/plot.js';
 import { formatStatistic } from './parts/statistic.js';
 import { MAX_CURVES, seriesStyle } from './parts/styles.js';
-import { type CaptionParts, captionsFrom, methodSentences } from './parts/text/captions.js';
+import { type CaptionParts, captionsFrom, failedRequests, methodSentences } from './parts/text/captions.js';
 
 export default figure<LoadPlot>({
   name: 'load-curve',
@@ -73,6 +74,7 @@ function caption(plot: LoadPlot): CaptionParts {
   return {
     subject: `${capitalize(statisticsOf(plot).map(formatStatistic).join(' and '))} against load, without a fault.`,
     method: methodSentences(plot.curves.flat(), plot.choices),
+    failures: failedRequests(plot.curves.flat(), configurationLabel),
     findings: [plateauSentence(plot)],
     notes: loadNotes(plot),
     choices: plot.choices,

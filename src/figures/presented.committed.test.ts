@@ -3,13 +3,14 @@ import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../open/dataset.js';
 import type { Queryable } from '../results/core/query.js';
-import { curvesIn } from '../tools/testing/drawn-marks.js';
+import { cellTextsIn, curvesIn } from '../tools/testing/drawn-marks.js';
 import { captionOf, FAULT_PLOTS, openTotals, specOf } from '../tools/testing/five-plots.js';
 import { textLayoutOf } from '../tools/testing/text-boxes.js';
 import { figuresOf } from './index.js';
 import { refuseUnused } from './output/check-choices.js';
 import { type DrawOptions, drawFigure } from './output/draw.js';
 import published from './published.js';
+import timeline from './timeline.js';
 
 const WITH_SHORT_CAPTIONS = [
   'overview',
@@ -170,3 +171,30 @@ test('short captions say where reads never reach a follower, and that a token de
     /With dqlite \S+ and PostgreSQL .*, reads never reach a follower\. .*0\.001 ms measures the injector/,
   );
 });
+
+test('a timeline of steady faults is a diagnostic, and its control has no target', () =>
+  withDataset(packagePath('data/shipped/disks'), async (data) => {
+    const drawing = await drawFigure(timeline, timeline.query(data, {}), { skipPictures: true });
+    assert.equal(drawing.isDiagnostic, true);
+    assert.match(String(drawing.files['timeline.vl.json']), /Control \(no fault\):/);
+    assert.doesNotMatch(String(drawing.files['timeline.vl.json']), /on a node/);
+  }));
+
+test('the timeline of a leader crash is a main figure', () =>
+  withDataset(packagePath('data/shipped/study'), async (data) => {
+    assert.equal(timeline.isDiagnostic?.(await timeline.query(data, {})), false);
+  }));
+
+test('overview takes no gain for the most harmful level, and keeps a fault of only one system', () =>
+  withDataset(packagePath('data/shipped/disks'), async (data) => {
+    const [dqlite = [], etcd = []] = cellTextsIn(await specOf(data, 'overview'));
+    const faults = dqlite.filter((cell) => cell.startsWith('Disk delay'));
+    assert.deepEqual(
+      faults.map((cell) => cell.split('%')[0]),
+      ['Disk delay, 100 ms: 93', 'Disk delay, 100 ms: 119', 'Disk delay, 10 ms: 22'],
+    );
+    assert.deepEqual(
+      etcd.filter((cell) => cell.includes('not measured')),
+      ['Disk delay, 10 ms: not measured'],
+    );
+  }));

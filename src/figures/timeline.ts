@@ -37,6 +37,7 @@ import { withPhaseNumbers } from './parts/timeline/phase-numbers.js';
 import { isSeries, seriesCsv, seriesNumbers, seriesOutcome } from './parts/timeline/series-numbers.js';
 import {
   faultHeading,
+  formatNoFault,
   formatParameter,
   meanOutcome,
   outageDefinition,
@@ -66,6 +67,7 @@ export default figure<TimelinePlot>({
     bySystem(configurationsOf(plot)).length > 2 ||
     plot.rows.length > 6 ||
     (plot.rows.length > 2 && metricsOf(plot).length > 2),
+  isDiagnostic: ({ rows }) => !rows.some(mayShowChange),
   spec,
   offer,
   numbers(plot) {
@@ -103,6 +105,13 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
       timeline.rows.map(({ configuration }) => (run ? statusOf : failuresOf)(data, configuration)),
     ),
   };
+}
+
+/** A steady fault gives a flat line, unless it causes an outage. A user's file may have a fault that nobody stated. */
+function mayShowChange({ configuration, series }: TimelineRow): boolean {
+  const hasOutage = configuration.runs.some(({ disruption_s }) => disruption_s);
+  const hasTimedFault = (configuration.inject_at_s ?? 0) > 0 || configuration.lifted;
+  return Boolean(hasTimedFault || hasOutage || series || formatNoFault(configuration));
 }
 
 async function failuresOf(data: Queryable, { trials }: Impact): Promise<string> {

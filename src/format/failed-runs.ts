@@ -38,7 +38,7 @@ export function formatNoTrials(runs: Runs): string {
   return formatSystemFailures(runs) || otherCause;
 }
 
-/** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `new leader in 3 of 5` or `limit not reached`. */
+/** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `85% failed` or `new leader in 3 of 5`. */
 export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'excluded' | 'notes'>): string {
   const trials = runs.rows.length;
   const countWith = (text: string) => runs.rows.filter(({ note }) => note?.includes(text)).length;
@@ -47,6 +47,7 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
   const belowLimit = countWith(NOTES.belowLimit);
   return joinWithCommas(
     formatSystemFailures(runs),
+    formatFailedRequests(runs),
     replaced > 0 && `new leader in ${replaced} of ${trials}`,
     runs.notes.includes(NOTES.injector) && 'includes injector',
     countWith(NOTES.cpusShared) > 0 && 'CPUs full: set nodes.cpus',

@@ -103,7 +103,8 @@ export const NO_FAULT_STATED = 'No fault stated';
 export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';
   if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
-  if (target.target_role === NOT_KNOWN) return capitalize(faultLabel(target));
+  if (target.fault === CONTROL_FAULT || target.target_role === NOT_KNOWN)
+    return capitalize(faultLabel(target));
   const description = faultDescription(target.fault);
   const ofRole = `${onRole(target.target_role).replace('on', 'of')}${hostSuffix(target)}`;
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;

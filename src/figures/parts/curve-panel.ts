@@ -26,6 +26,8 @@ export interface CurvePoint {
   y: Interval;
   /** Stands beside the point if there is room. */
   text?: string;
+  /** Follows the text. */
+  warning?: string;
   load?: number;
   hidesErrorBars?: boolean;
 }
@@ -180,7 +182,12 @@ function labelsBeside(
   const at = (x: number, y: number) =>
     [width * placeOn(frame.x, x), height * (1 - placeOn(frame.y, y))] as const;
   const anchors = curves.flatMap((curve) =>
-    curve.points.map(({ x, y, text = '' }) => ({ curve, text, position: at(x.value, y.value) })),
+    curve.points.map(({ x, y, text, warning }) => ({
+      curve,
+      warning,
+      text: joinWithCommas(text, warning),
+      position: at(x.value, y.value),
+    })),
   );
   const ends = named.flatMap((curve) => anchors.findLast((anchor) => anchor.curve === curve) ?? []);
   const isCrowded = ({ curve, position: [x, y] }: (typeof ends)[number]) =>
@@ -206,6 +213,7 @@ function labelsBeside(
   const offsets = placeLabels(
     all.map(({ text }) => text),
     [{ width, height, points: all.map(({ position }) => position), lines }],
+    [...trials.map(() => false), ...anchors.map(({ warning }) => Boolean(warning))],
   );
   if (offsets.slice(unnamed.length).includes(null)) return undefined;
   return all.flatMap(({ text, position: [x, y] }, i): TextLine | [] => {

@@ -2,10 +2,11 @@
 
 import { capitalize } from '../../common/capitalize.js';
 import { number } from '../../common/quantities.js';
-import { formatNoTrials } from '../../format/failed-runs.js';
+import { formatFailedRequests, formatNoTrials } from '../../format/failed-runs.js';
 import { NOT_MEASURED } from '../../format/measures.js';
-import { LATENCY_LABELS } from '../../format/phrases.js';
+import { joinWithCommas, LATENCY_LABELS } from '../../format/phrases.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/run-filters.js';
+import { failedFraction } from '../../results/performance/harm.js';
 import {
   type ConfigurationSummary,
   countUnbounded,
@@ -49,7 +50,7 @@ export function statisticsFor(
 export const isUnbounded = (one: ConfigurationSummary, statistic: DrawnStatistic): boolean =>
   countUnbounded(one, statistic) > 0;
 
-/** How many requests failed if a percentile is unbounded. */
+/** How many requests failed in a trial whose percentile is unbounded. Over all trials, they may be too few to report. */
 export function formatFailedFraction(statistic: DrawnStatistic): string {
   const { tailPercent } = PERCENTILE_FACTS[isPercentile(statistic) ? statistic : 'p99_ms'];
   return tailPercent === 50 ? 'over half' : `over ${tailPercent}%`;
@@ -111,5 +112,7 @@ export function formatMetric(statistic: DrawnStatistic, kind: string): string {
 /** Why a mean has no value. */
 export function absenceText(mean: ConfigurationSummary, statistic: DrawnStatistic): string {
   if (!isMeasured(mean)) return formatNoTrials(mean);
-  return isUnbounded(mean, statistic) ? `${formatFailedFraction(statistic)} failed` : NOT_MEASURED;
+  const failed = formatFailedRequests(mean);
+  if (isUnbounded(mean, statistic)) return failed || `${formatFailedFraction(statistic)} failed`;
+  return failedFraction(mean) === 1 ? failed : joinWithCommas(NOT_MEASURED, failed);
 }

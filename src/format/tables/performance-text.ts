@@ -18,7 +18,7 @@ import { allRuns } from '../../results/runs/run.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
 import { PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
-import { formatNoTrials } from '../failed-runs.js';
+import { formatFailedRequests, formatNoTrials } from '../failed-runs.js';
 import { configurationLabel } from '../labels.js';
 import { plusMinus } from '../mean.js';
 import { outageTable, unmeasuredNotes } from '../outage-table.js';
@@ -125,11 +125,13 @@ function rowsWithNotes(
   cellsOf: (mean: ConfigurationSummary) => FindingsRow,
 ) {
   const { marksOf, lines } = footnotes(all);
+  const hasFailures = all.some(formatFailedRequests);
   const rows = all.map((mean) => ({
     configuration: `${configurationLabel(mean)} ${marksOf(mean)}`.trimEnd(),
     type: `${mean.kind}s`,
     n: mean.rows.length,
     ...cellsOf(mean),
+    ...(hasFailures && { requests: formatFailedRequests(mean) || null }),
   }));
   const hasFractions = all.some(({ severity_share }) => severity_share != null);
   return { rows, notes: hasFractions ? [...lines, FRACTIONS_NOTE] : lines };

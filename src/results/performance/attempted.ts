@@ -5,9 +5,11 @@ import type { Queryable } from '../core/query.js';
 import { configurationKey, sessionOf } from '../derived/configurations.js';
 import { statedOutageByRun } from '../derived/impacts.js';
 import type { Trial } from '../derived/trials.js';
+import { rowMeasurements } from './baseline-windows.js';
 import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import { machineByRun } from './machines.js';
+import type { MeasuredRow } from './measured.js';
 import { configurationNames, type Origins, type PlaceNames, placeNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
 
@@ -16,7 +18,7 @@ export interface NamedConfiguration
     Origins,
     Pick<PerformanceRow, 'setting' | 'rate' | 'variant'> {
   places?: PlaceNames;
-  rows: PerformanceRow[];
+  rows: MeasuredRow[];
   excluded: ExcludedRun[];
 }
 
@@ -24,7 +26,7 @@ export interface NamedConfiguration
 export interface AttemptedConfiguration extends NamedConfiguration {
   kind: PerformanceRow['kind'];
   /** `rows[i]` belongs to `trials[i]`. Both lists are empty if every run is excluded. */
-  rows: PerformanceRow[];
+  rows: MeasuredRow[];
 }
 
 export async function attemptedConfigurations(data: Queryable): Promise<AttemptedConfiguration[]> {
@@ -42,8 +44,7 @@ export async function namedConfigurations(data: Queryable): Promise<NamedConfigu
   const originOf = sourceNames(configurations);
   const placesOf = placeNames(configurations);
   const namesOf = configurationNames(configurations);
-  const performanceRows = await data.query<PerformanceRow>('FROM performance');
-  const rowsByRun = groupBy(performanceRows, (row) => row.run_id);
+  const rowsByRun = groupBy(await rowsWithSuccesses(data), (row) => row.run_id);
 
   return [...excludedByConfiguration].map(([configuration, excluded]) => {
     const rows = configuration.trials.flatMap((trial) => rowsByRun.get(trial.run_id) ?? []);
@@ -60,6 +61,15 @@ export async function namedConfigurations(data: Queryable): Promise<NamedConfigu
       rows,
       excluded,
     };
+  });
+}
+
+async function rowsWithSuccesses(data: Queryable): Promise<MeasuredRow[]> {
+  const measurements = await rowMeasurements(data);
+  const rows = await data.query<PerformanceRow>('FROM performance');
+  return rows.map((row) => {
+    const measured = measurements.get(row.run_id)?.find(({ kind }) => kind === row.kind);
+    return { ...row, succeeded_per_s: measured?.succeeded_per_s };
   });
 }
 

@@ -2,6 +2,7 @@
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { sumOf } from '../core/interval.js';
+import type { MeasuredRow } from './measured.js';
 import { hasOutage } from './notes.js';
 import { type ConfigurationSummary, countUnbounded } from './summaries.js';
 import type { Metric } from './table.js';
@@ -16,7 +17,7 @@ const CLEAR_FACTOR = 2;
 
 /**
  * Returns the level with the largest mean slowdown in the first metric. The next metric breaks a tie, and then the
- * order of the levels. A second level follows if it is far worse in another metric.
+ * order of the levels. A second level follows if it is far worse in another metric, or if it fails the most requests.
  */
 export function mostHarmfulLevels(levels: readonly Level[], metrics: readonly Metric[]): Level[] {
   let tied = levels;
@@ -26,12 +27,22 @@ export function mostHarmfulLevels(levels: readonly Level[], metrics: readonly Me
   const others = metrics
     .filter((metric) => !tiedForWorst(levels, metric, CLEAR_FACTOR).includes(worst))
     .flatMap((metric) => tiedForWorst(levels, metric, TIE_FACTOR).slice(0, 1));
-  return [...new Set([worst, ...others])];
+  const failedIn = (level: Level) => Math.max(...level.map(failedFraction));
+  const failing = [worst, ...levels].filter(failsRequests).sort((a, b) => failedIn(b) - failedIn(a));
+  return [...new Set([worst, ...others, ...failing.slice(0, 1)])];
+}
+
+export function failsRequests(level: Level): boolean {
+  return level.some((summary) => failedFraction(summary) > MAX_UNREPORTED_FAILURES);
 }
 
 function tiedForWorst(levels: readonly Level[], metric: Metric, factor: number): Level[] {
   const isRelative = levels.flat().some(({ ratios }) => ratios[metric]);
-  const slowdowns = levels.map((level) => slowdownOf(level, metric, isRelative));
+  const slowdowns = levels.map((level) => {
+    const slowdown = slowdownOf(level, metric, isRelative);
+    // a gain does no harm, so a smaller gain is not worse than a larger one
+    return isRelative && slowdown > 0 ? Math.max(1, slowdown) : slowdown;
+  });
   const largest = Math.max(...slowdowns);
   return levels.filter((_, i) => factor * (slowdowns[i] ?? 0) >= largest);
 }
@@ -70,8 +81,13 @@ export const MAX_UNREPORTED_FAILURES = 0.01;
 
 /** The fraction of the requests that failed, over the trials that counted both outcomes. */
 export function failedFraction({ rows }: Pick<ConfigurationSummary, 'rows'>): number {
-  const counted = rows.filter((row) => row.failed_per_s !== null && row.throughput_per_s !== null);
+  const counted = rows.filter((row) => row.failed_per_s !== null && successRate(row) !== null);
   const failed = sumOf(counted.map((row) => row.failed_per_s ?? 0));
-  const served = sumOf(counted.map((row) => row.throughput_per_s ?? 0));
-  return failed > 0 ? failed / (failed + served) : 0;
+  const succeeded = sumOf(counted.map((row) => successRate(row) ?? 0));
+  return failed > 0 ? failed / (failed + succeeded) : 0;
+}
+
+/** Throughput lacks the requests that waited for the end of a fault and then succeeded, so it only stands in for their count. */
+export function successRate(row: MeasuredRow): number | null {
+  return row.succeeded_per_s ?? row.throughput_per_s;
 }

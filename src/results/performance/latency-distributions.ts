@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
-import { type Estimate, geometricEstimate, sumOf } from '../core/interval.js';
+import { type Estimate, geometricEstimate } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/run-filters.js';
 import { baselineOf, isZeroLevel } from '../derived/baseline.js';
@@ -24,8 +24,6 @@ export interface Distribution extends ConfigurationSummary {
   cdf: Latencies['points'];
   /** The points of `cdf` beyond which every trial has a request. */
   tail: Latencies['points'];
-  /** The fraction of requests that did not succeed, and so are on no curve. */
-  errorRate: number;
   /** The same operation type and load without a fault. */
   baseline: Distribution | null;
 }
@@ -75,10 +73,8 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
   const shares = STORED_SHARES.filter((share) => share < 1);
   const cdfOf = await percentileFinder(data, shares, 0);
   const tailOf = await percentileFinder(data, shares, 1);
-  const percentilesOf = await percentilesByRun(data);
   const all = (await configurationSummaries(data)).map((mean): Distribution => {
-    const errorRate = errorRateOf(mean, (run) => percentilesOf(run, mean.kind).get(0.5)?.n);
-    const withoutCurve = { ...mean, errorRate, baseline: null, cdf: [], tail: [] };
+    const withoutCurve = { ...mean, baseline: null, cdf: [], tail: [] };
     const hidesOutage = mean.arrivals !== 'open' && causesLeaderLoss(mean);
     if (hidesOutage || !isMeasured(mean)) return withoutCurve;
     return { ...withoutCurve, cdf: cdfOf(mean, mean.kind), tail: tailOf(mean, mean.kind) };
@@ -140,18 +136,6 @@ function baselineTailInWindow({ baselineRows }: Distribution): Latencies['points
 export function tailRatio(fault: Distribution): number {
   const tail = tailComparison(fault);
   return tail ? tail.ms / tail.baselineMs : 0;
-}
-
-/** A curve also has the requests that only succeeded after the fault, which the throughput lacks. So its own count goes first. */
-function errorRateOf(
-  { rows }: ConfigurationSummary,
-  successesIn: (run: string) => number | null | undefined,
-): number {
-  const failed = sumOf(rows.map((row) => (row.failed_per_s ?? 0) * (row.seconds ?? 0)));
-  const succeeded = sumOf(
-    rows.map((row) => successesIn(row.run_id) ?? (row.throughput_per_s ?? 0) * (row.seconds ?? 0)),
-  );
-  return failed > 0 ? failed / (failed + succeeded) : 0;
 }
 
 /** The latency during the same fault, with an open loop and with a closed one. */

@@ -26,6 +26,8 @@ export interface Measured extends Pick<PerformanceRow, 'run_id' | 'kind' | 'seco
   timely_fraction: number | null;
   /** The requests that succeeded in the window, however late, as a fraction of those that were due in it. */
   served_fraction: number | null;
+  /** The requests that were due in the window and succeeded, even after its end; null if that is not known. */
+  succeeded_per_s: number | null;
   run_flags: string | null;
 }
 
@@ -58,7 +60,7 @@ const fromRequests = (windows: string) => `
     SELECT run_id, kind, sum(n) AS cut FROM errors WHERE reason = 'run_ended' GROUP BY ALL
   )
   SELECT run_id, kind, run_flags, from_s, to_s, s.seconds, served / s.seconds AS throughput_per_s, within_1s / s.seconds AS timely_per_s,
-    (offered - ok - least(unknown, if(to_s = duration_s, coalesce(cut, 0), 0))) / s.seconds AS failed_per_s,
+    (offered - ok - least(unknown, if(to_s = duration_s, coalesce(cut, 0), 0))) / s.seconds AS failed_per_s, ok / s.seconds AS succeeded_per_s,
     ${ifTimed('mean_ms')} AS mean_ms, ${Object.values(PERCENTILES_SQL).join(', ')},
     coalesce(within_1s, 0) / greatest(offered, 1) AS timely_fraction, served / nullif(offered, 0) AS served_fraction,
     1 - within_1s / nullif(ok, 0) AS late, if(served IS NULL, '${NOTES.withdrawn}', NULL) AS note

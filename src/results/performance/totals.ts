@@ -2,6 +2,7 @@
 
 import { NO_PERCENTILES } from '../../vocabulary/percentiles.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
+import { successRate } from './harm.js';
 import type { MeasuredRow } from './measured.js';
 import { averageTrials, type ConfigurationSummary, relativeTo } from './summaries.js';
 
@@ -30,7 +31,9 @@ function sumRows(reads: readonly MeasuredRow[], writes: readonly MeasuredRow[]):
     const [readRate, writeRate] = [read.throughput_per_s, write.throughput_per_s];
     const throughput_per_s = readRate === null || writeRate === null ? null : readRate + writeRate;
     const failed_per_s = (read.failed_per_s ?? 0) + (write.failed_per_s ?? 0);
-    return { ...read, throughput_per_s, failed_per_s, mean_ms: null, ...NO_PERCENTILES };
+    const succeeded_per_s =
+      throughput_per_s === null ? null : (successRate(read) ?? 0) + (successRate(write) ?? 0);
+    return { ...read, throughput_per_s, failed_per_s, succeeded_per_s, mean_ms: null, ...NO_PERCENTILES };
   });
   return sums.length > 0 && sums.length === reads.length && sums.length === writes.length ? sums : undefined;
 }

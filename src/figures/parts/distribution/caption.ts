@@ -22,7 +22,7 @@ import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { withBaselines } from '../faults/choice.js';
 import { rowLabels } from '../faults/labels.js';
 import { otherSetupsSentence } from '../faults/most-harmful.js';
-import { type CaptionParts, caveats, sentences } from '../text/captions.js';
+import { type CaptionParts, caveats, failedRequests, sentences } from '../text/captions.js';
 import { formatSharedSetup, setupSentence, systemLabel } from '../text/names.js';
 import { joinSentences } from '../text/notes.js';
 import { withoutRareWrites } from '../text/operation-types.js';
@@ -75,6 +75,7 @@ export function distributionCaption(plot: DistributionPlot): CaptionParts {
         trials,
       ],
     },
+    failures: failedRequests(drawn, nameOf),
     findings: ROLES.map((role) => findingOn(role, plot, nameOf)),
     notes: allCaveats(false),
     details: [

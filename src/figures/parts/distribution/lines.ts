@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../common/group.js';
 import { formatRowWarnings } from '../../../format/failed-runs.js';
-import { joinWithCommas, percent } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { type Distribution, hasCurve } from '../../../results/performance/latency-distributions.js';
 import { roleOf } from '../../../results/performance/order.js';
@@ -17,8 +17,6 @@ import type { CdfLine, LineStyle } from './cdf-panel.js';
 import { type DistributionPlot, faultLevelKey } from './choice.js';
 
 const BASELINE_STYLE: LineStyle = { color: '$ink', strokeDash: [] };
-/** With more failures, the p99 of all requests is not on the curve. */
-const MAX_ERROR_RATE = 0.01;
 
 /** Returns a function that makes the line of a distribution. A level of a fault has the same style in every panel. */
 export function lineMaker(plot: DistributionPlot): (distribution: Distribution) => CdfLine {
@@ -66,10 +64,5 @@ function warningsAbout(all: readonly Distribution[], choices: Choices): string {
 }
 
 function warningOf(distribution: Distribution): string {
-  const failed = distribution.errorRate;
-  return joinWithCommas(
-    formatRowWarnings(distribution),
-    failed > MAX_ERROR_RATE && `${percent(failed).replace(/\s%/, '%')} errors`,
-    !hasCurve(distribution) && 'no curve',
-  );
+  return joinWithCommas(formatRowWarnings(distribution), !hasCurve(distribution) && 'no curve');
 }

@@ -1,6 +1,6 @@
 import { capitalize } from '../../../common/capitalize.js';
 import { counted } from '../../../common/counted.js';
-import { formatSystemFailures } from '../../../format/failed-runs.js';
+import { formatFailedRequests, formatSystemFailures } from '../../../format/failed-runs.js';
 import {
   formatMeanOutcome,
   formatMeanTrials,
@@ -21,6 +21,7 @@ import { NOTES } from '../../../vocabulary/notes.js';
 import { BACK_FOR_S } from '../../../vocabulary/recovery.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { labelFor } from '../choices.js';
+import { loadText } from '../load/panels.js';
 import {
   type DrawnStatistic,
   formatFailedFraction,
@@ -29,12 +30,20 @@ import {
   isUnbounded,
   THROUGHPUT,
 } from '../statistic.js';
-import { type CaptionParts, caveats, type Method, methodSentences, sentences } from '../text/captions.js';
+import {
+  type CaptionParts,
+  caveats,
+  failedRequests,
+  type Method,
+  methodSentences,
+  sentences,
+} from '../text/captions.js';
 import { formatCaveat } from '../text/caveats.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
+import { faultCurves } from './load-curves.js';
 
 /** The picture shows this at its mark, so the short caption does not repeat it. */
 const BELOW_LIMIT = capitalize(formatCaveat(NOTES.belowLimit));
@@ -65,6 +74,10 @@ export function faultCaption(
   ];
   if (loss && formatSomeLost(loss.runs)) findings.reverse();
   const drawn = withBaselines(means);
+  const onCurves = faultCurves({ ...faults, statistic }).flatMap(({ points }) => points);
+  // a label leaves the load to that of the baseline
+  const loadOnCurve = (summary: ConfigurationSummary) =>
+    summary.baseline && onCurves.includes(summary) && loadText(summary);
   const hasRareWrites = !choices.kind && withoutRareWrites(available.means).length < available.means.length;
   const method = methodSentences(
     drawn,
@@ -76,6 +89,7 @@ export function faultCaption(
     subject: subject.replace('no fault', (usual) => labelFor(choices, NO_FAULT_NAMES) ?? usual),
     choices,
     method: withOutageTrials(method, faults),
+    failures: failedRequests(drawn, (summary) => joinWithCommas(nameOf(summary), loadOnCurve(summary))),
     findings,
     definitions: [fractionsNote(means), injectorNote(means)],
     notes: [
@@ -133,7 +147,8 @@ function effectSentence(
   nameOf: (mean: ConfigurationSummary) => string,
 ): string {
   const failed = means.find((mean) => isUnbounded(mean, statistic) && mean.baselineMeans[statistic] !== null);
-  if (failed) return `${nameOf(failed)}: ${formatFailedFraction(statistic)} of the ${failed.kind}s failed.`;
+  if (failed && !formatFailedRequests(failed))
+    return `${nameOf(failed)}: ${formatFailedFraction(statistic)} of the ${failed.kind}s failed.`;
   const tested = means.flatMap((mean) => {
     const ratio = mean.ratios[statistic];
     return ratio && ratio.low !== null ? { mean, ratio } : [];

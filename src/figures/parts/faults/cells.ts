@@ -46,8 +46,9 @@ export function barRow(row: FaultRow, columns: readonly ColumnContent[]): BarRow
 function cellOf(row: FaultRow, column: ColumnContent): BarCell {
   const item = row.items.find((candidate) => belongsInColumn(candidate, column));
   if (!item) {
-    const hasOtherLoads = row.atOtherLoads?.some((other) => belongsInColumn(other, column));
-    return { text: hasOtherLoads ? 'at other loads' : NOT_MEASURED };
+    if (row.atOtherLoads?.some((other) => belongsInColumn(other, column))) return { text: 'at other loads' };
+    // the rows of its faults say what a system lacks
+    return { text: row.isBaseline ? '' : NOT_MEASURED };
   }
   if (isRemark(item)) return { text: item.text };
 

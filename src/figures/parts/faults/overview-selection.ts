@@ -3,7 +3,7 @@
 import { groupBy } from '../../../common/group.js';
 import { formatFaultVariant } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
-import { slowdownOf } from '../../../results/performance/harm.js';
+import { failsRequests, slowdownOf } from '../../../results/performance/harm.js';
 import { roleOf } from '../../../results/performance/order.js';
 import { isMeasured } from '../../../results/performance/summaries.js';
 import { labelFor } from '../choices.js';
@@ -67,9 +67,10 @@ function withWorstFaults(selection: Selection, fits: (selection: Selection) => b
     .map(([name, summaries]) => ({
       name: labelFor(faults.choices, summaries.flatMap(faultNames)) ?? name,
       summaries,
-      slowdown: summaries.some(isMeasured)
-        ? Math.max(...ranked.map((statistic) => slowdownOf(summaries, statistic, isRelative)))
-        : Infinity,
+      slowdown:
+        summaries.some(isMeasured) && !failsRequests(summaries)
+          ? Math.max(...ranked.map((statistic) => slowdownOf(summaries, statistic, isRelative)))
+          : Infinity,
     }))
     .sort((a, b) => b.slowdown - a.slowdown || 0);
 

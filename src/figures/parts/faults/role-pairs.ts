@@ -2,6 +2,7 @@
 
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
+import { formatFailedRequests } from '../../../format/failed-runs.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import { levelKey } from '../../../results/derived/configurations.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
@@ -61,7 +62,9 @@ export function rolePairs(faults: ChosenFaults, width: number): Strip[] {
   const columns = metrics.map((metric) => {
     const [baseline, other] = baselinesOf(faults.means).filter(({ kind }) => kind === metric.kind);
     const rate = !other && baseline?.means.throughput_per_s;
-    const title = rate ? `100% = ${amountText(THROUGHPUT, rate.value)}` : '';
+    const title = rate
+      ? joinWithCommas(`100% = ${amountText(THROUGHPUT, rate.value)}`, formatFailedRequests(baseline))
+      : '';
     return { title: `${capitalize(metric.kind)}s`, axis: { ...barAxis(cells, metric, choices), title } };
   });
   return barTable(columns, rows, width);

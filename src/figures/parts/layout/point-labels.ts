@@ -30,6 +30,9 @@ const overlap = (a: Box, b: Box) =>
   Math.abs(a.centre[1] - b.centre[1]) < a.half[1] + b.half[1];
 const distance = (a: Position, b: Position) => Math.hypot(a[0] - b[0], a[1] - b[1]);
 
+const gapTo = ({ centre, half }: Box, [x, y]: Position) =>
+  Math.hypot(Math.max(0, Math.abs(x - centre[0]) - half[0]), Math.max(0, Math.abs(y - centre[1]) - half[1]));
+
 function crosses({ centre: [x, y], half }: Box, { from, to }: Scene['lines'][number]): boolean {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const bounds = {
@@ -44,8 +47,13 @@ function crosses({ centre: [x, y], half }: Box, { from, to }: Scene['lines'][num
 /**
  * Returns the offset of each point's label, so that in all `scenes` no label covers a point or another label. Null if there is no room, or no text.
  * Vega-Lite cannot place labels, and a spec does not know its width, so `scenes` has the same plot at several widths.
+ * @param areWarnings such a label is left out unless its own point is the nearest, because it would blame another
  */
-export function placeLabels(texts: readonly string[], scenes: readonly Scene[]): (Position | null)[] {
+export function placeLabels(
+  texts: readonly string[],
+  scenes: readonly Scene[],
+  areWarnings: readonly boolean[] = [],
+): (Position | null)[] {
   const offsets: (Position | null)[] = texts.map(() => null);
   const halfOf = (i: number): Position => [
     (1.06 * textPx(texts[i]!, FONT_PX)) / 2 + 0.5,
@@ -68,6 +76,8 @@ export function placeLabels(texts: readonly string[], scenes: readonly Scene[]):
     if (scene.points.some((centre) => overlap(box, { centre, half: [POINT_RADIUS_PX, POINT_RADIUS_PX] })))
       return Infinity;
     if (offsets.some((other, j) => other && overlap(box, boxOf(scene, j, other)))) return Infinity;
+    const gaps = areWarnings[i] ? scene.points.map((point) => gapTo(box, point)) : [];
+    if (Math.min(...gaps) < (gaps[i] ?? 0)) return Infinity;
     const own = Math.hypot(...offset);
     const toOthers = Math.min(
       ...scene.points.map((point, j) => (j === i || !texts[j] ? Infinity : distance(point, box.centre))),

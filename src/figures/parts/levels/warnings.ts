@@ -1,5 +1,6 @@
 // What changes how a point of a curve reads, and the marker that says so.
 
+import { formatFailedRequests } from '../../../format/failed-runs.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { NOTES } from '../../../vocabulary/notes.js';
@@ -9,7 +10,7 @@ import { type DrawnStatistic, isUnbounded } from '../statistic.js';
 export const WARNINGS = {
   newLeader: { label: 'Leader replaced', shape: 'circle' },
   failedRuns: { label: 'Runs failed', shape: 'M-1,-1L1,1M-1,1L1,-1' },
-  unbounded: { label: 'Too many requests failed', shape: 'triangle-up' },
+  failedRequests: { label: 'Requests failed', shape: 'triangle-up' },
   belowLimit: { label: 'Limit not reached', shape: 'triangle-down' },
   noFlush: { label: 'No flush to delay', shape: 'triangle-right' },
   unconfirmed: { label: 'Fault not confirmed', shape: 'diamond' },
@@ -30,7 +31,8 @@ export function warningsOf(
   if (hasNote(NOTES.leaderReplaced) || mean.rows.some(({ run_id }) => failovers.includes(run_id)))
     warnings.push('newLeader');
   if (countExcluded(mean, 'system') > 0) warnings.push('failedRuns');
-  if (statistic && isUnbounded(mean, statistic)) warnings.push('unbounded');
+  if (statistic && (formatFailedRequests(mean) || isUnbounded(mean, statistic)))
+    warnings.push('failedRequests');
   if (hasNote(NOTES.belowLimit)) warnings.push('belowLimit');
   if (hasNote(NOTES.noFlush)) warnings.push('noFlush');
   if (!isMeasured(mean) && countExcluded(mean, 'unconfirmed') > 0) warnings.push('unconfirmed');

@@ -4,6 +4,7 @@ import { capitalize } from '../../../common/capitalize.js';
 import { counted } from '../../../common/counted.js';
 import { groupBy } from '../../../common/group.js';
 import { number } from '../../../common/quantities.js';
+import { formatFailedRequests } from '../../../format/failed-runs.js';
 import { joinWithCommas, round } from '../../../format/phrases.js';
 import { KINDS } from '../../../results/derived/find-service-levels.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
@@ -152,6 +153,7 @@ function curvePoints(
             y,
             load: round(loadOf(mean)),
             text: hasText ? text : '',
+            warning: formatFailedRequests(mean),
             hidesErrorBars: !isMarked && xName !== 'load' && hasErrorBars,
           }
         : [];

@@ -73,6 +73,7 @@ export function parameterRows(
             systemNumber: mean.systemNumber,
             level,
             y: estimate && scaleEstimate(estimate),
+            summary: mean,
             warnings,
           };
         });

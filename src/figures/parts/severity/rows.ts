@@ -3,6 +3,7 @@
 import { capitalize } from '../../../common/capitalize.js';
 import { groupBy } from '../../../common/group.js';
 import { naturalOrder } from '../../../common/natural-order.js';
+import { formatFailedRequests } from '../../../format/failed-runs.js';
 import { joinWithCommas, number, onRole, targetOf } from '../../../format/phrases.js';
 import { formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
@@ -47,8 +48,13 @@ export function severityRows(plot: SeverityPlot): LevelRow[] {
     const ofFault = means.filter((mean) => severityTitle(mean) === severityTitle(first));
     const baseline = commonBaseline(own, statistic);
     const baselineText = baseline !== undefined && `${baselineName}: ${amountText(statistic, baseline)}`;
+    const baselineFailures = baselineText && formatFailedRequests({ rows: first.baselineRows });
     return {
-      heading: joinWithCommas(hasSystems && systemLabel(first, means, choices), baselineText),
+      heading: joinWithCommas(
+        hasSystems && systemLabel(first, means, choices),
+        baselineText,
+        baselineFailures,
+      ),
       levels: {
         title: severityTitle(first, choices),
         values: ofFault.flatMap((mean) => severityLevel(mean) ?? []),
@@ -133,6 +139,7 @@ function pointMaker(
       systemNumber: mean.systemNumber,
       y: drawn && scaleEstimate(drawn, isRelative ? noChange(statistic) : 1),
       text: estimate ? textOf(estimate) : '',
+      summary: mean,
       warnings: warningsOf(mean, failovers, statistic),
     };
   };

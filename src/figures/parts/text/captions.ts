@@ -1,9 +1,12 @@
 // The sentences that the captions and notes of the main figures share.
 
 import { capitalize } from '../../../common/capitalize.js';
+import { counted } from '../../../common/counted.js';
 import { groupBy } from '../../../common/group.js';
+import { formatFailedRequests } from '../../../format/failed-runs.js';
 import { joinWithCommas } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
+import { failedFraction } from '../../../results/performance/harm.js';
 import { percentileNotes } from '../../../results/performance/percentile-notes.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { USUAL_METRICS } from '../../../results/performance/table.js';
@@ -39,6 +42,8 @@ export interface Method {
 export interface CaptionParts {
   subject: string;
   method: Method;
+  /** The result of `failedRequests`. */
+  failures?: readonly string[];
   findings: readonly string[];
   /** Caveats on what is drawn. */
   notes: readonly string[];
@@ -55,18 +60,31 @@ export function captionsFrom<A>(
   return {
     short: (answer) => shortCaption(partsOf(answer), databaseToName(answer)),
     caption(answer) {
-      const { subject, method, findings, notes, definitions = [], details = [] } = partsOf(answer);
+      const {
+        subject,
+        method,
+        failures = [],
+        findings,
+        notes,
+        definitions = [],
+        details = [],
+      } = partsOf(answer);
       const isDetailed = (note: string) =>
         COUNTED_PLACES.test(note) &&
         details.some((detail) => detail.startsWith(note.replace(COUNTED_PLACES, '')));
       const otherNotes = notes.filter((note) => !isDetailed(note));
-      return sentences(subject, method.full, ...findings, ...definitions, ...otherNotes, ...details);
+      const failed = failures.length > 0 && `Of the requests, ${failures.join('; ')}.`;
+      return sentences(subject, method.full, ...findings, failed, ...definitions, ...otherNotes, ...details);
     },
   };
 }
 
 /** Says what is plotted, the trials, the error bars, and the caveats that invalidate a value. The system and the load need room. */
-function shortCaption({ subject, method, notes, definitions = [] }: CaptionParts, database?: string): string {
+function shortCaption(caption: CaptionParts, database?: string): string {
+  const { subject, method, failures = [], notes, definitions = [] } = caption;
+  const [worst, ...others] = failures;
+  const more = others.length > 0 && `and over 1% in ${counted(others.length, 'more case')}`;
+  const failed = worst && `Of the requests, ${joinWithCommas(worst, more)}.`;
   const serious = notes.filter(invalidatesValue);
   const withoutReasons = serious.map((note) => note.replace(/, (which|so) .*?(?= \(|\.$)/, ''));
   const withoutPlaces = withoutReasons.map((note) => note.replace(/ \(.*\)\.$/, ' (in some cases).'));
@@ -82,9 +100,23 @@ function shortCaption({ subject, method, notes, definitions = [] }: CaptionParts
     [briefTrials, ...withoutPlaces],
     [briefTrials, withoutPlaces[0], 'Other caveats apply.'],
     [briefTrials, 'Caveats apply.'],
-  ].map((parts) => sentences(subject, ...parts));
+  ].map((parts) => sentences(subject, failed, ...parts));
   const fits = (text: string) => mentionDatabase(text, database).split(/\s/).length <= MAX_SHORT_WORDS;
-  return candidates.find(fits) ?? subject;
+  return candidates.find(fits) ?? sentences(subject, failed);
+}
+
+/** Returns `85% failed (Packet loss, writes)` for each summary with failed requests, the worst first. */
+export function failedRequests(
+  summaries: readonly ConfigurationSummary[],
+  labelOf: (summary: ConfigurationSummary) => string,
+): string[] {
+  const worstFirst = summaries
+    .filter(formatFailedRequests)
+    .sort((a, b) => failedFraction(b) - failedFraction(a));
+  return worstFirst.map((summary) => {
+    const place = joinWithCommas(labelOf(summary), summary.kind !== 'request' && `${summary.kind}s`);
+    return `${formatFailedRequests(summary)} (${place})`;
+  });
 }
 
 /**

@@ -21,7 +21,7 @@ import { type Impact, isUnrecovered } from '../../../results/derived/impacts.js'
 import { usualWidthS } from '../../../results/runs/bins.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
 import { meanRates, type SeriesResult } from '../../../results/runs/timeline-series.js';
-import { NO_FAULT } from '../../../vocabulary/faults.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../../vocabulary/faults.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../../../vocabulary/recovery.js';
 import { FILLING_WORKLOAD } from '../../../vocabulary/workloads.js';
 import { type Choices, labelFor } from '../choices.js';
@@ -55,7 +55,7 @@ export function latencyNames({ rows }: Pick<Timeline, 'rows'>): string[] {
 /** Returns `Crash of the leader, as stated`. */
 export function faultHeading(configuration: Configuration, choices: Choices): string {
   const label = labelFor(choices, allNames(configuration));
-  if (configuration.fault === NO_FAULT)
+  if (configuration.fault === NO_FAULT || configuration.fault === CONTROL_FAULT)
     return label ?? formatNoFault(configuration) ?? faultOnRole(configuration);
   const name = label ? `${label} ${onRole(configuration.target_role)}` : faultOnRole(configuration);
   return joinWithCommas(name, isStated(configuration) && 'as stated');
