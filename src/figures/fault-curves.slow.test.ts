@@ -31,6 +31,14 @@ test('each system has a panel of latency against throughput, whose legend compar
   assert.match(birch?.texts.join(' ') ?? '', /not saturated at 3,600\/s, at least 40%/);
 });
 
+test('a point with failed requests says so', async () => {
+  const [alder] = curvesIn(await specOf(sweeps, 'fault-curves'));
+  assert.ok(alder?.texts.includes('20% failed'));
+  assert.match(await captionOf(sweeps, 'fault-curves'), /20% failed/);
+  const numbers = faultCurves.numbers?.(await faultCurves.query(sweeps, {}));
+  assert.match(JSON.stringify(numbers?.table), /20% failed/);
+});
+
 test('a paper can quote the ratio of saturated curves only, and the CSV file has every point', async () => {
   const plot = await faultCurves.query(sweeps, {});
   const values = Object.entries(faultCurves.numbers?.(plot)?.values ?? {});
