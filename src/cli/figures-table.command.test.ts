@@ -35,10 +35,10 @@ const SERIES = Array.from(
   (_, s) => `${s},none,${100 + (s % 3)}\n${s},slow,${50 + (s % 4)}\n`,
 ).join('');
 
-test('the timeline is the main figure of series, also if they have bars', async (t) => {
+test('series that only differ in their level have bars as the main figure', async (t) => {
   const cwd = writeFiles(t, { 'runs.csv': `time_s,fault,throughput\n${SERIES}` });
   const { all } = await runCli(FIGURES, { cwd });
-  assert.match(all, /node-throughput.*Main figure: out.timeline\.png/s);
+  assert.match(all, /leaves 51% .*timeline.*Main figure: out.node-throughput\.png/s);
 });
 
 test('series without a stated fault are not drawn as fault-free baselines', async (t) => {

@@ -5,7 +5,6 @@ import { formatMeanParts } from '../format/mean.js';
 import { headingOf, headingWithUnit } from '../format/measures.js';
 import { capitalize, joinWithCommas } from '../format/phrases.js';
 import { inOrder, inSomeTrials, quantileCells, statedCell } from '../format/tables/stated-outages.js';
-import { MissingData } from '../results/core/query.js';
 import {
   hasManyTrials,
   STATED_MEASURES,
@@ -44,11 +43,6 @@ export default figure<StatedPlot>({
   namesDatabase: true,
   async query(data, options) {
     const all = inOrder(await statedOutages(data));
-    if (
-      all.some(({ unrecovered }) => unrecovered) &&
-      all.every(({ times }) => Object.keys(times).length === 0)
-    )
-      throw new MissingData('no stated outage to draw, because no trial recovered (see summary)');
     const measures = STATED_MEASURES.filter((measure) => all.some((row) => statedCell(row, measure)));
     return { all, measures, choices: textChoicesIn(options) };
   },
@@ -103,6 +97,10 @@ function unitOfBars({ all }: StatedPlot): TimeUnit {
   return unitFor(all.flatMap(({ times }) => Object.values(times).map(({ value }) => value)));
 }
 
+function hasTimes({ all }: StatedPlot): boolean {
+  return all.some(({ times }) => Object.keys(times).length > 0);
+}
+
 function bars(plot: StatedPlot, width: number): Strip[] {
   const unit = unitOfBars(plot);
   const rows = rowsOf(plot).map((row) => ({
@@ -111,10 +109,8 @@ function bars(plot: StatedPlot, width: number): Strip[] {
   }));
   const headings = plot.measures.map(titleOf);
   const namesGroups = rows.some(({ group }) => group);
-  const table = trialTable(
-    { headings, rows, namesGroups, axisTitle: capitalize(UNIT_WORDS[unit.name]) },
-    width,
-  );
+  const axisTitle = hasTimes(plot) ? capitalize(UNIT_WORDS[unit.name]) : '';
+  const table = trialTable({ headings, rows, namesGroups, axisTitle }, width);
   const cells = rows.flatMap((row) => row.cells);
   return [...table, legend(seriesIn(cells, [MEAN]), width)];
 }
@@ -176,7 +172,8 @@ function caption(plot: StatedPlot): CaptionParts {
   const hasIntervals = measured.some(({ trials }) => trials.length > 1);
   const isCdf = suitsCdfs(all);
   const ofMeans = `${capitalize(trialsWordsOf(measured))}${hasIntervals ? '; error bars: 95% confidence intervals' : ''}.`;
-  const method = isCdf ? `${trialCount(measured)}${measured.length > 1 ? ' each' : ''}.` : ofMeans;
+  const method =
+    isCdf || !hasTimes(plot) ? `${trialCount(measured)}${measured.length > 1 ? ' each' : ''}.` : ofMeans;
   const quantities = measures.map(headingOf).join(' and ');
   const ofAll = all.some(({ unrecovered }) => unrecovered)
     ? ' of all trials. A curve ends at the fraction that recovered'
@@ -187,7 +184,7 @@ function caption(plot: StatedPlot): CaptionParts {
   const failed = all.flatMap((configuration) => configuration.failed);
   const subject = subjectOf(plot);
   return {
-    subject: `${subject && `${subject}. `}${marks}`,
+    subject: `${subject && `${subject}. `}${hasTimes(plot) ? marks : 'No trial states a time.'}`,
     method: { full: method, brief: method },
     findings: [],
     notes: [],

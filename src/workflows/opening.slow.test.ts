@@ -83,7 +83,7 @@ test.for([
   ],
   [
     'stated trials that did not recover come before the mean of the others',
-    'fault,role,outage_s,recovered\ncrash,leader,4,true\ncrash,leader,6,true\ncrash,leader,,false',
+    'fault,role,outage_s\ncrash,leader,4\ncrash,leader,6\ncrash,leader,inf',
     '1 of 3 runs ended before recovery under a fault on the leader (crash). A fault on the leader (crash) causes an outage of 5 s (mean of the trials that recovered, as stated).',
   ],
   [

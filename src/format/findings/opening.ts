@@ -8,8 +8,9 @@ import { roleResults } from '../../results/findings/slowdowns.js';
 import { subjectByRun } from '../../results/findings/subjects.js';
 import { listAll } from '../setup/values.js';
 import { caveatsOn, remarksOnBaseline, remarksOnOutage, remarksOnRole } from './remarks.js';
-import { FINDING_NAMES, statementOf, type Tile } from './statements.js';
+import { FINDING_NAMES, statementOf } from './statements.js';
 import { type SubjectWords, subjectWords } from './subjects.js';
+import type { Tile } from './tile.js';
 
 export type { Tile };
 

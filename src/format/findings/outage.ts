@@ -9,8 +9,8 @@ import { capitalize, joinWithCommas, number } from '../phrases.js';
 import { meanOutage, outageMeasureOf, runReading, valueText } from '../readings.js';
 import { asOneGap, formatTimeAtZero, gapText } from '../series.js';
 import { againstPeers } from './peers.js';
-import type { Statement } from './statements.js';
 import type { SubjectWords } from './subjects.js';
+import type { Statement } from './tile.js';
 
 export function outageStatement({ worst, peers, among }: LongestOutage, words: SubjectWords): Statement {
   const { configuration } = worst;

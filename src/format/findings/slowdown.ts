@@ -4,8 +4,8 @@ import { PERCENTILE_LABELS } from '../../vocabulary/percentiles.js';
 import { capitalize, isUnclear, joinWithCommas } from '../phrases.js';
 import { formatRatio, formatRatioInterval, formatRatioValue, ratioUnitOf } from '../ratio.js';
 import { againstPeers } from './peers.js';
-import type { Statement } from './statements.js';
 import type { SubjectWords } from './subjects.js';
+import type { Statement } from './tile.js';
 
 const LATENCY_LABELS = { ...PERCENTILE_LABELS, mean_ms: 'mean latency' };
 

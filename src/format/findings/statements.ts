@@ -2,7 +2,6 @@
 
 import { counted } from '../../common/counted.js';
 import type { FailedRequests, Finding, HarmedRuns, Subject, Tally } from '../../results/findings/finding.js';
-import type { Role } from '../../results/performance/order.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatSomeLost } from '../impact.js';
 import { capitalize, number } from '../phrases.js';
@@ -10,16 +9,7 @@ import { numberText, SECONDS } from '../units.js';
 import { outageStatement } from './outage.js';
 import { slowdownStatement } from './slowdown.js';
 import type { SubjectWords } from './subjects.js';
-
-export interface Tile {
-  label: string;
-  value: string;
-  /** Continues the value. */
-  detail: string;
-  role?: Role;
-}
-
-export type Statement = Tile & { sentence: string };
+import type { Statement, Tile } from './tile.js';
 
 export const FINDING_NAMES: Record<Finding['type'], string> = {
   inconsistent: 'inconsistent data',

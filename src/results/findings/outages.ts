@@ -3,7 +3,7 @@
 import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
 import { orEmpty, type Queryable } from '../core/query.js';
 import { impacts, isUnrecovered, outageRank, wasDownBefore } from '../derived/impacts.js';
-import { hasManyTrials, STATED_MEASURES, statedOutages } from '../performance/stated-outages.js';
+import { STATED_MEASURES, statedOutages, suitsCdfs } from '../performance/stated-outages.js';
 import { seriesByRun } from '../runs/series-summary.js';
 import { outageFigures } from './figures.js';
 import type { Finding, Outage } from './finding.js';
@@ -37,7 +37,7 @@ async function measured(data: Queryable): Promise<Outage[]> {
 async function stated(data: Queryable): Promise<Outage[]> {
   const all = await statedOutages(data);
   const subjects = await subjectByRun(data);
-  const showsMedians = hasManyTrials(all);
+  const showsMedians = suitsCdfs(all);
   return all.flatMap((outages): Outage | [] => {
     const measure = STATED_MEASURES.find((name) => outages.times[name]);
     const time = measure && outages.times[measure];

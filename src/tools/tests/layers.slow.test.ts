@@ -55,6 +55,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/common/',
     'src/vocabulary/',
     'src/results/',
+    'src/dataset/written-summary.ts',
     'type src/dataset/',
     'type src/consistency/',
   ],

@@ -17,6 +17,7 @@ import { convertFor, requireReadableBy } from '../../sharing/for-release.js';
 import { rewrite } from '../../sharing/rewrite/rewrite.js';
 import { compare } from '../../workflows/compare/compare.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
+import { drawScene } from '../testing/scene.js';
 
 async function imported(context: TestContext, ...lines: string[]): Promise<string> {
   const folder = temporaryFolder(context);
@@ -150,12 +151,11 @@ test.for([
   assert.match(text.replace(/\s+/g, ' '), /2 of \d trials (that )?did not recover/);
 });
 
-test('if no trial recovered, there is no mean to draw', async (context) => {
+test('if no trial recovered, the figure says so, without an axis or a mean', async (context) => {
   const folder = await imported(context, 'fault,outage_s', 'crash,inf', 'crash,inf');
-  await assert.rejects(
-    withDataset(folder, (data) => statedFigure.query(data, {})),
-    /no trial recovered/,
-  );
+  const figure = await withDataset(folder, (data) => drawScene(data, 'stated-outages'));
+  assert.match(figure?.text ?? '', /2 of 2 trials did not recover/);
+  assert.doesNotMatch(`${figure?.text} ${figure?.captions.long}`, /mean|seconds/i);
 });
 
 test('compare finds that more requests fail, at the same throughput', async (context) => {

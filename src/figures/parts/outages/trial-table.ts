@@ -29,6 +29,7 @@ export interface TrialRow {
 export interface TrialTable {
   headings: readonly string[];
   rows: readonly TrialRow[];
+  /** Empty for a table without bars, which has no axes. */
   axisTitle: string;
   /** Whether each group has its name as a heading. */
   namesGroups?: boolean;
@@ -153,6 +154,7 @@ function drawRow(row: TrialRow, { columns, labelPx }: Block, top: number): Drawn
 }
 
 function drawAxes(block: Block, top: number): Drawn {
+  if (!block.axisTitle) return { shapes: [], texts: [] };
   const y = top + ROW_PADDING_PX;
   const labelTop = y + TICK_PX + 1;
   const shapes = block.columns.flatMap(({ xOf, maxValue, ticks }) => [
