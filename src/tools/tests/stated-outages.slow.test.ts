@@ -6,7 +6,6 @@ import { runsWithoutKeys } from '../../consistency/read-attempts.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { figuresOf } from '../../figures/index.js';
-import statedFigure from '../../figures/stated-outages.js';
 import { judgeLimits, type Limits } from '../../format/limits.js';
 import { performanceText } from '../../format/tables/performance-text.js';
 import { ingest } from '../../ingest/ingest.js';
