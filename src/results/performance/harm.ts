@@ -38,12 +38,10 @@ export function failsRequests(level: Level): boolean {
 
 function tiedForWorst(levels: readonly Level[], metric: Metric, factor: number): Level[] {
   const isRelative = levels.flat().some(({ ratios }) => ratios[metric]);
-  const slowdowns = levels.map((level) => {
-    const slowdown = slowdownOf(level, metric, isRelative);
-    // a gain does no harm, so a smaller gain is not worse than a larger one
-    return isRelative && slowdown > 0 ? Math.max(1, slowdown) : slowdown;
-  });
+  const slowdowns = levels.map((level) => slowdownOf(level, metric, isRelative));
   const largest = Math.max(...slowdowns);
+  const areAllGains = isRelative && slowdowns.every((slowdown) => slowdown > 0 && slowdown < 1);
+  if (areAllGains) return [...levels];
   return levels.filter((_, i) => factor * (slowdowns[i] ?? 0) >= largest);
 }
 
