@@ -48,7 +48,7 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
   const { interruptible } = await import('../common/interrupt.js');
   const { temporaryDataset } = await import('../ingest/temporary-dataset.js');
   const { withDataset } = await import('../open/dataset.js');
-  const { formatMainResults } = await import('../format/run-results.js');
+  const { formatMainResults } = await import('../format/tables/main-results.js');
 
   const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));

@@ -95,9 +95,11 @@ function roleOffer(plot: RolePlot, role: Role): Offer {
   return { options: [...options], faults, labels: [...labels, ...curveLabels, roleHeadings(plot, role)] };
 }
 
-function roleCsv({ means, outages, statistic, openLoops }: RolePlot & WithOpenLoops): Record<string, string> {
+function roleCsv(plot: RolePlot & WithOpenLoops): Record<string, string> {
+  const { means, outages, statistic, openLoops } = plot;
+  const onCurves = faultCurves(plot).flatMap(({ points }) => points);
   return meansCsv(
-    means,
+    [...means, ...onCurves],
     statistic === THROUGHPUT ? ['served'] : latenciesBeside(statistic),
     outages,
     openLoops,

@@ -1,7 +1,6 @@
 // The list of figures. The build adds a user's own files in this folder through parts/added.ts.
 
 import { statedOutageByRun } from '../results/derived/impacts.js';
-import { peakComparisons } from '../results/performance/peaks.js';
 import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
@@ -11,7 +10,6 @@ import databases from './databases.js';
 import errors from './errors.js';
 import everyRequest from './every-request.js';
 import evidence from './evidence.js';
-import faultCurves from './fault-curves.js';
 import faults, { datasetSpecificFigures, sweepFigureName } from './faults.js';
 import latencyDistribution from './latency-distribution.js';
 import leaderOrFollower from './leader-or-follower.js';
@@ -54,7 +52,6 @@ export async function figuresOf(data: Queryable): Promise<Figure[]> {
   const takenNames = new Set(figures.map(({ name }) => name));
   const candidates = await datasetSpecificFigures(data);
   if ((await statedOutageByRun(data)).size > 0) candidates.push(statedOutages);
-  if ((await peakComparisons(data)).length > 0) candidates.push(faultCurves);
   const additional = candidates.filter(({ name }) => !takenNames.has(name));
   const main = await sweepFigureName(data);
   const all = [...figures, ...additional].map((figure) =>

@@ -4,7 +4,6 @@ import type { Queryable } from '../results/core/query.js';
 import { hasTotals } from '../results/core/run-filters.js';
 import { faultWindows } from '../results/derived/fault-windows.js';
 import { impactByRun, isUnrecovered, type RunImpact, statedOutageByRun } from '../results/derived/impacts.js';
-import { configurationSummaries } from '../results/performance/summaries.js';
 import { allRuns } from '../results/runs/run.js';
 import { seriesByRun } from '../results/runs/series-summary.js';
 import { formatCommonestError } from './causes.js';
@@ -17,14 +16,11 @@ import {
   formatWindow,
   withThreshold,
 } from './outage.js';
-import { outageTable, STATED_NOTE } from './outage-table.js';
+import { STATED_NOTE } from './outage-table.js';
 import { joinWithCommas } from './phrases.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
 import { formatReturn, formatSlower, formatStillWorse, whyNotShownBack } from './recovery.js';
 import { SERIES_NOTE, seriesSentences } from './series.js';
-import { TABLE_FORMATS } from './tables/formats.js';
-import { EACH_RUN_NOTE, failureTable } from './tables/performance-text.js';
-import { MAX_LISTED_RUNS, seriesTables } from './tables/series.js';
 
 /** Tells for each run how long its clients were without service, and what its requests cannot show. For the terminal. */
 export async function formatRunResults(data: Queryable): Promise<string> {
@@ -57,26 +53,7 @@ export async function formatRunResults(data: Queryable): Promise<string> {
   return answers.join('') + (await unmeasuredLine(data));
 }
 
-/** Like `formatRunResults` for a few runs. More get the tables over their configurations. */
-export async function formatMainResults(data: Queryable): Promise<string> {
-  const runCount = (await impactByRun(data)).size + (await seriesByRun(data)).size;
-  if (runCount <= MAX_LISTED_RUNS) return formatRunResults(data);
-  const tables = [
-    await outageTable(data),
-    ...(await seriesTables(data, true)),
-    failureTable(await configurationSummaries(data)),
-  ];
-  const invalid = (await allRuns(data)).filter(({ consistency }) => consistency === 'invalid');
-  const remarks = [
-    ...(invalid.length > 0 ? [`Inconsistent: ${invalid.map(({ run_id }) => run_id).join(', ')}`] : []),
-    EACH_RUN_NOTE,
-  ];
-  const { table, remark } = TABLE_FORMATS.table;
-  const blocks = [...tables.filter(({ rows }) => rows.length > 0).map(table), ...remarks.map(remark)];
-  return blocks.join('\n') + (await unmeasuredLine(data));
-}
-
-async function unmeasuredLine(data: Queryable): Promise<string> {
+export async function unmeasuredLine(data: Queryable): Promise<string> {
   if ((await seriesByRun(data)).size > 0) return `${SERIES_NOTE}\n`;
   if ((await statedOutageByRun(data)).size > 0) return `${STATED_NOTE}\n`;
   if (!(await hasTotals(data))) return '';

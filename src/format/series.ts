@@ -8,8 +8,6 @@ import { NOT_MEASURED } from './measures.js';
 import { joinWithCommas } from './phrases.js';
 import { numberText, type Unit } from './units.js';
 
-export { asOneGap };
-
 export const SERIES_NOTE = `A time series has no single requests, so partial outages, failover time, lost writes and consistency are ${NOT_MEASURED}.`;
 
 export const ENDED_EARLY = 'the load tool ended early';

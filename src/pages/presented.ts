@@ -11,7 +11,6 @@ const OTHERS = [
   'severity-levels',
   'at-a-glance',
   'stated-outages',
-  'fault-curves',
 ];
 
 /**

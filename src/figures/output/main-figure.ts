@@ -29,7 +29,7 @@ async function usualFigures(data: Queryable): Promise<string[]> {
   const hasCurve = hasSeveralLoads({ curves: await loadCurves(data) });
   return [
     ...(hasTimedFault && !hasRatios ? ['timeline'] : []),
-    ...['fault-curves', 'overview', ...ROLE_FIGURES],
+    ...['overview', ...ROLE_FIGURES],
     ...(hasCurve ? ['baseline'] : []),
     ...['stated-outages', 'timeline', 'baseline', 'every-request'],
   ];

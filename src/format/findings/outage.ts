@@ -1,13 +1,14 @@
 import { endsWithLift, isUnrecovered } from '../../results/derived/impacts.js';
 import type { LongestOutage, Outage } from '../../results/findings/finding.js';
 import { roleOf } from '../../results/performance/order.js';
+import { asOneGap } from '../../results/runs/series-summary.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { formatTrials } from '../impact.js';
 import { headingOf } from '../measures.js';
 import { formatPartialDepth, runsWithOutage, UNTIL_LIFT } from '../outage.js';
 import { capitalize, joinWithCommas, number } from '../phrases.js';
 import { meanOutage, outageMeasureOf, runReading, valueText } from '../readings.js';
-import { asOneGap, formatTimeAtZero, gapText } from '../series.js';
+import { formatTimeAtZero, gapText } from '../series.js';
 import { againstPeers } from './peers.js';
 import type { SubjectWords } from './subjects.js';
 import type { Statement } from './tile.js';

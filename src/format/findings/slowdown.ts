@@ -55,7 +55,7 @@ function doubtAbout({ ratio, metric, peaks }: Effect): string {
     ratio.trials === 1 && 'one trial',
     ratio.trials > 1 && ratio.low === null && 'one trial of the baseline',
     isUnclear(ratio) && `inconclusive: the 95% confidence interval is ${formatRatioInterval(ratio, unit)}`,
-    peaks && !peaks.isSaturated && 'not every curve reached saturation',
+    peaks?.unsaturated.length && 'at most, because the baseline was not saturated',
   );
   return doubts && ` (${doubts})`;
 }

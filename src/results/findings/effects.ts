@@ -45,8 +45,12 @@ export const effectsOf = cached(async (data): Promise<Effect[]> => {
   const effects = (await configurationSummaries(data))
     .filter((summary) => hasRatios(summary) && !objectionTo(summary))
     .flatMap((summary) => ownEffects(summary, measurements));
+  // a curve that never saturated only repeats its offered load
   for (const peaks of await peakComparisons(data))
-    if (!objectionTo(peaks.peak))
+    if (
+      !peaks.unsaturated.includes(peaks.points) &&
+      !objectionTo({ ...peaks.peak, baselineRows: peaks.baselinePeak.rows })
+    )
       effects.push({ configuration: peaks.peak, metric: 'throughput_per_s', ratio: peaks.ratio, peaks });
   return effects.sort((a, b) => factorOf(b) - factorOf(a) || 0);
 });

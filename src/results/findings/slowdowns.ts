@@ -57,7 +57,7 @@ function worstSlowdown(role: Role, harmful: Effect[], all: Effect[], among: numb
   return {
     type: 'slowdown',
     configuration,
-    figures: peaks ? ['fault-curves'] : ['overview', ...bars],
+    figures: peaks ? performanceFigures(configuration, 'latency') : ['overview', ...bars],
     role,
     worst,
     peers: peersOf(worst, alike),

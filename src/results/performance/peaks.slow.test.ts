@@ -8,7 +8,11 @@ const BASELINE = ['none,,500,500', 'none,,1000,900', 'none,,2000,800'];
 
 async function peaksOf(context: TestContext, ...lines: string[]) {
   const comparisons = await peakComparisons(await openTotals(context, lines.join('\n')));
-  return comparisons.map(({ peak, ratio, isSaturated }) => [peak.target_role, ratio.value, isSaturated]);
+  return comparisons.map(({ peak, ratio, unsaturated }) => [
+    peak.target_role,
+    ratio.value,
+    unsaturated.length === 0,
+  ]);
 }
 
 test('the highest throughput of each role is divided by the highest without a fault', async (t) => {

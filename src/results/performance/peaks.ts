@@ -20,10 +20,8 @@ export interface PeakComparison {
   peak: ConfigurationSummary;
   baselinePeak: ConfigurationSummary;
   ratio: RatioEstimate;
-  /** The curves, of these two, that served their highest offered load. Their peak only repeats that load. */
+  /** The open loops, of these two, that served their highest offered load. Their peak only repeats that load. */
   unsaturated: Curve[];
-  /** Whether `unsaturated` is empty, as it is for all closed loops. */
-  isSaturated: boolean;
 }
 
 /** An open loop whose throughput is at least this fraction of the offered load keeps up with it. */
@@ -48,8 +46,7 @@ export const peakComparisons = cached(async (data): Promise<PeakComparison[]> =>
     const ratio = ratioOf(peak, baselinePeak, 'throughput_per_s');
     if (!ratio) return [];
     const unsaturated = [points, baselinePoints].filter((curve) => servesHighestLoad(curve, all));
-    const isSaturated = unsaturated.length === 0;
-    return { points, baselinePoints, peak, baselinePeak, ratio, unsaturated, isSaturated };
+    return { points, baselinePoints, peak, baselinePeak, ratio, unsaturated };
   });
 });
 

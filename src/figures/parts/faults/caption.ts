@@ -44,6 +44,7 @@ import { withoutRareWrites } from '../text/operation-types.js';
 import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
 import { faultCurves } from './load-curves.js';
+import { peaksSentence } from './peak-curves.js';
 
 /** The picture shows this at its mark, so the short caption does not repeat it. */
 const BELOW_LIMIT = capitalize(formatCaveat(NOTES.belowLimit));
@@ -69,12 +70,16 @@ export function faultCaption(
   };
   const [loss] = outages.toSorted(worstFirst);
   const findings = [
-    sentences(failureSentence(means, nameOf), effectSentence(faults, statistic, nameOf)),
+    sentences(
+      failureSentence(means, nameOf),
+      peaksSentence({ ...faults, statistic }),
+      effectSentence(faults, statistic, nameOf),
+    ),
     loss ? `${nameOf(loss)}: ${formatMeanOutcome(loss)}${formatMeanTrials([loss])}.` : '',
   ];
   if (loss && formatSomeLost(loss.runs)) findings.reverse();
-  const drawn = withBaselines(means);
   const onCurves = faultCurves({ ...faults, statistic }).flatMap(({ points }) => points);
+  const drawn = withBaselines([...means, ...onCurves]);
   // a label leaves the load to that of the baseline
   const loadOnCurve = (summary: ConfigurationSummary) =>
     summary.baseline && onCurves.includes(summary) && loadText(summary);

@@ -12,6 +12,7 @@ import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { type AttemptedOutage, attemptedOutages } from '../../../results/performance/excluded-trials.js';
 import type { Origins } from '../../../results/performance/names.js';
 import { hasOutage } from '../../../results/performance/notes.js';
+import { type PeakComparison, peakComparisons } from '../../../results/performance/peaks.js';
 import {
   type ConfigurationSummary,
   configurationSummaries,
@@ -30,6 +31,7 @@ export interface Faults {
   outages: readonly (AttemptedOutage & Remark)[];
   /** All summaries of the dataset, also those without a fault. */
   inDataset?: readonly ConfigurationSummary[];
+  peaks?: readonly PeakComparison[];
 }
 
 export interface ChosenFaults extends Faults {
@@ -57,6 +59,7 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
     means: summaries.filter((summary) => summary.fault !== NO_FAULT && !isOutage(summary)),
     outages: outages.flatMap((outage) => outageRemarks(outage, summaries)),
     inDataset: summaries,
+    peaks: await peakComparisons(data),
   };
 });
 
@@ -153,8 +156,8 @@ export function everyFault(faults: Faults): FaultItem[] {
 }
 
 export function filterFaults(faults: Faults, keep: (item: FaultItem) => boolean): Faults {
-  const { means, outages, inDataset } = faults;
-  return { means: means.filter(keep), outages: outages.filter(keep), inDataset };
+  const { means, outages, inDataset, peaks } = faults;
+  return { means: means.filter(keep), outages: outages.filter(keep), inDataset, peaks };
 }
 
 export function baselinesOf(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[] {

@@ -4,17 +4,25 @@ import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { formsCurve, groupByCurve, loadOf } from '../../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
-import type { CurvePanel } from '../curve-panel.js';
+import type { Curve, CurvePanel } from '../curve-panel.js';
 import { type LoadSeries, loadPanels, variantOf } from '../load/panels.js';
 import { THROUGHPUT } from '../statistic.js';
 import { systemLabel } from '../text/names.js';
 import { type FaultPlot, withBaselines } from './choice.js';
 import { finalLabel } from './labels.js';
+import { peakPanels } from './peak-curves.js';
 
 /** Returns a curve for each such fault, and one for its baseline. */
 export function faultCurves(plot: FaultPlot): LoadSeries[] {
+  return [...peakPanels(plot).flatMap(({ series }) => series), ...curvesAtEqualLoads(plot)];
+}
+
+function curvesAtEqualLoads(plot: FaultPlot): LoadSeries[] {
   if (plot.choices.shares) return [];
-  const measured = plot.means.filter((summary) => summary.means[plot.statistic] && loadOf(summary) > 0);
+  const withPeaks = peakPanels(plot).flatMap(({ series }) => series.flatMap(({ points }) => points));
+  const measured = plot.means.filter(
+    (summary) => summary.means[plot.statistic] && loadOf(summary) > 0 && !withPeaks.includes(summary),
+  );
   const faultPoints = groupByCurve(measured).filter(formsCurve).flat();
   const drawnPoints = withBaselines(faultPoints);
   const labelOf = curveLabeller(drawnPoints, plot);
@@ -24,12 +32,34 @@ export function faultCurves(plot: FaultPlot): LoadSeries[] {
   });
 }
 
+export function loadCurvePanels(plot: FaultPlot): CurvePanel[] {
+  const ofPeaks = peakPanels(plot).flatMap(({ heading, series }) => {
+    const styleOf = (label: string) => series.find((curve) => curve.label === label)?.style ?? 0;
+    return panelsOf(series, plot, styleOf).map((panel) => ({
+      ...panel,
+      heading,
+      hasLegend: true,
+      curves: panel.curves.map(withoutLoads),
+    }));
+  });
+  return [...ofPeaks, ...panelsOf(curvesAtEqualLoads(plot), plot)];
+}
+
+/** A load beside a point would be taken for its peak. */
+function withoutLoads(curve: Curve): Curve {
+  return { ...curve, points: curve.points.map((point) => ({ ...point, text: '' })) };
+}
+
 /** Latency is plotted against throughput if every point has one. Otherwise, the x axis is the load. */
-export function loadCurvePanels(curves: readonly LoadSeries[], plot: FaultPlot): CurvePanel[] {
+function panelsOf(
+  curves: readonly LoadSeries[],
+  plot: FaultPlot,
+  styleOf?: (label: string) => number,
+): CurvePanel[] {
   const { statistic, choices } = plot;
   const hasThroughput = curves.every(({ points }) => points.every(({ means }) => means.throughput_per_s));
   const xAxis = statistic !== THROUGHPUT && hasThroughput ? THROUGHPUT : 'load';
-  return loadPanels(curves, xAxis, statistic, choices);
+  return loadPanels(curves, xAxis, statistic, choices, styleOf);
 }
 
 /** A label names the system only if the plot has several, and the variant only if the curves differ in it. */

@@ -24,7 +24,7 @@ export function faultStrips(plot: FaultPlot, width: number): Strip[] {
   const curves = faultCurves(plot);
   const bars = barsOutside(curves, plot);
   const barStrips = drawSections(sectionsOf(bars), bars, width);
-  const curveStrips = loadCurvePanels(curves, plot).map((panel) => curvePanel(panel, width));
+  const curveStrips = loadCurvePanels(plot).map((panel) => curvePanel(panel, width));
   return [...curveStrips, ...barStrips, ...paragraphs(outageLines(bars), width)];
 }
 

@@ -26,8 +26,7 @@ export function roleCaption(plot: RolePlot, role: Role): CaptionParts {
   const { choices, statistic } = plot;
   const customHeading = choices.withoutTitle && labelFor(choices, roleHeadings(plot, role));
   const subject = sentences(`${customHeading || formatSubject(plot, role)}.`, followerReadsSentence(plot));
-  if (!roleCurves(plot))
-    return faultCaption(plot, statistic, subject, errorBarScope(loadCurvePanels(faultCurves(plot), plot)));
+  if (!roleCurves(plot)) return faultCaption(plot, statistic, subject, errorBarScope(loadCurvePanels(plot)));
   const caption = faultCaption(plot, statistic, subject);
 
   // Curves may show both roles. The method and the notes then cover both, but the findings only this one.

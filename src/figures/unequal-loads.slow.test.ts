@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { openingOf } from '../format/findings/opening.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { curvesIn } from '../tools/testing/drawn-marks.js';
 import { captionOf, openTotals, specOf } from '../tools/testing/five-plots.js';
-import faultCurves from './fault-curves.js';
-import { figuresOf } from './index.js';
+import { drawScene } from '../tools/testing/scene.js';
+import { mainFigureNames } from './output/main-figure.js';
 
 const sweeps = await openTotals(
   afterFile,
@@ -22,33 +23,29 @@ const sweeps = await openTotals(
 const HEADER = 'fault,target_role,offered_per_s,throughput_per_s';
 
 test('each system has a panel of latency against throughput, whose legend compares the peaks', async () => {
-  const [alder, birch] = curvesIn(await specOf(sweeps, 'fault-curves'));
+  const [alder, birch] = curvesIn(await specOf(sweeps, 'follower-latency'));
   assert.deepEqual(
     alder?.points.map(({ x, y }) => `${x}/s ${y} ms`),
     ['500/s 20 ms', '900/s 160 ms', '450/s 40 ms', '720/s 320 ms'],
   );
-  assert.match(alder.texts.join(' '), /No fault: peak 900\/s Crash on a follower: peak 720\/s, 80%/);
+  assert.match(alder.texts.join(' '), /No fault: peak 900\/s Crash: peak 720\/s, 80%/);
   assert.match(birch?.texts.join(' ') ?? '', /not saturated at 3,600\/s, at least 40%/);
 });
 
 test('a point with failed requests says so', async () => {
-  const [alder] = curvesIn(await specOf(sweeps, 'fault-curves'));
+  const [alder] = curvesIn(await specOf(sweeps, 'follower-latency'));
   assert.ok(alder?.texts.includes('20% failed'));
-  assert.match(await captionOf(sweeps, 'fault-curves'), /20% failed/);
-  const numbers = faultCurves.numbers?.(await faultCurves.query(sweeps, {}));
-  assert.match(JSON.stringify(numbers?.table), /20% failed/);
+  assert.match(await captionOf(sweeps, 'follower-latency'), /20% failed/);
 });
 
-test('a paper can quote the ratio of saturated curves only, and the CSV file has every point', async () => {
-  const plot = await faultCurves.query(sweeps, {});
-  const values = Object.entries(faultCurves.numbers?.(plot)?.values ?? {});
-  assert.deepEqual(
-    values.filter(([key]) => key.endsWith('/ratio')),
-    [['alder/follower/crash/throughput/ratio', '80%']],
+test('the opening compares the peaks, and the CSV file of the main figure has every point', async () => {
+  assert.match(
+    (await openingOf(sweeps)).text,
+    /\(crash\) leaves 80% of the peak throughput in Alder \(one trial\)[.;]/,
   );
-  const lines = faultCurves.tables?.(plot)['csv']?.trim().split('\n') ?? [];
-  assert.equal(lines.length, 1 + 8);
-  assert.match(lines[4] ?? '', /,request,900,1,720,,,320,,,0\.2,0\.8,,,true$/);
+  const figure = await drawScene(sweeps, 'follower-latency');
+  assert.ok((await mainFigureNames(sweeps)).slice(0, 2).includes('follower-latency'));
+  assert.equal(new Set(figure?.csv.map((row) => row['configuration'])).size, 8);
 });
 
 test('without a latency, throughput is plotted against the load', async (t) => {
@@ -56,12 +53,12 @@ test('without a latency, throughput is plotted against the load', async (t) => {
     t,
     `${HEADER}\nnone,,500,500\nnone,,1000,1000\ncrash,follower,450,450\ncrash,follower,900,600`,
   );
-  const [panel] = curvesIn(await specOf(data, 'fault-curves'));
+  const [panel] = curvesIn(await specOf(data, 'follower-throughput'));
   assert.deepEqual(
     panel?.points.map(({ x, y }) => `${y} of ${x}`),
     ['500 of 500', '1000 of 1000', '450 of 450', '600 of 900'],
   );
-  assert.match(await captionOf(data, 'fault-curves', 'long'), /peak 600\/s, at most 60%/);
+  assert.match(await captionOf(data, 'follower-throughput', 'long'), /peak 600\/s, at most 60%/);
 });
 
 test('two curves that serve every load have no ratio', async (t) => {
@@ -69,15 +66,15 @@ test('two curves that serve every load have no ratio', async (t) => {
     t,
     `${HEADER}\nnone,,500,500\nnone,,1000,1000\ncrash,follower,450,450\ncrash,follower,900,900`,
   );
-  assert.match(await captionOf(data, 'fault-curves', 'long'), /follower: not saturated at 900\/s\./);
+  assert.match(await captionOf(data, 'follower-throughput', 'long'), /Crash: not saturated at 900\/s\./);
 });
 
-test('a sweep with equal loads has no such figure', async (t) => {
+test('a sweep with equal loads is compared load by load', async (t) => {
   const data = await openTotals(
     t,
     `${HEADER}\nnone,,500,500\nnone,,1000,900\ncrash,follower,500,450\ncrash,follower,1000,600`,
   );
-  assert.ok(!(await figuresOf(data)).includes(faultCurves));
+  assert.doesNotMatch(await captionOf(data, 'follower-throughput', 'long'), /peak/);
 });
 
 test('overview does not call unmeasured what was measured at other loads', async () => {

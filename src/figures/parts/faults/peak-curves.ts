@@ -1,0 +1,77 @@
+// Load curves whose loads differ from the baseline's. Each system has a panel, whose legend compares the peaks.
+
+import { groupBy } from '../../../common/group.js';
+import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
+import { formatRatio, formatRatioValue } from '../../../format/ratio.js';
+import { bySystem } from '../../../results/derived/systems.js';
+import type { PeakComparison } from '../../../results/performance/peaks.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { relabel } from '../choices.js';
+import { type LoadSeries, variantOf } from '../load/panels.js';
+import { amountText, THROUGHPUT } from '../statistic.js';
+import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
+import type { FaultPlot } from './choice.js';
+import { finalLabel } from './labels.js';
+
+export interface PeakPanel {
+  heading: string;
+  /** The baseline comes first. A fault has the same style in every panel. */
+  series: (LoadSeries & { style: number })[];
+}
+
+export function peakPanels(plot: FaultPlot): PeakPanel[] {
+  const { means, statistic, choices } = plot;
+  if (choices.shares) return [];
+  const drawable = (points: readonly ConfigurationSummary[]) =>
+    points.filter((point) => point.means[statistic]);
+  const comparisons = (plot.peaks ?? [])
+    .filter(({ points }) => drawable(points).filter((point) => means.includes(point)).length > 1)
+    .sort(
+      (a, b) => a.peak.systemNumber - b.peak.systemNumber || means.indexOf(a.peak) - means.indexOf(b.peak),
+    );
+  const nameOf = ({ peak }: PeakComparison) => finalLabel(peak, faultLabel(peak), plot);
+  const names = [...new Set(comparisons.map(nameOf))];
+
+  return [...groupBy(comparisons, ({ baselinePoints }) => baselinePoints).values()].flatMap((group) => {
+    const [first] = group;
+    if (!first) return [];
+    const { peak, baselinePeak, baselinePoints } = first;
+    const heading = joinWithCommas(
+      bySystem(means).length > 1 && systemLabel(peak, means, choices),
+      variantOf(peak),
+      peak.kind !== 'request' && `${peak.kind}s`,
+    );
+    const baselineLabel = `${relabel(choices, ...NO_FAULT_NAMES)}: ${peakText(baselinePeak, first)}`;
+    const faults = group.map((comparison) => ({
+      label: `${nameOf(comparison)}: ${joinWithCommas(peakText(comparison.peak, comparison), ratioText(comparison))}`,
+      points: drawable(comparison.points),
+      style: 1 + names.indexOf(nameOf(comparison)),
+    }));
+    return {
+      heading,
+      series: [{ label: baselineLabel, points: drawable(baselinePoints), style: 0 }, ...faults],
+    };
+  });
+}
+
+function peakText(peak: ConfigurationSummary, { unsaturated }: PeakComparison): string {
+  const throughput = amountText(THROUGHPUT, peak.means.throughput_per_s?.value ?? 0);
+  return unsaturated.flat().includes(peak) ? `not saturated at ${throughput}` : `peak ${throughput}`;
+}
+
+/** If one curve is not saturated, the ratio is a bound. If neither is, it only compares the offered loads. */
+function ratioText({ ratio, points, unsaturated }: PeakComparison): string {
+  if (unsaturated.length === 0) return formatRatio(ratio, '%');
+  if (unsaturated.length > 1) return '';
+  return `${unsaturated.includes(points) ? 'at least' : 'at most'} ${formatRatioValue(ratio, '%')}`;
+}
+
+/** For a caption. Empty if the plot compares no peaks. */
+export function peaksSentence(plot: FaultPlot): string {
+  const parts = peakPanels(plot).map(({ heading, series }) =>
+    [heading, series.map(({ label }) => label).join('; ')].filter(Boolean).join('. '),
+  );
+  return parts.length > 0
+    ? `Percentages are of the peak throughput without a fault. ${parts.join('. ')}.`
+    : '';
+}
