@@ -1,5 +1,6 @@
 // The option --data, which names either a dataset or a user's results, such as a request log or a table.
 
+import { basename, resolve } from 'node:path';
 import type { Command, Option } from 'commander';
 import { UserError } from '../common/errors.js';
 import { isLog } from '../dataset/places.js';
@@ -53,7 +54,7 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
   const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
   const { folder, reading, notes, facts, remove } = await interruptible((signal) =>
-    temporaryDataset(path, ingestOptions, signal),
+    temporaryDataset(path, { ...ingestOptions, title: path && basename(resolve(path)) }, signal),
   );
   printAside(reading);
   for (const note of notes) printAside(`note: ${note}\n`);

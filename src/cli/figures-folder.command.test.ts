@@ -92,11 +92,10 @@ test('the terminal and the page present the main figures, and fold the diagnosti
   const printed = await draw(5, ...CRASH);
   assert.match(printed, /^timeline +svg/m);
   assert.match(printed, /^Diagnostics: .*outage-anatomy/m);
-  const [presented = '', folded = ''] = readFileSync(join(out, 'index.html'), 'utf8').split('>Diagnostics<');
-  assert.match(
-    presented,
-    /<figure><a href="#timeline"><img src="timeline\.svg".*<details id="diagnostics">/s,
+  const [presented = '', folded = ''] = readFileSync(join(out, 'index.html'), 'utf8').split(
+    '<details id="diagnostics">',
   );
+  assert.match(presented, /id="main-figure"><section id="timeline"/);
   assert.doesNotMatch(presented, /outage-anatomy/);
   assert.match(folded, /<section id="outage-anatomy"/);
 });
@@ -104,7 +103,7 @@ test('the terminal and the page present the main figures, and fold the diagnosti
 test('the outages of several systems are presented', async (t) => {
   const out = temporaryFolder(t);
   await runCli(['figures', '--data', 'data/shipped/three-systems', '--only', 'databases', '--out', out]);
-  assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /<a href="#databases"><img/);
+  assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /<a href="#databases">/);
 });
 
 test('the terminal and the page begin with the answer, in the user’s names, and only for its own data', async (t) => {
@@ -112,7 +111,7 @@ test('the terminal and the page begin with the answer, in the user’s names, an
   const page = () => readFileSync(join(out, 'index.html'), 'utf8');
   const answer = /A fault on the leader \(Kill\) causes an outage of 5\.0 s/;
   assert.match(await draw(5, ...CRASH, '--labels', 'crash=Kill'), answer);
-  assert.match(page(), answer);
+  assert.match(page(), /id="main-result".*>5\.0\ss<.*Kill.*<\/header>/s);
   await draw(8, ...CRASH, '--only', 'errors');
   assert.doesNotMatch(page(), /id="main-result"/);
 });

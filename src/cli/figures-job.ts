@@ -7,12 +7,11 @@ import { shippedDataOf } from '../figures/index.js';
 import { cacheKey } from '../figures/output/cache.js';
 import type { DrawOptions } from '../figures/output/draw.js';
 import type { FigureJob } from '../figures/output/figures.js';
-import { mainFigureNames } from '../figures/output/main-figure.js';
 import { added } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
 import { relabeller } from '../figures/parts/text/remaining-labels.js';
 import type { RenderOptions } from '../figures/render/render.js';
-import { openingOf } from '../format/findings/opening.js';
+import { pageTopOf } from '../pages/page-top.js';
 import { presentedFigures } from '../pages/presented.js';
 import { databasesOf } from '../results/core/one-database.js';
 import type { ChosenData } from './data-or-log.js';
@@ -88,7 +87,7 @@ async function labelledAnswer(
   try {
     const data = await datasets.open(folder, database);
     const relabel = labels && relabeller({ labels }, await databasesOf(data));
-    return { opening: await openingOf(data, relabel), mainFigures: await mainFigureNames(data) };
+    return await pageTopOf(data, relabel);
   } catch (error) {
     if (error instanceof UserError) return undefined;
     throw error;

@@ -82,7 +82,7 @@ test('a figure of the user is always drawn, and presented', async (context) => {
   const line = 'mine.mjs --only mine,load-curve --data runs.csv --out out';
   await figures(line);
   assert.equal((await figures(line)).isInstant, false);
-  assert.match(readFileSync(at('out/index.html'), 'utf8'), /<a href="#mine"><img src="mine\.svg"/);
+  assert.match(readFileSync(at('out/index.html'), 'utf8'), /<a href="#mine">.*<img src="mine\.svg"/s);
 });
 
 test('a changed build, a record of another command and a damaged record are noticed', async (context) => {

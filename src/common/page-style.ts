@@ -1,17 +1,34 @@
 export const STYLE = `
 :root { color-scheme: light dark; --ink: light-dark(#1a1a1a, #f2f2f2); --muted: light-dark(#5c5c5c, #b4bac2); --line: light-dark(#d8d8d8, #3a424b); --strong: light-dark(#0b5c94, #8cc4ef); --bad: light-dark(#b3470f, #f2a36b); --soft: light-dark(#f5f7f9, #1d232a); --paper: light-dark(#fff, #141414); }
 * { box-sizing: border-box; }
-body { margin: 0 auto; max-width: 64rem; padding: 0 1rem; font: 16px/1.5 Inter, system-ui, -apple-system, "Segoe UI", sans-serif; color: var(--ink); background: var(--paper); }
-h1 { font-size: 1.6rem; line-height: 1.2; margin: 1.5rem 0 .5rem; }
+body { margin: 0 auto; max-width: 78rem; padding: 0 1rem; font: 16px/1.5 Inter, system-ui, -apple-system, "Segoe UI", sans-serif; color: var(--ink); background: var(--paper); }
+h1 { font-size: clamp(1.35rem, 4vw, 1.7rem); line-height: 1.2; margin: 1rem 0 0; overflow-wrap: anywhere; }
 h2 { font-size: 1.3rem; margin: 2.5rem 0 .5rem; padding-top: .75rem; border-top: 1px solid var(--line); }
 h3 { font-size: 1rem; margin: 0; }
 p { margin: .5rem 0; }
 a { color: var(--strong); }
-nav { display: flex; flex-wrap: wrap; gap: .25rem 1.25rem; }
+nav { display: flex; flex-wrap: wrap; gap: 0 1.1rem; padding: .45rem 0; border-bottom: 1px solid var(--line); font-size: .875rem; }
+nav a { padding: .15rem 0; overflow-wrap: anywhere; }
+nav a:not(:hover) { text-decoration: none; }
+#setup-line { margin-top: .15rem; }
+#main-result { overflow-wrap: anywhere; text-wrap: pretty; }
+.card { min-width: 0; padding: .6rem 1rem; border: 1px solid var(--line); border-radius: .5rem; }
+.card > h2 { margin: 0 0 .4rem; padding: 0; border: 0; font-size: 1rem; }
+.tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 14rem), 1fr)); gap: .75rem; margin: .75rem 0; padding: 0; list-style: none; }
+.tiles li { background: var(--soft); font-size: .95rem; line-height: 1.35; break-inside: avoid; }
+.tiles b { display: block; font-size: 1.9rem; line-height: 1.25; }
+.tiles .leader { color: var(--bad); }
+.tiles .follower { color: var(--strong); }
+#main-figure figure { display: flex; flex-wrap: wrap; gap: 0 1rem; }
+#main-figure figcaption { flex: 1 1 16rem; }
+.picture { overflow-x: auto; }
+.picture img { display: block; }
+figcaption p { margin: .25rem 0; max-width: 56rem; }
+summary { width: fit-content; cursor: pointer; }
 article p, figcaption, .note, summary, footer { color: var(--muted); font-size: .9rem; }
 footer { margin: 3rem 0; }
 figure { margin: .5rem 0; }
-img { max-width: 100%; }
+@media screen and (max-width: 36rem) { .card { padding-inline: .6rem; } .tiles { gap: .5rem; } .tiles b { font-size: 1.5rem; } }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr)); gap: 2rem; }
 article { min-width: 0; max-width: 32rem; }
 #figures article:first-child:nth-last-child(odd) { grid-column: 1 / -1; }
@@ -40,7 +57,10 @@ th[aria-sort="descending"] button::after { content: " ▼"; }
 @page { margin: 15mm; }
 @media print {
   :root { color-scheme: light; }
-  nav, .tools, details, select, #runs { display: none; }
+  nav, .tools, details:not(.long-caption), summary, .short-caption, select, #runs { display: none; }
+  .long-caption::details-content { content-visibility: visible; }
+  @supports not selector(::details-content) { .short-caption { display: block; } }
+  .picture img { max-width: 100%; }
   html { font-size: 8pt; }
   body { max-width: none; padding: 0; font-size: 1rem; }
   .figures { display: block; columns: 2; column-gap: 8mm; }

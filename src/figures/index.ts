@@ -60,11 +60,6 @@ export async function figuresOf(data: Queryable): Promise<Figure[]> {
   return all.sort((a, b) => aliasesLast(a, b) || byPageOrder(a, b));
 }
 
-/** The figures that show all faults of a performance study, the preferred one first. */
-export async function openingFigures(data: Queryable): Promise<string[]> {
-  return [(await sweepFigureName(data)) ?? [], overview.name].flat();
-}
-
 function byPageOrder(a: Figure, b: Figure): number {
   return a.order - b.order;
 }

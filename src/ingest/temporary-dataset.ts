@@ -23,7 +23,7 @@ export interface TemporaryDataset {
 /** Ingests a file or a folder of results into a dataset of the same name. A query needs no path. */
 export async function temporaryDataset(
   path: string | undefined,
-  options: ResultsOptions,
+  options: ResultsOptions & Pick<IngestOptions, 'title'>,
   signal?: AbortSignal,
 ): Promise<TemporaryDataset> {
   const { path: scratch, [Symbol.dispose]: remove } = await scratchFolder();

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { withDataset } from '../open/dataset.js';
@@ -50,6 +50,16 @@ test('without an overview, their report still has a plot and the ratios for read
   const page = await withDataset(data, renderReport);
   assert.ok(page.includes('alt="Throughput with a fault on the leader"'));
   assert.ok(page.includes('<td>25%</td>'));
+});
+
+test('the pages of a file have its name as their title, and only the setup that it gives', async () => {
+  await runCli(['report', '--data', file, '--out', join(folder, 'report.html')]);
+  await runCli(['figures', '--data', file, '--only', 'leader-throughput', '--out', join(folder, 'figures')]);
+  for (const page of ['report.html', 'figures/index.html'])
+    assert.match(
+      readFileSync(join(folder, page), 'utf8'),
+      /<h1>totals\.csv<\/h1>\s*<p [^>]*>8 workers · 1 trial per configuration</,
+    );
 });
 
 test('a report on dqlite under a user’s own load says nothing about 2022', async () => {

@@ -2,11 +2,10 @@ import { basename, resolve } from 'node:path';
 import { sourceOf } from '../dataset/source.js';
 import { figuresOf } from '../figures/index.js';
 import { chooseFigures, renderFigures } from '../figures/output/figures.js';
-import { mainFigureNames } from '../figures/output/main-figure.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { misleadingNames } from '../figures/parts/aliases.js';
-import { openingOf } from '../format/findings/opening.js';
 import { openDataset } from '../open/dataset.js';
+import { pageTopOf } from '../pages/page-top.js';
 import { orEmpty } from '../results/core/query.js';
 import { exampleRuns } from '../results/runs/examples.js';
 
@@ -22,7 +21,7 @@ export async function drawDataset(
     const shown = await orEmpty(exampleRuns(data).then(({ runs }) => runs.map(({ fault }) => fault)));
     return await renderFigures({
       chosen: chooseFigures(await figuresOf(data), []),
-      answer: { opening: await openingOf(data), mainFigures: await mainFigureNames(data) },
+      answer: { ...(await pageTopOf(data)), source: sourceOf(folder) },
       hasAllFigures: true,
       includesAliases: true,
       exceptNames: formerNames === 'all' ? [] : misleadingNames(shown),

@@ -9,15 +9,16 @@ import { cachedDrawing } from './cache.js';
 import { type Drawing, type DrawOptions, drawFigures, fileStem } from './draw.js';
 import { readFileList } from './file-list.js';
 import { OutputFolder } from './folder.js';
+import { indexPage } from './index-page.js';
 import { requireAnyFigure } from './nothing-drawn.js';
 import {
+  CAPTIONS_FILE,
   captionsTex,
+  entriesInFolder,
   entriesOf,
   type FigureOutcome,
-  indexPage,
   PAGE_FILES,
   type PagesJob,
-  pagesOf,
 } from './pages.js';
 
 export interface FigureJob extends PagesJob {
@@ -135,9 +136,9 @@ function aliasLinks(job: FigureJob, outcomes: readonly FigureOutcome[]): AliasLi
 
 /** Returns the index page and the caption files, by file name. */
 function pageContents(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
-  if (!job.paperFile) return pagesOf(job, outcomes);
-  const entries = entriesOf(job, outcomes);
-  return { 'captions.tex': captionsTex(entries, job), 'index.html': indexPage(entries, job) };
+  const entries = job.paperFile ? entriesOf(job, outcomes) : entriesInFolder(job, outcomes);
+  const pages = { 'captions.tex': captionsTex(entries, job), 'index.html': indexPage(entries, job) };
+  return job.paperFile ? pages : { ...pages, [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n` };
 }
 
 /** Returns the named figures. Without names, it returns all, or with `run` those that show single runs. */

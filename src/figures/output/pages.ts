@@ -1,13 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from '../../common/bundled/zod.js';
-import { type Html, html, htmlPage } from '../../common/html.js';
 import { escapeLatex } from '../../common/latex.js';
 import { readIfThere } from '../../common/read-if-there.js';
-import type { Opening } from '../../format/findings/opening.js';
+import type { PageTop } from '../../format/page/header.js';
 import { figures } from '../index.js';
 import { successorsAmong } from '../parts/aliases.js';
-import { type Captions, type Figure, groupByReason } from '../parts/figure.js';
+import type { Captions, Figure } from '../parts/figure.js';
 import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
 import { checksumOf, FILE_NAME } from './file-list.js';
 import { definitionLines, idLine, NUMBER_MACROS, type PaperTexts } from './latex-numbers.js';
@@ -47,7 +46,7 @@ export interface PagesJob extends DrawOptions {
   /** Whether index.html folds a figure away. Default: none is. */
   isDiagnostic?(figure: Figure): boolean;
   /** The main result of a dataset. index.html begins with it if its main figure is from that dataset. */
-  answer?: { opening: Opening; mainFigures: readonly string[]; source?: Source };
+  answer?: PageTop & { source?: Source };
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
@@ -60,23 +59,15 @@ export interface FigureOutcome extends FigureNotes {
   files: string[];
 }
 
-/** Returns the contents of index.html, captions.tex and captions.json. A figure that was drawn earlier stays listed if its files exist. */
-export function pagesOf(
-  job: PagesJob,
-  outcomes: readonly FigureOutcome[],
-): Record<(typeof PAGE_FILES)[number], string> {
+/** Returns the entries of this job, and those of figures that were drawn earlier, if their files exist. */
+export function entriesInFolder(job: PagesJob, outcomes: readonly FigureOutcome[]): Entry[] {
   const newEntries = entriesOf(job, outcomes);
   const oldEntries = readEntries(job.out);
   // a job that draws all built-in figures replaces all of their entries, including entries under former names
   const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
   const exists = (file: string) => existsSync(join(job.out, file));
   const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));
-  const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
-  return {
-    'index.html': indexPage(entries, job),
-    'captions.tex': captionsTex(entries, job),
-    [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n`,
-  };
+  return [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
 }
 
 export function entriesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Entry[] {
@@ -125,77 +116,6 @@ export function readEntries(out: string): Entry[] {
 /** Whether a figure was drawn from other data than it would be now. */
 export function isOutdated(entry: Entry, { sourceOf }: PagesJob): boolean {
   return sourceOf !== undefined && entry.source?.checksum !== sourceOf(entry).checksum;
-}
-
-const INDEX_STYLE = `td:first-child { width: 65%; max-width: none; }
-#main-result { font-size: 1.1rem; }
-nav { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); gap: 1.5rem; }
-nav img { display: block; width: 100%; height: 13rem; object-fit: contain; background: #fff; border: 1px solid var(--line); }
-#diagnostics > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; cursor: pointer; }`;
-
-export function indexPage(entries: readonly Entry[], job: PagesJob): string {
-  const drawn = entries.filter(hasCaptions);
-  const presented = drawn.filter(({ isDiagnostic }) => !isDiagnostic);
-  const diagnostics = drawn.filter(({ isDiagnostic }) => isDiagnostic).map((entry) => section(entry, job));
-  const [main, ...others] = presented;
-  const thumbnails = others.map(
-    (entry) =>
-      html`<div><a href="#${entry.name}">${images(entry).slice(0, 1)}${entry.title}</a><p class="note">${entry.short}</p></div>\n`,
-  );
-  const folded = html`<details id="diagnostics"${presented.length > 0 ? '' : ' open'}><summary>Diagnostics</summary>\n${diagnostics}</details>\n`;
-  const leftOut = groupByReason(entries).map(
-    ([reason, group]) => html`<li>${reason}: ${group.map((entry) => entry.title).join('; ')}</li>\n`,
-  );
-  const answer = job.answer?.source?.checksum === main?.source?.checksum && job.answer?.opening.text;
-  const title = `Figures of ${main?.source?.name ?? job.dataset}`;
-  const body = html`<h1>${title}</h1>
-${answer ? html`<p id="main-result">${answer}</p>` : ''}
-${main ? html`<figure><a href="#${main.name}">${images(main).slice(0, 1)}</a><figcaption>${main.short}</figcaption></figure>` : ''}
-<nav aria-label="Contents">${thumbnails}</nav>
-${presented.map((entry) => section(entry, job))}${diagnostics.length > 0 ? folded : ''}
-${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>` : ''}`;
-  return htmlPage(title, html``, body, INDEX_STYLE);
-}
-
-function section(entry: Entry & Captions, job: PagesJob): Html {
-  const { name, title, question, long, files, source } = entry;
-  const origin = [source && `Data: ${source.name}.`, isOutdated(entry, job) && 'Drawn from earlier data.'];
-  const links = files.map((file) => html`<a href="${encodeURI(file)}">${file.slice(name.length + 1)}</a> `);
-  return html`<section id="${name}">
-<h2>${title}</h2>
-<p>${question}</p>
-<figure>
-${images(entry)}
-<figcaption>${long}</figcaption>
-</figure>
-<p>${origin.filter(Boolean).join(' ')} ${links}</p>
-${macroList(entry)}
-</section>
-`;
-}
-
-function images({ files, title }: Entry): Html[] {
-  const pages = files.filter((file) => file.endsWith('.svg'));
-  return pages.map((file) => html`<img src="${encodeURI(file)}" alt="${title}" loading="lazy">`);
-}
-
-function macroList({ name, tabular, values = {}, setup }: Entry): Html {
-  const macros: [macro: string, text: string | undefined][] = [
-    [`\\figcaption{${name}}`, 'The short caption'],
-    [`\\figtable{${name}}`, tabular && 'The rows of the figure, as a table'],
-    [`\\figsetup{${name}}`, setup],
-  ];
-  for (const [key, text] of Object.entries(values)) macros.push([`\\figvalue{${name}}{${key}}`, text]);
-  const rows = macros.flatMap(([macro, text]) =>
-    text ? html`<tr><td><code>${macro}</code></td><td>${text}</td></tr>\n` : [],
-  );
-  const units =
-    'Throughput is per second, latency in ms, and outages in s. What was not measured has no key, such as the interval of a single trial.';
-  return html`<details><summary>LaTeX macros and keys</summary>
-<p class="note">${tabular ? units : 'This figure has no table and no values.'}</p>
-<table>
-${rows}</table>
-</details>`;
 }
 
 /** Returns the file for `\input{captions}`. A paper then uses `\figcaption{name}`, or `\figcaption{dataset/name}` for several datasets. */
@@ -278,6 +198,6 @@ function dataLine(entry: Entry): string {
   return `\\def\\dqfigdata{${entry.source?.checksum ?? checksumOf(`${idLine(entry)}${entry.long}`).slice(0, 16)}}%`;
 }
 
-function hasCaptions(entry: Entry): entry is Entry & { short: string; long: string } {
+export function hasCaptions(entry: Entry): entry is Entry & { short: string; long: string } {
   return entry.short !== undefined && entry.long !== undefined;
 }

@@ -51,7 +51,7 @@ export function systemSentence(runs: readonly Run[]): string {
 }
 
 /** Returns `5 nodes (voters: 5)`. Empty if the number is unknown. */
-function sizeOf(run: Run): string {
+export function sizeOf(run: Run): string {
   const [count, ...settings] = nodesOf(run).split(', ');
   if (count === NOT_RECORDED) return '';
   return counted(Number(count), 'node') + (settings.length > 0 ? ` (${settings.join(', ')})` : '');

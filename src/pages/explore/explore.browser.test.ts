@@ -57,6 +57,14 @@ test('the page counts all operations, and selecting in one chart filters the oth
   assert.deepEqual(troubles, []);
 });
 
+test('a laptop has the findings and the SQL box on its first screen', async () => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const tiles = await page.locator('.tiles').boundingBox();
+  const sql = await page.getByLabel('SQL').boundingBox();
+  assert.ok(tiles && sql);
+  assert.ok(tiles.y < sql.y && sql.y + sql.height < 768, JSON.stringify(sql));
+});
+
 test('the page needs one script only', () => {
   assert.deepEqual([...files], ['/', '/explore.js']);
 });

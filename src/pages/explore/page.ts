@@ -22,21 +22,27 @@ export function explorerPage(data: ExplorerData, warning = ''): Promise<string> 
 <p class="tools" id="filters"></p>
 <p class="tools"><output id="count">…</output> <button type="button" id="reset">Show all again</button> <select id="run" aria-label="Open one of their runs"></select></p>
 <div class="figures" id="overview"></div>
-</section>
-<section id="own"><h2>Your own query</h2>
-<p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>performance</code>, <code>runs</code> and <code>impact</code>.</p>
-<textarea id="sql" rows="6" spellcheck="false" aria-label="SQL"></textarea>
-<p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button><button type="button" id="stop" disabled>Stop</button>
-<label>Draw <select id="mark">${chartTypes}</select></label>
+</section>`;
+  const beside = html`<section id="own" class="card"><h2>Your own query</h2>
+<textarea id="sql" rows="4" spellcheck="false" aria-label="SQL"></textarea>
+<p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button><button type="button" id="stop" disabled>Stop</button></p>
+<p class="note">Write DuckDB SQL on any table of the dataset, such as <code>performance</code>, <code>runs</code> and <code>impact</code>. <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs.</p>
+<p id="problem" role="alert"></p>
+<div id="answer"></div>
+<p class="tools"><label>Draw <select id="mark">${chartTypes}</select></label>
 <label>x <select id="x"></select></label><label>y <select id="y"></select></label><label>colour <select id="color"></select></label>
 <button type="button" id="draw">Draw</button><button type="button" id="spec" disabled>Save the figure’s spec (.vl.json)</button></p>
-<p id="problem" role="alert"></p>
 <div class="drawing" id="drawn"></div>
-<div id="answer"></div>
 </section>`;
   const scripts = html`<script type="application/json" id="specs">${new Html(JSON.stringify(CHARTS))}</script>
 <script type="module" src="${SCRIPT_PATH}"></script>`;
-  return renderPage(data, { warning, more, scripts, footer: 'This page is served by your own machine.' });
+  return renderPage(data, {
+    warning,
+    beside,
+    more,
+    scripts,
+    footer: 'This page is served by your own machine.',
+  });
 }
 
 function describeOperations({ operations, every, runs, summarised }: FlatCounts): Html {

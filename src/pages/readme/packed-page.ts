@@ -5,11 +5,10 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
-import { FIVE_PLOTS, openingFigures } from '../../figures/index.js';
+import { mainFigureNames } from '../../figures/output/main-figure.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
-import { isAboutSpeed } from '../../results/findings/about-speed.js';
 import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
@@ -61,7 +60,7 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
 
 const TITLE = /^# .*\n(<!-- \/title -->\n)?(\n<!-- answer -->\n(.*\n)?<!-- \/answer -->\n)?/m;
 
-/** Draws the figures that a page has markers for. A page without any gets those of its subject, below its title and answer. */
+/** Draws the figures that a page has markers for. A page without any gets its main figure, below its title and answer. */
 async function withPictures(page: string, data: Dataset, attachments?: Attachments): Promise<string> {
   const hasPictures = [FIGURE_MARKER_PREFIX, OPENING].some((name) => page.includes(`<!-- ${name}`));
   const marked = hasPictures
@@ -72,16 +71,19 @@ async function withPictures(page: string, data: Dataset, attachments?: Attachmen
     if (attachments) for (const name of names) sections.push(await pictureSection(name, data, attachments));
     return sections.filter(Boolean).join('\n\n');
   };
-  const drawSubject = async () => {
-    const opening = (await openingFigures(data)).slice(0, 1);
-    if (await isAboutSpeed(data)) return (await draw(...opening)) || draw(...FIVE_PLOTS);
-    return (await draw('databases')) || draw('every-request');
+  const drawOpening = async () => {
+    const hasSeries = (await seriesByRun(data)).size > 0;
+    const outageFigures = hasSeries ? ['stated-outages', 'timeline'] : ['stated-outages'];
+    for (const name of await mainFigureNames(data)) {
+      const main = await draw(name);
+      if (main) return [main, await draw(...outageFigures.filter((other) => other !== name))];
+    }
+    return [await draw(...outageFigures)];
   };
   return fillMarkers(marked, async (name) => {
     if (name.startsWith(FIGURE_MARKER_PREFIX)) return draw(name.slice(FIGURE_MARKER_PREFIX.length));
     if (name !== OPENING) return undefined;
-    const timeline = (await seriesByRun(data)).size > 0 ? await draw('timeline') : '';
-    return [await draw('stated-outages'), timeline, await drawSubject()].filter(Boolean).join('\n\n');
+    return (await drawOpening()).filter(Boolean).join('\n\n');
   });
 }
 

@@ -3,7 +3,7 @@ import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { say } from '../../common/say.js';
 import type { Dataset } from '../../dataset/open.js';
-import { FIVE_PLOTS, figuresOf, openingFigures } from '../../figures/index.js';
+import { FIVE_PLOTS, figuresOf } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import { unreadableText } from '../../format/impact.js';
 import {
@@ -37,6 +37,7 @@ import { releaseLabels } from '../../vocabulary/databases.js';
 import { captionWithMarks, footnoteLines, footnotesOf, tableWithMarks } from './footnotes.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { ShownNumber, type Tabular, toTabular } from './tabular.js';
+import { topFigure } from './top-figure.js';
 
 /** A section of the page below its answer. It has figures or a table. */
 export interface Section {
@@ -86,14 +87,19 @@ async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFi
       return [];
     });
   const isRepetition = (await measuredSummaries(data)).some(repeats2022);
-  const [opening] = await openingFigures(data);
-  const skipped = isRepetition ? [opening] : [opening, 'published'];
+  const skipped = isRepetition ? [] : ['published'];
   const prepared: PageFigure[] = [];
   for (const figure of await figuresOf(data))
     if (!figure.drawnAs && !skipped.includes(figure.name))
       prepared.push(...(await prepareOrLeaveOut(figure)));
   const footnotes = await footnotesOf(data);
-  return prepared.map((figure) => ({ ...figure, caption: captionWithMarks(figure.caption, footnotes) }));
+  const top = await topFigure(data);
+  return prepared.map((figure) => ({
+    ...figure,
+    short: captionWithMarks(figure.short, footnotes),
+    caption: captionWithMarks(figure.caption, footnotes),
+    isOnTop: figure.name === top?.name,
+  }));
 }
 
 export async function tableSection(data: Dataset, id: keyof typeof FINDINGS_TABLES): Promise<Section> {

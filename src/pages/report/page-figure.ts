@@ -8,7 +8,10 @@ import { findRunRows, type Tabular, toTabular } from './tabular.js';
 export interface PageFigure extends Pick<Figure, 'name' | 'title'> {
   /** Whether it has the width of a page, and not that of a column. */
   readonly isWide: boolean;
+  readonly short: string;
   readonly caption: string;
+  /** The page begins with its picture, and only adds its data. */
+  readonly isOnTop?: boolean;
   /** The spec that `npm run figures -- --without-title --without-notes` writes. */
   readonly spec: Spec;
   /** A row for each run, for the table “Data” below the figure. With fewer than two runs, the page makes the table from the spec. */
@@ -22,7 +25,8 @@ export async function prepareFigure(data: Queryable, original: Figure, run?: str
   const { name, title } = figure;
   const prepare = async (queryResult: unknown) => {
     const { spec, isWide } = await drawForPage(figure, queryResult);
-    const texts = { name, title, caption: captionsOf(figure, queryResult).long };
+    const { short, long } = captionsOf(figure, queryResult);
+    const texts = { name, title, short, caption: long };
     const runs = findRunRows(queryResult);
     return [{ ...texts, spec, isWide, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
   };

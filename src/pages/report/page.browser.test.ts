@@ -54,18 +54,17 @@ async function pixelOf(page: Page, seconds: number): Promise<number> {
   return lane.x + (lane.width * seconds) / 12;
 }
 
-test('the page of several databases opens with their matrix, even without JavaScript', async () => {
+test('the page of several databases has their matrix, even without JavaScript', async () => {
   const { page, troubles } = await made.open();
   const plain = await page.context().browser()!.newPage({ javaScriptEnabled: false });
   await plain.goto(page.url());
-  assert.equal(await plain.title(), 'How long is your database down when its leader dies?');
-  const rows = await plain.locator('#main-result + section tbody tr').allInnerTexts();
+  const rows = await plain.locator('#systems tbody tr').allInnerTexts();
   const [etcd, mine, postgres] = rows.map((row) => row.replace(/\s+/g, ' ').trim());
   // the two dropped requests at the end of etcd's freeze are stray errors
   assert.equal(etcd, 'etcd 2.5 s 2.0–3.0 3.1 s');
   assert.equal(mine, `${EVIL} my-driver 1.2 4.0 s not measured`);
   assert.match(postgres!, /^PostgreSQL 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 still down$/);
-  assert.equal(await page.locator('img').count(), 0);
+  assert.equal(await page.locator('img[src=x]').count(), 0);
   assert.deepEqual(troubles, []);
 });
 

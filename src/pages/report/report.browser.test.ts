@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { test } from 'vitest';
 import { withDataset } from '../../open/dataset.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { type PageInBrowser, pageInBrowser } from '../../tools/testing/page-in-browser.js';
+import { runCli } from '../../tools/testing/run-cli.js';
 import { writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
 import { renderReport } from './report.js';
 
@@ -15,6 +17,7 @@ const PHONE = { width: 390, height: 800 };
 
 const made = await syntheticReport(EVIL);
 const { page, troubles } = await made.open({ viewport: DESK });
+const steady = await reportOfSlowdowns();
 
 test('every figure is drawn when it comes into sight, without an error, and no request leaves the page', async () => {
   assert.equal(await page.locator('#more .drawing svg').count(), 0);
@@ -30,7 +33,7 @@ test('every figure is drawn when it comes into sight, without an error, and no r
 });
 
 test('the page of a study of speed has its main table and the five plots above its single runs', async () => {
-  const ids = await page.$$eval('main section', (all) => all.map(({ id }) => id));
+  const ids = await page.$$eval('main section:not(#top *)', (all) => all.map(({ id }) => id));
   assert.deepEqual(ids.slice(0, 3), ['faults', 'figures', 'viewer']);
   assert.equal(await page.locator('.timeline svg').count(), 3);
   const titles = await page.locator('article h3').allTextContents();
@@ -44,6 +47,7 @@ test('the page of a study of speed has its main table and the five plots above i
 });
 
 test('without JavaScript, a desktop and a phone start with the result and the overview, and have the main table', async () => {
+  const { page } = await steady.open({ viewport: DESK });
   const pictures = new Set<string>();
   for (const viewport of [DESK, PHONE]) {
     const plain = await page.context().browser()?.newPage({ javaScriptEnabled: false, viewport });
@@ -52,9 +56,9 @@ test('without JavaScript, a desktop and a phone start with the result and the ov
     const overview = plain.getByAltText(/^Throughput and latency, without a fault and with one/);
     const box = await overview.boundingBox();
     const result = await plain.locator('#main-result').boundingBox();
-    assert.ok(result && result.y < 120, JSON.stringify(result));
+    assert.ok(result && result.y < 200, JSON.stringify(result));
     assert.ok(
-      box && box.y < result.y + result.height + 40 && box.height > 200 && box.width <= viewport.width,
+      box && box.y < result.y + result.height + 60 && box.height > 100 && box.width <= viewport.width,
       JSON.stringify(box),
     );
     pictures.add(await overview.evaluate((image: HTMLImageElement) => image.currentSrc));
@@ -65,6 +69,44 @@ test('without JavaScript, a desktop and a phone start with the result and the ov
     await plain.close();
   }
   assert.equal(pictures.size, 2, 'a phone has its own layout');
+});
+
+test('the contents are on top, and list the sections in their order, with or without JavaScript', async () => {
+  const targetsOn = (shown: Page) =>
+    shown.$$eval('#contents a', (links) => links.map((link) => link.getAttribute('href')?.slice(1)));
+  const ids = await page.$$eval('main section', (all) => all.map(({ id }) => id));
+  assert.deepEqual(await targetsOn(page), ids);
+
+  const plain = await page.context().browser()?.newPage({ javaScriptEnabled: false });
+  assert.ok(plain);
+  await plain.goto(page.url());
+  assert.deepEqual(await targetsOn(plain), ['faults', 'recovery', 'setting']);
+  assert.equal((await plain.locator('#contents').boundingBox())?.y, 0);
+  await plain.close();
+});
+
+test('the main figure is shown once, and can be saved', async () => {
+  const { page } = await steady.open({ viewport: DESK, offline: false });
+  const title = await page.locator('#main-figure img').getAttribute('alt');
+  assert.ok(title && !(await page.locator('article h3').allTextContents()).includes(title));
+  await page.locator('#main-figure').getByText('Data', { exact: true }).press('Enter');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.locator('#main-figure').getByRole('button', { name: 'SVG' }).press('Enter'),
+  ]);
+  assert.match(await readFile(await download.path(), 'utf8'), /^<svg.*Read throughput/s);
+  await page.close();
+});
+
+test('a long caption opens by keyboard, and is printed even if it is folded', async () => {
+  const fold = page.locator('#figures .long-caption').first();
+  const isShown = () => fold.locator('p').evaluate((text) => text.checkVisibility());
+  assert.equal(await isShown(), false);
+  await page.emulateMedia({ media: 'print' });
+  assert.equal(await isShown(), true);
+  await page.emulateMedia({ media: null });
+  await fold.locator('summary').press('Enter');
+  assert.equal(await isShown(), true);
 });
 
 test('the comparison with 2022 comes last', async () => {
@@ -162,6 +204,16 @@ test('the report has at most twelve printed pages, and is a small file', async (
   assert.ok(pages > 2 && pages <= 12, `${pages} pages`);
   assert.ok((await readFile(made.file)).length < 5e6);
 });
+
+/** Its first finding is a slowdown, so its main figure is the overview. */
+async function reportOfSlowdowns(): Promise<PageInBrowser> {
+  const folder = temporaryFolder(afterFile);
+  const [file, out] = [join(folder, 'runs.csv'), join(folder, 'data')];
+  const rows = ['none,none,read,800,2', 'cpu-limit,leader,read,200,9', 'cpu-limit,follower,read,600,3'];
+  await writeFile(file, ['fault,target_role,kind,throughput_per_s,p99_ms', ...rows].join('\n'));
+  await runCli(['ingest', file, '--out', out]);
+  return pageInBrowser(afterFile, await withDataset(out, renderReport));
+}
 
 /** @param scenario a name to use in place of `memory-follower` */
 async function syntheticReport(scenario: string): Promise<PageInBrowser> {

@@ -5,8 +5,6 @@ import { packagePath } from '../../common/paths.js';
 import everyRequest from '../../figures/every-request.js';
 import { withDataset } from '../../open/dataset.js';
 import { afterFile } from '../../tools/testing/after-file.js';
-import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
-import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { reportSections } from './content.js';
 import { renderPage } from './page.js';
@@ -31,22 +29,6 @@ test('a figure that cannot be drawn is named and left out, and the page keeps th
   const said = stderr.mock.calls.map(([text]) => text).join('');
   assert.match(said, /^error: every-request .*out of memory$/m);
   assert.equal(onBroken.mock.calls.length, 1);
-});
-
-test('the heading of a comparison only asks about the leader if no fault hits all nodes', async (t) => {
-  const all = fiveLosses({ etcd: {}, postgres: {} });
-  const pageOf = async (run: MadeUpLoad['run']) => {
-    const loads = ['killed-etcd', 'killed-postgres'].map((id) => [
-      id,
-      { ...all[id], run: { ...all[id]!.run, ...run } },
-    ]);
-    return renderReport(await openDatasetOfLoads(t, Object.fromEntries(loads)), vi.fn());
-  };
-  assert.match(await pageOf({}), /<h1>.* when its leader dies/);
-  assert.match(
-    await pageOf({ scenario: 'power-cut', fault: 'power-cut', lift_at_s: 3.5 }),
-    /<h1>.* after a fault, and does it lose writes/,
-  );
 });
 
 test('the table of all runs has throughput and verdicts', () => {
@@ -99,12 +81,10 @@ test('the HTML of the study has its title, overview and ratios, and each note on
     renderPage(data, { footer: '', scripts: html`` }),
   );
   assert.match(page, /<h1>The five plots of dqlite<\/h1>/);
-  assert.match(
-    page,
-    /<main>\s*<p id="main-result">The worst fault on the leader .* 5\.5% .* 87% .* outage of 7\.1 s .*<\/p>\s*<div id="opening"><figure/,
-  );
+  assert.match(page, /id="main-result">.*>5\.5%<.*>87%<.*>7\.1\ss<.*id="main-figure"[^>]*><figure/s);
   assert.ok(page.includes('<td>10.4% (10.1 to 10.7)</td>'));
-  assert.equal(page.match(/mostly queueing/g)?.length, 1);
+  // the short caption of the overview has the note's first words
+  assert.equal(page.match(/mostly queueing in the client, which sends/g)?.length, 1);
 });
 
 test('a report warns if other programs used the CPU during most runs', () => {

@@ -30,8 +30,6 @@ export async function renderReport(data: Dataset, onBroken?: () => void): Promis
       blocks.push(block(`run/${encodeURIComponent(view.id)}`, view));
   const script = new Html(await bundleScript('dist/src/pages/report/browser/main.js'));
   return renderPage(data, {
-    isFile: true,
-    onBroken,
     head: html`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
     footer: 'This file works offline, and sends no requests.',
     scripts: html`${blocks}<script type="module">${script}</script>`,

@@ -1,14 +1,23 @@
 /** What the page of a dataset adds to the style of all pages. */
 export const PAGE_STYLE = `
 :root { --read: light-dark(#0b5c94, #6db0fb); --write: light-dark(#d9822b, #e8a04f); --down: light-dark(#b34710, #e87b3c); --window: light-dark(#fbeccb, #4d4120); --leaderless: light-dark(#f0cdb8, #6b3a1d); --leader: light-dark(#dbe9f5, #1d3a55); --next-leader: light-dark(#d5ecdf, #1f4635); }
-body { max-width: 78rem; }
-h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
-#page-error:empty, #found:empty, #main-result:empty { display: none; }
-#main-result, #main-result:empty + #viewer #found { font-size: 1.1rem; }
+#page-error:empty, #found:empty { display: none; }
 #viewer:has(#view:empty) > h2, body:has(#view:empty) .hint { display: none; }
-.static { max-width: 56rem; }
-.static img { display: block; width: 100%; }
+#top { display: flex; flex-wrap: wrap; gap: .75rem; align-items: start; }
+#main-figure { flex: 1 1 42rem; }
+#main-figure:has(.matrix) { flex-basis: 100%; }
+#own { flex: 1 1 30rem; }
+#own .tools { gap: .25rem .5rem; }
+#own.in-use { flex-basis: 100%; }
+#own:not(.in-use) .scroll { max-height: 13rem; }
+#own:not(.in-use) :is(td, th, th button) { min-width: 0; padding-inline: .2rem; font-size: .78rem; }
+#drawn { max-width: 42rem; }
+.static { margin: 0; }
+.static .picture { flex: 0 1 56rem; }
+.static img { width: 100%; min-width: 38rem; }
+@media screen and (max-width: 36rem) { .static source + img { min-width: 0; } }
 @media screen and (prefers-color-scheme: dark) { .static img { filter: invert(.92) hue-rotate(180deg); } }
+@media screen { article.wide .drawing { overflow-x: auto; } article.wide .drawing svg { min-width: 38rem; } }
 #setting .n { text-align: left; }
 .footnote { margin: .15rem 0; }
 #opening > section > .scroll, #opening > section > div > .scroll, #setting .scroll { max-height: none; }
@@ -18,12 +27,11 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
   #faults td:first-child { min-width: 5.5rem; }
   #faults td:last-child, #recovery td:is(:nth-child(4), :last-child) { min-width: 10rem; }
 }
-#contents { margin-top: 2rem; }
 #sections .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); grid-auto-flow: dense; }
 #sections #figures article:first-child { grid-column: auto; }
 #sections article.wide { grid-column: 1 / -1; max-width: 56rem; }
 #opening .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); }
-#opening #figures article:first-child { grid-column: auto; grid-row: span 2; }
+#opening #figures article:first-child { grid-column: auto; }
 #opening #figures article.wide { grid-column: 1 / -1; max-width: 56rem; }
 :is(#opening, #sections) .drawing:empty { min-height: 14rem; }
 /* Vega places a selection beside the pointer if its chart is scaled */
@@ -49,6 +57,7 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 .matrix strong { display: inline-block; padding: 0 .3em; border-radius: .25rem; background: var(--ink); color: var(--paper); font-size: .75rem; }
 .matrix svg { display: block; width: 100%; height: 1.15rem; fill: var(--down); background: var(--soft); }
 @media screen and (max-width: 44rem) {
+  #main-figure:has(.matrix) { padding: 0; border: 0; }
   .matrix { margin: 0 -.6rem; overflow: visible; }
   .matrix table { --across: min(var(--columns), 8); }
   .matrix table, .matrix tbody { display: block; min-width: 0; height: auto; }
@@ -100,5 +109,5 @@ button:disabled { opacity: .4; cursor: default; }
 .timeline .heat { fill: var(--read); }
 .selection { position: absolute; top: 0; bottom: 20px; min-width: 1px; background: color-mix(in srgb, var(--strong) 25%, transparent); pointer-events: none; }
 .tip { position: absolute; z-index: 3; width: max-content; max-width: 14rem; padding: .2rem .5rem; border-radius: .3rem; background: var(--ink); color: var(--paper); font-size: .8rem; pointer-events: none; }
-@media print { article.wide { column-span: all; } .hint, .run header button { display: none; } .run { break-inside: avoid; } .matrix a[aria-current] { box-shadow: none; } }
+@media print { article.wide { column-span: all; } #own, .hint, .run header button { display: none; } .run { break-inside: avoid; } .matrix a[aria-current] { box-shadow: none; } }
 `;

@@ -14,8 +14,8 @@ await showPage({
   figuresOf: (run) => ask('/figures', { run }),
   // the page fills from the top, so that nothing moves under the reader's pointer
   sections: async () => {
-    await showOverview();
     byId('ask').click();
+    await showOverview();
     return ask('/sections');
   },
 });

@@ -13,6 +13,8 @@ GROUP BY ALL ORDER BY ALL`;
 export function setUpQueryForm(): void {
   const sql = byId<HTMLTextAreaElement>('sql');
   sql.value = INITIAL_QUERY;
+  // the results of the user's own query get the width of the page
+  sql.oninput = () => byId('own').classList.add('in-use');
   const stop = byId<HTMLButtonElement>('stop');
   let running: AbortController | undefined;
   /** Sends a query in place of the one that still runs. The server ends a query when its request ends. */

@@ -1,8 +1,9 @@
-/** The script of the page. Text from the data becomes text nodes and attributes, never HTML. */
+/** The script of the page. Text from the data becomes text nodes and attributes, or is escaped by `html`. */
 import { addressOf, viewAt } from '../address.js';
 import type { Section } from '../content.js';
+import { contentsOf } from '../contents.js';
 import { byId, element } from './dom.js';
-import { figureArticle } from './figure.js';
+import { figureArticle, figureData } from './figure.js';
 import type { Source } from './source.js';
 import { dataTable } from './table.js';
 import { startViewer } from './viewer.js';
@@ -19,22 +20,32 @@ export async function showPage(source: Source): Promise<void> {
   placeSections(await source.sections());
   const opening = document.getElementById('opening');
   if (opening && viewAt(location.hash)) byId('viewer').scrollIntoView();
-  const headings = document.querySelectorAll('#sections h2');
-  const linkTo = ({ parentElement, textContent }: Element) =>
-    element('a', { href: `#${parentElement!.id}`, textContent });
-  byId('contents').append(...[...headings].map(linkTo));
+  listContents();
   // the browser looked for the section of the address before it was there
   if (scrollY === 0) document.getElementById(location.hash.slice(1))?.scrollIntoView();
   document.documentElement.dataset['drawn'] = 'yes';
+}
+
+function listContents(): void {
+  const sections = document.querySelectorAll('main section:not([hidden], :empty)');
+  const contents = contentsOf([...sections].map(({ id }) => id));
+  byId('contents').replaceChildren(
+    ...contents.map(({ id, label }) => element('a', { href: `#${id}` }, label)),
+  );
 }
 
 /** Replaces the tables that the page has for readers without JavaScript. */
 function placeSections(sections: readonly Section[]): void {
   byId('sections').replaceChildren();
   for (const section of sections) {
+    const onTop = section.figures?.find(({ isOnTop }) => isOnTop);
+    if (onTop) byId('main-figure').append(figureData(onTop));
+    const figures = section.figures?.filter(({ isOnTop }) => !isOnTop);
+    if (figures?.length === 0) continue;
+    const content = sectionElement({ ...section, figures });
     const inOpening = document.querySelector(`#opening > #${section.id}`);
-    if (inOpening) inOpening.replaceWith(sectionElement(section));
-    else byId('sections').append(sectionElement(section));
+    if (inOpening) inOpening.replaceWith(content);
+    else byId('sections').append(content);
   }
 }
 
