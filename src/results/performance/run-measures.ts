@@ -9,6 +9,7 @@ import { leaderLosses, losesLeaderOrPeer, type TrialRecovery } from '../derived/
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { POSSIBLE_GAPS_SQL } from '../series/summary-table.js';
+import { failedFraction, successRate } from './harm.js';
 import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from './measured.js';
 import { hasOutage } from './notes.js';
 import { runIdsOf, STATED_MEASURES, statedOutages } from './stated-outages.js';
@@ -150,21 +151,14 @@ function measureRun(
     block: trial.in_block,
     kind,
     ...speed,
-    failed_fraction: failedFraction(row),
+    failed_fraction:
+      row.failed_per_s === null || successRate(row) === null ? null : failedFraction({ rows: [row] }),
     ...eachOf(OUTAGE_METRICS, (metric) => outages[metric]?.time ?? null),
     step_s: results.series.get(run_id)?.worst.step_s,
     possible_gap_s: results.possibleGaps.get(run_id),
     lost_writes: lostWrites(impactOf(trial, kind, results)),
     censored: [...speed.censored, ...OUTAGE_METRICS.filter((metric) => outages[metric]?.censored)],
   };
-}
-
-function failedFraction({
-  failed_per_s: failed,
-  throughput_per_s: succeeded,
-}: PerformanceRow): number | null {
-  if (failed === null || succeeded === null) return null;
-  return failed && failed / (failed + succeeded);
 }
 
 /** Returns a run of a fault's baseline with its speed in the window of that fault. */
