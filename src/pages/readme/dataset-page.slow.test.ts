@@ -135,9 +135,12 @@ test('a figure that only some datasets have is found', async () => {
   assert.match(packed, /<img src="figure-severity-levels\.png"/);
 });
 
-test('the answer of a study of outages starts with the outage', async () => {
+test('the answer of a study of outages has its worst finding', async () => {
   const made = await withDataset(packagePath('data/shipped/databases'), datasetPage);
-  assert.match(made, /<!-- answer -->\nFreeze of the leader in cowsql .*: not recovered in 1 of 10 trials/);
+  assert.match(
+    made,
+    /<!-- answer -->\n.* 1 of 450 runs ended before recovery: 1 of the 10 in cowsql .*\(freeze\)/,
+  );
 });
 
 test('a section that another tool has filled stays as it is', async () => {

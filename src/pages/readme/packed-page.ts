@@ -5,10 +5,13 @@ import { readDataPackage } from '../../dataset/datapackage.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
+import { sweepFigureName } from '../../figures/faults.js';
+import { FIVE_PLOTS } from '../../figures/index.js';
 import { mainFigureNames } from '../../figures/output/main-figure.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
+import { isAboutSpeed } from '../../results/findings/about-speed.js';
 import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
@@ -60,31 +63,36 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
 
 const TITLE = /^# .*\n(<!-- \/title -->\n)?(\n<!-- answer -->\n(.*\n)?<!-- \/answer -->\n)?/m;
 
-/** Draws the figures that a page has markers for. A page without any gets its main figure, below its title and answer. */
+/** Draws the figures that a page has markers for. A page without any gets `openingPictures`, below its title and answer. */
 async function withPictures(page: string, data: Dataset, attachments?: Attachments): Promise<string> {
   const hasPictures = [FIGURE_MARKER_PREFIX, OPENING].some((name) => page.includes(`<!-- ${name}`));
   const marked = hasPictures
     ? page
     : page.replace(TITLE.test(page) ? TITLE : /\n(?=\n)/, `$&\n${emptyMarkers(OPENING)}\n`);
-  const draw = async (...names: string[]) => {
-    const sections: string[] = [];
-    if (attachments) for (const name of names) sections.push(await pictureSection(name, data, attachments));
-    return sections.filter(Boolean).join('\n\n');
-  };
-  const drawOpening = async () => {
-    const hasSeries = (await seriesByRun(data)).size > 0;
-    const outageFigures = hasSeries ? ['stated-outages', 'timeline'] : ['stated-outages'];
-    for (const name of await mainFigureNames(data)) {
-      const main = await draw(name);
-      if (main) return [main, await draw(...outageFigures.filter((other) => other !== name))];
-    }
-    return [await draw(...outageFigures)];
-  };
+  const draw = async (name: string) => (attachments ? pictureSection(name, data, attachments) : '');
   return fillMarkers(marked, async (name) => {
     if (name.startsWith(FIGURE_MARKER_PREFIX)) return draw(name.slice(FIGURE_MARKER_PREFIX.length));
-    if (name !== OPENING) return undefined;
-    return (await drawOpening()).filter(Boolean).join('\n\n');
+    return name === OPENING ? openingPictures(data, draw) : undefined;
   });
+}
+
+/** The main figure, those of a user's outages, and those of the dataset's subject. */
+async function openingPictures(data: Dataset, draw: (name: string) => Promise<string>): Promise<string> {
+  const sections = new Map<string, string>();
+  const drawFirst = async (...names: string[]) => {
+    for (const name of names) {
+      sections.set(name, sections.get(name) ?? (await draw(name)));
+      if (sections.get(name)) return true;
+    }
+    return false;
+  };
+  await drawFirst(...(await mainFigureNames(data)));
+  await drawFirst('stated-outages');
+  if ((await seriesByRun(data)).size > 0) await drawFirst('timeline');
+  if (!(await isAboutSpeed(data))) await drawFirst('databases', 'every-request');
+  else if (!(await drawFirst((await sweepFigureName(data)) ?? 'overview')))
+    for (const name of FIVE_PLOTS) await drawFirst(name);
+  return [...sections.values()].filter(Boolean).join('\n\n');
 }
 
 /** Empty if the dataset lacks the runs. A figure that is broken does not keep the data from being sent. */
