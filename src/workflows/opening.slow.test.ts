@@ -69,7 +69,7 @@ test.for([
   [
     'failed runs come first, and a fourth finding is named',
     `${HEADER},failed_per_s\nnone,,100,0\nflood,leader,50,50\nflood,follower,80,0\ndrought,leader,crashed,\ndrought,leader,crashed,`,
-    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: a slowdown.',
+    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: a slowdown on a follower.',
   ],
   [
     'without faults, the peak is named with its load',
@@ -142,6 +142,10 @@ test('in an open loop, requests that wait until the fault is lifted count as not
 test('inconsistent data comes before all else, after what the authors wrote', async () => {
   const { summary = '', text } = await withDataset(packagePath('data/known-bugs'), (data) => openingOf(data));
   assert.ok(text.startsWith(`${summary} 15 of 45 runs returned inconsistent data`.trim()), text);
+});
+
+test('runs are counted exactly', async () => {
+  assert.match(await opening(packagePath('data/verdicts')), / 2 of 1,512 runs returned inconsistent data/);
 });
 
 test('a replaced leader and a gain on a shared machine are noted', async () => {

@@ -6,6 +6,7 @@ import type { Finding } from '../../results/findings/finding.js';
 import { findingsOf } from '../../results/findings/findings.js';
 import { roleResults } from '../../results/findings/slowdowns.js';
 import { subjectByRun } from '../../results/findings/subjects.js';
+import { onRole } from '../phrases.js';
 import { listAll } from '../setup/values.js';
 import { caveatsOn, remarksOnBaseline, remarksOnOutage, remarksOnRole } from './remarks.js';
 import { FINDING_NAMES, statementOf } from './statements.js';
@@ -35,7 +36,13 @@ export async function openingOf(data: Dataset, relabel = (text: string) => text)
   const statements = shown.map((finding) => statementOf(finding, words));
 
   const remarks = [...new Set(shown.flatMap((finding) => caveatsOn(finding, words)))];
-  const omitted = new Set(findings.slice(MAX_FINDINGS).map(({ type }) => FINDING_NAMES[type]));
+  const omitted = new Set(
+    findings
+      .slice(MAX_FINDINGS)
+      .map((finding) =>
+        finding.type === 'slowdown' ? `a slowdown ${onRole(finding.role)}` : FINDING_NAMES[finding.type],
+      ),
+  );
   if (omitted.size > 0) remarks.push(`Also found: ${listAll([...omitted])}.`);
   else remarks.push(...(await whyNoOthers(data, findings, words)));
 

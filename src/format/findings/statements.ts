@@ -4,8 +4,8 @@ import { counted } from '../../common/counted.js';
 import type { FailedRequests, Finding, HarmedRuns, Subject, Tally } from '../../results/findings/finding.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatSomeLost } from '../impact.js';
-import { capitalize, number } from '../phrases.js';
-import { numberText, SECONDS } from '../units.js';
+import { capitalize } from '../phrases.js';
+import { countText, numberText, SECONDS } from '../units.js';
 import { outageStatement } from './outage.js';
 import { slowdownStatement } from './slowdown.js';
 import type { SubjectWords } from './subjects.js';
@@ -42,7 +42,7 @@ function harmedRuns(
   words: SubjectWords,
 ): Omit<Tile, 'label'> {
   const { type, total, worst, configuration, longestS } = finding;
-  const value = total.runs > 1 ? `${number(total.hit)} of ${number(total.runs)} runs` : 'One run';
+  const value = total.runs > 1 ? `${countText(total.hit)} of ${countText(total.runs)} runs` : 'One run';
   const where = words.where(configuration);
   const link = worst.hit < total.hit ? ', including' : ':';
   const ofWorst = where && worst.runs < total.runs ? `${link} ${runsText(worst)}` : '';
