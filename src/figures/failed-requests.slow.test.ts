@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ratiosTable } from '../format/tables/performance.js';
 import { performanceText } from '../format/tables/performance-text.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { cellTextsIn } from '../tools/testing/drawn-marks.js';
@@ -75,10 +76,8 @@ test('a short caption names the worst case, and counts the others', async () => 
   );
 });
 
-test('a point beyond the axis has no label, so it is named below the curve', async () => {
-  const { texts } = await layoutAt(
-    await specOf(levels, 'network-delay-leader-levels', { yRange: [70, 100] }),
-  );
+test('a level with failed requests is named below its curve', async () => {
+  const { texts } = await layoutAt(await specOf(levels, 'network-delay-leader-levels'));
   assert.match(texts.map(({ text }) => text).join(' '), /Network delay, 10 ms.*: 40% failed/);
 });
 
@@ -101,4 +100,22 @@ test('overview keeps a level that fails requests beside the slowest one', async 
     'Network delay, 10 ms: 60%, 40% failed',
     'Network delay, 100 ms: 10%',
   ]);
+});
+
+test('an overview without room for all faults keeps the slowest, and the one that fails most', async (t) => {
+  const mild = Array.from({ length: 40 }, (_, i) => `f${i},leader,960,15\nf${i},follower,960,15`);
+  const rows = ['none,,1000,0', ...mild, 'slow,leader,10,0', 'refusing,leader,1000,9000'];
+  const data = await openTotals(t, ['fault,role,throughput,failed_per_s', ...rows].join('\n'));
+  const cells = cellTextsIn(await specOf(data, 'overview')).join();
+  assert.match(cells, /slow: 1\.0%/);
+  assert.match(cells, /refusing: 100%, 90% failed/);
+  assert.match(
+    await captionOf(data, 'overview', 'long'),
+    /over 1% in \d+ more cases.*Not drawn, for lack of room/,
+  );
+});
+
+test('the table of ratios says how many requests failed', async () => {
+  const rows = await ratiosTable.rows(bars);
+  assert.equal(rows.find(({ fault }) => fault === 'Packet loss')?.['note'], '85% failed');
 });

@@ -143,7 +143,9 @@ function subjectOf({ all }: StatedPlot): string {
 }
 
 function remarkOn(configuration: StatedOutages, measure: StatedMeasure): string {
-  return inSomeTrials(configuration, measure) || (configuration.times[measure] ? '' : 'not stated');
+  const { times, unrecovered, trials } = configuration;
+  const missing = unrecovered > 0 && unrecovered === trials.length ? 'no trial recovered' : 'not stated';
+  return inSomeTrials(configuration, measure) || (times[measure] ? '' : missing);
 }
 
 function remarkOnCdf(configuration: StatedOutages, measure: StatedMeasure): string {
@@ -162,7 +164,7 @@ function cellOf(configuration: StatedOutages, measure: StatedMeasure, { perSecon
     interval: time?.low == null || time.high === null ? undefined : [time.low, time.high],
     trials: time?.singles ?? [],
     lowerBounds: [],
-    remarks: remark ? [{ text: remark }] : [],
+    remarks: remark ? [{ text: remark, isAlarming: configuration.unrecovered > 0 }] : [],
   });
 }
 

@@ -29,7 +29,7 @@ export function outageStatement({ worst, peers, among }: LongestOutage, words: S
   const measure = 'stated' in worst ? headingOf(worst.measure) : 'outage';
   const name = among > 1 ? `longest ${measure}` : measure;
   const method = `(${methodOf(worst)})`;
-  const tile = { label: capitalize(name), value, detail: method + where + against };
+  const tile = { label: capitalize(name), value, detail: `${where} ${method}${against}`.trim() };
   if (roleOf(configuration) === 'control' || configuration.fault === NO_FAULT)
     return { ...tile, sentence: `The ${name} is ${value} ${tile.detail}.` };
   const cause = `A ${words.target(configuration)}${words.details(configuration)}`;

@@ -17,7 +17,7 @@ import {
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import { isFurtherPercentile } from '../../vocabulary/percentiles.js';
-import { formatNoTrials } from '../failed-runs.js';
+import { formatFailedRequests, formatNoTrials } from '../failed-runs.js';
 import { configurationLabel, faultLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
 import { formatFault, joinWithCommas, LATENCY_LABELS, number } from '../phrases.js';
@@ -109,7 +109,8 @@ export function formatFailed(one: Pick<ConfigurationSummary, 'rows'>, name: Stat
 }
 
 function noteCell(mean: ConfigurationSummary): string | null {
-  return isMeasured(mean) ? mean.notes.join(NOTE_SEPARATOR) || null : formatNoTrials(mean);
+  if (!isMeasured(mean)) return formatNoTrials(mean);
+  return [formatFailedRequests(mean), ...mean.notes].filter(Boolean).join(NOTE_SEPARATOR) || null;
 }
 
 /** Settings that the usual label does not tell apart, such as those of two sessions, also get their variants. */

@@ -10,14 +10,14 @@ import type { TotalsLocation } from './find.js';
 /** A chosen limit on the highest throughput of a configuration's trials, over the lowest. */
 const MAX_SPREAD = 3;
 
-/** Names the first configuration whose unnumbered trials differ widely. A run that served nothing is no point of a curve. */
+/** Names the first configuration without a load whose unnumbered trials differ widely. A run that served nothing is no point of a curve. */
 export function possibleCurveNotes(
   runs: readonly RunToIngest[],
   locations: readonly TotalsLocation[],
 ): string[] {
   const unnumbered = new Set(locations.filter(({ run }) => run.isUnnumbered).map(({ name }) => name));
   const trials = runs
-    .filter(({ row }) => unnumbered.has(row.run_id))
+    .filter(({ row }) => unnumbered.has(row.run_id) && !row.workers && row.arrivals !== 'open')
     .flatMap(({ folder, row, totals = [] }) =>
       totals.flatMap(({ kind, throughput_per_s: rate }) =>
         rate ? { folder, name: nameOf(row), kind, rate } : [],
@@ -44,7 +44,6 @@ function nameOf(row: RunToIngest['row']): string {
     row.debian_release,
     row.scenario,
     row.severity?.toString(),
-    row.workers && counted(row.workers, 'worker'),
     ...settings,
   ];
   return parts.filter(Boolean).join(', ');

@@ -32,7 +32,7 @@ export function mostHarmfulLevels(levels: readonly Level[], metrics: readonly Me
   return [...new Set([worst, ...others, ...failing.slice(0, 1)])];
 }
 
-export function failsRequests(level: Level): boolean {
+function failsRequests(level: Level): boolean {
   return level.some((summary) => failedFraction(summary) > MAX_UNREPORTED_FAILURES);
 }
 

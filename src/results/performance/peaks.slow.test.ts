@@ -29,15 +29,23 @@ test('a curve that serves its highest load is not saturated', async (t) => {
   assert.deepEqual(await peaksOf(t, HEADER, ...BASELINE, ...crash), [['follower', 0.5, false]]);
 });
 
-test('a closed loop has no offered load to repeat', async (t) => {
-  const rows = ['none,,5,100', 'none,,10,200', 'crash,follower,4,80', 'crash,follower,8,150'];
-  assert.deepEqual(await peaksOf(t, 'fault,target_role,workers,throughput_per_s', ...rows), [
+test('a closed loop is saturated once more workers add little', async (t) => {
+  const header = 'fault,target_role,workers,throughput_per_s';
+  const baseline = ['none,,5,195', 'none,,10,200'];
+  assert.deepEqual(await peaksOf(t, header, ...baseline, 'crash,follower,4,80', 'crash,follower,8,150'), [
+    ['follower', 0.75, false],
+  ]);
+  assert.deepEqual(await peaksOf(t, header, ...baseline, 'crash,follower,4,145', 'crash,follower,8,150'), [
     ['follower', 0.75, true],
   ]);
 });
 
 test.for([
   ['each load has a baseline', [...BASELINE, 'crash,follower,500,400', 'crash,follower,1000,450']],
+  [
+    'two loads have a baseline',
+    [...BASELINE, 'crash,follower,500,50', 'crash,follower,1000,90', 'crash,follower,9000,890'],
+  ],
   ['the fault has a single load', [...BASELINE, 'crash,follower,450,400']],
   ['the baseline has a single load', ['none,,500,500', 'crash,follower,450,400', 'crash,follower,900,450']],
 ] as const)('no peaks are compared if %s', async ([, rows], t) => {

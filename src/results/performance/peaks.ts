@@ -20,14 +20,17 @@ export interface PeakComparison {
   peak: ConfigurationSummary;
   baselinePeak: ConfigurationSummary;
   ratio: RatioEstimate;
-  /** The open loops, of these two, that served their highest offered load. Their peak only repeats that load. */
+  /** The curves, of these two, that could have served more than their highest load. */
   unsaturated: Curve[];
 }
 
 /** An open loop whose throughput is at least this fraction of the offered load keeps up with it. */
 const MIN_SERVED_FRACTION = 0.95;
 
-/** Has an entry for each curve under a fault that has a load which was not tried without the fault. */
+/** A closed loop is saturated if its throughput grows more slowly than this power of its workers: by 7% for twice as many. */
+const MAX_SATURATED_EXPONENT = 0.1;
+
+/** Has an entry for each curve under a fault that shares at most one load with its baseline. Others are compared load by load. */
 export const peakComparisons = cached(async (data): Promise<PeakComparison[]> => {
   const all = await configurationSummaries(data);
   const usable = all.filter(
@@ -38,14 +41,14 @@ export const peakComparisons = cached(async (data): Promise<PeakComparison[]> =>
   return curves.flatMap((points): PeakComparison | [] => {
     const peak = peakOf(points);
     if (peak.fault === NO_FAULT || peak.fault === CONTROL_FAULT) return [];
-    if (points.every((point) => baselineOnSameMachine(point, all))) return [];
+    if (points.filter((point) => baselineOnSameMachine(point, all)).length > 1) return [];
     const baselinePoints = baselineCurve(peak, curves);
     if (!baselinePoints) return [];
 
     const baselinePeak = peakOf(baselinePoints);
     const ratio = ratioOf(peak, baselinePeak, 'throughput_per_s');
     if (!ratio) return [];
-    const unsaturated = [points, baselinePoints].filter((curve) => servesHighestLoad(curve, all));
+    const unsaturated = [points, baselinePoints].filter((curve) => isUnsaturated(curve, all));
     return { points, baselinePoints, peak, baselinePeak, ratio, unsaturated };
   });
 });
@@ -69,10 +72,14 @@ function baselineCurve(fault: ConfigurationSummary, curves: readonly Curve[]): C
   return candidates.find(([first]) => first?.session === fault.session) ?? candidates[0];
 }
 
-/** The offered load is that of all operation types together. */
-function servesHighestLoad(curve: Curve, all: readonly ConfigurationSummary[]): boolean {
-  const last = curve.at(-1);
-  if (last?.arrivals !== 'open') return false;
+function isUnsaturated(curve: Curve, all: readonly ConfigurationSummary[]): boolean {
+  const [previous, last] = curve.slice(-2);
+  if (!previous || !last) return true;
+  if (last.arrivals !== 'open') {
+    const growth = throughputOf(last) / throughputOf(previous);
+    return growth > (loadOf(last) / loadOf(previous)) ** MAX_SATURATED_EXPONENT;
+  }
+  // the offered load is that of all operation types together
   const operationTypes = all.filter(({ setting }) => setting === last.setting);
   return sumOf(operationTypes.map(throughputOf)) >= MIN_SERVED_FRACTION * loadOf(last);
 }

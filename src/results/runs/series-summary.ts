@@ -22,10 +22,9 @@ export const seriesByRun = cached(async (data): Promise<ReadonlyMap<string, Seri
 
 export const hasSeveralGaps = ({ gaps }: SeriesSummaryRow): boolean => (gaps ?? 0) > 1;
 
-/** The row with the sum of its gaps in place of the longest. Missing rows that cannot hide a longer gap can still add to that sum. */
+/** The row with the sum of its gaps in place of the longest. */
 export function asOneGap(row: SeriesSummaryRow): SeriesSummaryRow {
-  const mayBeMore = hasSeveralGaps(row) && row.missing_s > 0;
-  return { ...row, longest_gap_s: row.total_gap_s, is_lower_bound: row.is_lower_bound || mayBeMore };
+  return { ...row, longest_gap_s: row.total_gap_s };
 }
 
 function withLongerGap(a: SeriesSummaryRow, b: SeriesSummaryRow): SeriesSummaryRow {

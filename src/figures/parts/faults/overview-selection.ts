@@ -3,9 +3,9 @@
 import { groupBy } from '../../../common/group.js';
 import { formatFaultVariant } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
-import { failsRequests, slowdownOf } from '../../../results/performance/harm.js';
+import { failedFraction, slowdownOf } from '../../../results/performance/harm.js';
 import { roleOf } from '../../../results/performance/order.js';
-import { isMeasured } from '../../../results/performance/summaries.js';
+import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { labelFor } from '../choices.js';
 import { type DrawnStatistic, formatStatistic, THROUGHPUT } from '../statistic.js';
 import { faultNames } from '../text/names.js';
@@ -53,6 +53,12 @@ export function selectionThatFits(
   return chosen.choices.faults || fits(selection) ? selection : withWorstFaults(selection, fits);
 }
 
+/** Failed requests count like lost throughput: 2 if half of them failed, and 0 if none did. */
+function lossFactor(summaries: readonly ConfigurationSummary[]): number {
+  const failed = Math.max(...summaries.map(failedFraction));
+  return failed && 1 / (1 - failed);
+}
+
 /** Finds by bisection how many of the faults fit, beginning with the most harmful. */
 function withWorstFaults(selection: Selection, fits: (selection: Selection) => boolean): Selection {
   const { faults, statistics } = selection;
@@ -67,10 +73,12 @@ function withWorstFaults(selection: Selection, fits: (selection: Selection) => b
     .map(([name, summaries]) => ({
       name: labelFor(faults.choices, summaries.flatMap(faultNames)) ?? name,
       summaries,
-      slowdown:
-        summaries.some(isMeasured) && !failsRequests(summaries)
-          ? Math.max(...ranked.map((statistic) => slowdownOf(summaries, statistic, isRelative)))
-          : Infinity,
+      slowdown: summaries.some(isMeasured)
+        ? Math.max(
+            ...ranked.map((statistic) => slowdownOf(summaries, statistic, isRelative)),
+            lossFactor(summaries),
+          )
+        : Infinity,
     }))
     .sort((a, b) => b.slowdown - a.slowdown || 0);
 

@@ -7,8 +7,10 @@ import { bySystem } from '../../../results/derived/systems.js';
 import type { PeakComparison } from '../../../results/performance/peaks.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { relabel } from '../choices.js';
+import { chunks } from '../layout/layout.js';
 import { type LoadSeries, variantOf } from '../load/panels.js';
 import { amountText, THROUGHPUT } from '../statistic.js';
+import { MAX_CURVES } from '../styles.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import type { FaultPlot } from './choice.js';
 import { finalLabel } from './labels.js';
@@ -32,26 +34,29 @@ export function peakPanels(plot: FaultPlot): PeakPanel[] {
   const nameOf = ({ peak }: PeakComparison) => finalLabel(peak, faultLabel(peak), plot);
   const names = [...new Set(comparisons.map(nameOf))];
 
-  return [...groupBy(comparisons, ({ baselinePoints }) => baselinePoints).values()].flatMap((group) => {
-    const [first] = group;
-    if (!first) return [];
-    const { peak, baselinePeak, baselinePoints } = first;
-    const heading = joinWithCommas(
-      bySystem(means).length > 1 && systemLabel(peak, means, choices),
-      variantOf(peak),
-      peak.kind !== 'request' && `${peak.kind}s`,
-    );
-    const baselineLabel = `${relabel(choices, ...NO_FAULT_NAMES)}: ${peakText(baselinePeak, first)}`;
-    const faults = group.map((comparison) => ({
-      label: `${nameOf(comparison)}: ${joinWithCommas(peakText(comparison.peak, comparison), ratioText(comparison))}`,
-      points: drawable(comparison.points),
-      style: 1 + names.indexOf(nameOf(comparison)),
-    }));
-    return {
-      heading,
-      series: [{ label: baselineLabel, points: drawable(baselinePoints), style: 0 }, ...faults],
-    };
-  });
+  const byBaseline = [...groupBy(comparisons, ({ baselinePoints }) => baselinePoints).values()];
+  return byBaseline
+    .flatMap((all) => chunks(all, MAX_CURVES - 1))
+    .flatMap((group) => {
+      const [first] = group;
+      if (!first) return [];
+      const { peak, baselinePeak, baselinePoints } = first;
+      const heading = joinWithCommas(
+        bySystem(means).length > 1 && systemLabel(peak, means, choices),
+        variantOf(peak),
+        peak.kind !== 'request' && `${peak.kind}s`,
+      );
+      const baselineLabel = `${relabel(choices, ...NO_FAULT_NAMES)}: ${peakText(baselinePeak, first)}`;
+      const faults = group.map((comparison) => ({
+        label: `${nameOf(comparison)}: ${joinWithCommas(peakText(comparison.peak, comparison), ratioText(comparison))}`,
+        points: drawable(comparison.points),
+        style: 1 + names.indexOf(nameOf(comparison)),
+      }));
+      return {
+        heading,
+        series: [{ label: baselineLabel, points: drawable(baselinePoints), style: 0 }, ...faults],
+      };
+    });
 }
 
 function peakText(peak: ConfigurationSummary, { unsaturated }: PeakComparison): string {

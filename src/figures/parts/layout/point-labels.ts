@@ -30,9 +30,6 @@ const overlap = (a: Box, b: Box) =>
   Math.abs(a.centre[1] - b.centre[1]) < a.half[1] + b.half[1];
 const distance = (a: Position, b: Position) => Math.hypot(a[0] - b[0], a[1] - b[1]);
 
-const gapTo = ({ centre, half }: Box, [x, y]: Position) =>
-  Math.hypot(Math.max(0, Math.abs(x - centre[0]) - half[0]), Math.max(0, Math.abs(y - centre[1]) - half[1]));
-
 function crosses({ centre: [x, y], half }: Box, { from, to }: Scene['lines'][number]): boolean {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const bounds = {
@@ -76,7 +73,7 @@ export function placeLabels(
     if (scene.points.some((centre) => overlap(box, { centre, half: [POINT_RADIUS_PX, POINT_RADIUS_PX] })))
       return Infinity;
     if (offsets.some((other, j) => other && overlap(box, boxOf(scene, j, other)))) return Infinity;
-    const gaps = areWarnings[i] ? scene.points.map((point) => gapTo(box, point)) : [];
+    const gaps = areWarnings[i] ? scene.points.map((point) => distance(point, box.centre)) : [];
     if (Math.min(...gaps) < (gaps[i] ?? 0)) return Infinity;
     const own = Math.hypot(...offset);
     const toOthers = Math.min(

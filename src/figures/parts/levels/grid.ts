@@ -1,7 +1,6 @@
 // Lays out rows of panels with curves against the levels of a number, and their legend.
 
 import { formatFailedRequests } from '../../../format/failed-runs.js';
-import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { TooNarrow } from '../../render/render.js';
 import {
   beside,
@@ -27,8 +26,8 @@ import {
   type LevelPoint,
   lanesOf,
   levelMarks,
-  pointLabels,
   type SeriesStyle,
+  valueLabels,
   WARNING_SIZE,
 } from './panel.js';
 import { WARNINGS } from './warnings.js';
@@ -74,13 +73,17 @@ export function levelGrid(rows: readonly LevelRow[], fullWidth: number, minPanel
     const shown = rows.map((row) => withCurves(row, someLabels));
     const styles = stylesOf(someLabels, pointsIn(shown));
     const strips = shown.flatMap(({ y, panels }) =>
-      chunks(panels, columns).flatMap((group, i) => {
+      chunks(panels, columns).map((group, i) => {
         const row = { y: i === 0 ? y : { ...y, title: '' }, panels: group };
-        return rowStrips(row, styles, { marginPx, fullWidth, width, height });
+        return rowStrip(row, styles, { marginPx, fullWidth, width, height });
       }),
     );
     const entries = legendEntries(styles, pointsIn(shown));
-    return entries.length > 0 ? [...strips, legend(entries, fullWidth)] : strips;
+    const failing = pointsIn(shown)
+      .flatMap(({ summary }) => summary ?? [])
+      .filter(formatFailedRequests);
+    const key = entries.length > 0 ? [legend(entries, fullWidth)] : [];
+    return [...strips, ...key, ...warningLines([...new Set(failing)], fullWidth)];
   });
 }
 
@@ -112,21 +115,17 @@ function stylesOf(labels: readonly string[], points: readonly LevelPoint[]): Ser
   });
 }
 
-/** Failed requests that have no label at their point are named below the panels. */
-function rowStrips({ y, panels }: LevelRow, styles: readonly SeriesStyle[], sizes: Sizes): Strip[] {
+function rowStrip({ y, panels }: LevelRow, styles: readonly SeriesStyle[], sizes: Sizes): Strip {
   const { marginPx, fullWidth, width, height } = sizes;
   const lanesPx = LANE_PX * Math.max(...panels.map(({ points }) => lanesOf(points).length));
   const headingPx = LINE_PX * Math.max(...panels.map(({ heading = '' }) => linesOf(heading, width).length));
   const headingTop = -5 - lanesPx - headingPx;
   const titleLines = boldLinesOf(y.title ?? '', fullWidth - marginPx);
   const title = textLines(titleLines, headingTop - titleLines.length * LINE_PX, { bold: true });
-  const unlabelled: ConfigurationSummary[] = [];
   const strips = panels.map(({ heading = '', levels, points, reference }, i): Strip => {
     const x = levelAxis(levels, width);
     const xTitle = x.isLog ? logTitleLines(levels.title, width) : linesOf(levels.title, width);
     const frame = { x, y, width, height, reference };
-    const labels = pointLabels(points, frame);
-    unlabelled.push(...points.filter((point) => !labels.has(point)).flatMap(({ summary }) => summary ?? []));
     const strip = panel({
       x: { domain: [0, width], isLog: false, ticks: x.ticks },
       y: { ...y, title: '', hidesLabels: i > 0 },
@@ -137,16 +136,13 @@ function rowStrips({ y, panels }: LevelRow, styles: readonly SeriesStyle[], size
         ...(i === 0 ? title : []),
         ...textLines(linesOf(heading, width), headingTop),
         ...textLines(xTitle, height + TICK_LABELS_PX, { dx: width / 2, align: 'center' }),
-        ...labels.values(),
+        ...valueLabels(points, frame),
       ],
     });
     const textsPx = (titleLines.length + xTitle.length) * LINE_PX + TICK_LABELS_PX - headingTop;
     return { ...strip, height: height + textsPx };
   });
-  return [
-    beside(margin(marginPx), ...strips),
-    ...warningLines(unlabelled.filter(formatFailedRequests), fullWidth),
-  ];
+  return beside(margin(marginPx), ...strips);
 }
 
 function logTitleLines(title: string, width: number): string[] {

@@ -1,8 +1,6 @@
 // The marks of curves against the levels of a number.
 
 import { groupBy } from '../../../common/group.js';
-import { formatFailedRequests } from '../../../format/failed-runs.js';
-import { joinWithCommas } from '../../../format/phrases.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import type { TextLine } from '../layout/layout.js';
 import { dots, fromData, type Marks, marks } from '../layout/panel.js';
@@ -23,7 +21,7 @@ export interface LevelPoint {
   y: Interval | null;
   /** The value, as a label. */
   text?: string;
-  /** Its failed requests are reported, if it is given. */
+  /** Its failed requests are reported below the panels, because a label among close points would blame another. */
   summary?: ConfigurationSummary;
   warnings: readonly Warning[];
 }
@@ -74,26 +72,21 @@ export function levelMarks(
   ];
 }
 
-/** Labels the points that have room. Among several curves or many levels, values would be ambiguous, so only failures get a label. */
-export function pointLabels(points: readonly LevelPoint[], frame: LevelFrame): Map<LevelPoint, TextLine> {
+/** Labels the points of a single curve. Among several curves or many levels, labels would be ambiguous. */
+export function valueLabels(points: readonly LevelPoint[], frame: LevelFrame): TextLine[] {
   const { width, height } = frame;
-  const sorted = points.toSorted((a, b) => a.level - b.level);
-  const curves = [...groupBy(sorted, ({ label }) => label).values()];
-  const showsValues = curves.length === 1 && points.length * MIN_PX_PER_LABEL <= width;
+  if (new Set(points.map(({ label }) => label)).size > 1 || points.length * MIN_PX_PER_LABEL > width)
+    return [];
   const at = (x: number, y: number) => [x, height * (1 - placeOn(frame.y, y))] as const;
-  const anchors = sorted.flatMap((point) => {
-    const { level, y, summary } = point;
-    const warning = summary && formatFailedRequests(summary);
-    const text = joinWithCommas(showsValues && point.text, warning);
-    return y ? { point, text, warning, position: at(frame.x.positionOf(level), y.value) } : [];
-  });
-  const positions = anchors.map(({ position }) => position);
-  const drawn = [...guides(frame), ...curves.flatMap((curve) => curveLines(curve, '', frame))].map(
-    ({ x, y, x2, y2 }) => ({
-      from: at(x, y),
-      to: at(x2, y2),
-    }),
+  const sorted = points.toSorted((a, b) => a.level - b.level);
+  const anchors = sorted.flatMap(({ level, y, text = '' }) =>
+    y ? { text, position: at(frame.x.positionOf(level), y.value) } : [],
   );
+  const positions = anchors.map(({ position }) => position);
+  const drawn = [...guides(frame), ...curveLines(sorted, '', frame)].map(({ x, y, x2, y2 }) => ({
+    from: at(x, y),
+    to: at(x2, y2),
+  }));
   const rings = positions.flatMap(([x, y]) => [
     { from: [x - RING_RADIUS_PX, y], to: [x + RING_RADIUS_PX, y] } as const,
     { from: [x, y - RING_RADIUS_PX], to: [x, y + RING_RADIUS_PX] } as const,
@@ -102,16 +95,13 @@ export function pointLabels(points: readonly LevelPoint[], frame: LevelFrame): M
   const offsets = placeLabels(
     anchors.map(({ text }) => text),
     [{ width, height, points: positions, lines }],
-    anchors.map(({ warning }) => Boolean(warning)),
   );
-  const labels = new Map<LevelPoint, TextLine>();
-  for (const [i, { point, text, position }] of anchors.entries()) {
+  return anchors.flatMap(({ text, position: [x, y] }, i): TextLine | [] => {
     const offset = offsets[i];
-    if (!offset) continue;
-    const [dx, dy] = [Math.round(position[0] + offset[0]), Math.round(position[1] + offset[1])];
-    labels.set(point, { text, dx, dy, align: 'center' });
-  }
-  return labels;
+    return offset
+      ? { text, dx: Math.round(x + offset[0]), dy: Math.round(y + offset[1]), align: 'center' }
+      : [];
+  });
 }
 
 /** Gives a point that cannot be drawn a warning in its place. */

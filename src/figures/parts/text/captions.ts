@@ -73,7 +73,7 @@ export function captionsFrom<A>(
         COUNTED_PLACES.test(note) &&
         details.some((detail) => detail.startsWith(note.replace(COUNTED_PLACES, '')));
       const otherNotes = notes.filter((note) => !isDetailed(note));
-      const failed = failures.length > 0 && `Of the requests, ${failures.join('; ')}.`;
+      const failed = failureSentence(failures, MAX_LISTED_FAILURES);
       return sentences(subject, method.full, ...findings, failed, ...definitions, ...otherNotes, ...details);
     },
   };
@@ -82,9 +82,7 @@ export function captionsFrom<A>(
 /** Says what is plotted, the trials, the error bars, and the caveats that invalidate a value. The system and the load need room. */
 function shortCaption(caption: CaptionParts, database?: string): string {
   const { subject, method, failures = [], notes, definitions = [] } = caption;
-  const [worst, ...others] = failures;
-  const more = others.length > 0 && `and over 1% in ${counted(others.length, 'more case')}`;
-  const failed = worst && `Of the requests, ${joinWithCommas(worst, more)}.`;
+  const failed = failureSentence(failures, 1);
   const serious = notes.filter(invalidatesValue);
   const withoutReasons = serious.map((note) => note.replace(/, (which|so) .*?(?= \(|\.$)/, ''));
   const withoutPlaces = withoutReasons.map((note) => note.replace(/ \(.*\)\.$/, ' (in some cases).'));
@@ -103,6 +101,16 @@ function shortCaption(caption: CaptionParts, database?: string): string {
   ].map((parts) => sentences(subject, failed, ...parts));
   const fits = (text: string) => mentionDatabase(text, database).split(/\s/).length <= MAX_SHORT_WORDS;
   return candidates.find(fits) ?? sentences(subject, failed);
+}
+
+const MAX_LISTED_FAILURES = 8;
+
+function failureSentence(failures: readonly string[], maxListed: number): string {
+  const others = failures.length - maxListed;
+  const more = others > 0 && `and over 1% in ${counted(others, 'more case')}`;
+  return failures.length > 0
+    ? `Of the requests, ${joinWithCommas(failures.slice(0, maxListed).join('; '), more)}.`
+    : '';
 }
 
 /** Returns `85% failed (Packet loss, writes)` for each summary with failed requests, the worst first. */
