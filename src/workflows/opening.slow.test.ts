@@ -9,6 +9,7 @@ import { pageFromData } from '../pages/readme/dataset-page.js';
 import { packedPage } from '../pages/readme/packed-page.js';
 import { writeFiles } from '../tools/testing/logs.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 
 const opening = async (folder: string) => (await withDataset(folder, (data) => openingOf(data))).text;
 
@@ -49,7 +50,7 @@ test.for([
   [
     'a ratio to a baseline that fails is no finding',
     `${HEADER},failed_per_s\nnone,,20,80\nflood,leader,10,10`,
-    '80% of the requests failed without a fault; 1 other configuration also had failures. Ratios to a baseline in which 80% of the requests failed are left out.',
+    '80% of the requests failed without a fault; 1 other configuration also had failures. Throughput is at 50% under a fault on the leader (flood), but the comparison is unreliable, because 80% of the baseline’s requests failed.',
   ],
   [
     'latency stands in for throughput that did not fall',
@@ -69,7 +70,7 @@ test.for([
   [
     'failed runs come first, and a fourth finding is named',
     `${HEADER},failed_per_s\nnone,,100,0\nflood,leader,50,50\nflood,follower,80,0\ndrought,leader,crashed,\ndrought,leader,crashed,`,
-    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: a slowdown on a follower.',
+    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: fault on a follower (80%).',
   ],
   [
     'without faults, the peak is named with its load',
@@ -84,7 +85,42 @@ test.for([
   [
     'stated trials that did not recover come before the mean of the others',
     'fault,role,outage_s\ncrash,leader,4\ncrash,leader,6\ncrash,leader,inf',
-    '1 of 3 runs ended before recovery under a fault on the leader (crash). A fault on the leader (crash) causes an outage of 5 s (mean of the trials that recovered, as stated).',
+    '1 of 3 runs ended before recovery under a fault on the leader (crash). Among the trials that recovered, a fault on the leader (crash) causes an outage of 5 s (mean of 2 trials, as stated).',
+  ],
+  [
+    'the larger slowdown comes first, and a peer has its failed runs',
+    `system,${HEADER}\nA,none,,100\nA,flood,leader,80\nA,flood,follower,5\nB,none,,100\nB,flood,follower,95\nB,flood,follower,crashed`,
+    '1 of 6 runs failed: 1 of the 2 in B under a fault on a follower (flood). A fault on a follower (flood) leaves 5.0% of the throughput in A (one trial), against 95% (1 of 2 runs failed) in B. A fault on the leader (flood) leaves 80% of the throughput in A (one trial).',
+  ],
+  [
+    'the configuration with the largest fraction of failed runs is named',
+    `${HEADER}\nflood,leader,50\nflood,leader,crashed\ndrought,leader,crashed`,
+    '2 of 3 runs failed, including the one under a fault on the leader (drought).',
+  ],
+  [
+    'a fault without a baseline is not called harmless',
+    `system,${HEADER}\nA,none,,100\nA,flood,follower,99\nB,flood,follower,2`,
+    'A fault on a follower (flood) in B has no baseline. Among the usable ratios, no fault on a follower lowers throughput by more than 10%.',
+  ],
+  [
+    'a few long outages are not hidden by their median',
+    `system,fault,outage_s\n${Array.from({ length: 20 }, (_, i) => `A,crash,${i < 5 ? 100 : 0}\nB,crash,2`).join('\n')}`,
+    'A fault (crash) causes the longest outage: 25 s in A (mean of 20 trials, median 0 s, as stated), against 2 s in B.',
+  ],
+  [
+    'a system that did not always recover is no peer, nor is a failover time',
+    'system,fault,outage_s,failover_s\nA,crash,9,\nB,crash,1,\nB,crash,inf,\nC,crash,,2',
+    '1 of 4 runs ended before recovery: 1 of the 2 in B under a fault (crash). Among the trials that recovered, a fault (crash) causes the longest outage: 9 s in A (one run, as stated).',
+  ],
+  [
+    'of many systems, the best is named',
+    'system,fault,outage_s\nA,crash,3\nB,crash,9\nC,crash,1\nD,crash,4\nE,crash,5',
+    'A fault (crash) causes the longest outage: 9 s in B (one run, as stated), against 1 s in C, the best of 5 systems.',
+  ],
+  [
+    'time series are ranked by the sum of their gaps, and one that ends at zero did not recover',
+    `system,time_s,ops_per_sec\n${[...'9090909099'].map((rate, i) => `A,${i},${rate}\nB,${i},${'9999999000'[i]}`).join('\n')}`,
+    '1 of 2 runs ended before recovery: the one in B. In the worst of 2 time series, throughput is at zero 4 times, for 4 s in all (longest 1 s) in A.',
   ],
   [
     'every gap of a time series counts',
@@ -142,6 +178,44 @@ test('in an open loop, requests that wait until the fault is lifted count as not
 test('inconsistent data comes before all else, after what the authors wrote', async () => {
   const { summary = '', text } = await withDataset(packagePath('data/known-bugs'), (data) => openingOf(data));
   assert.ok(text.startsWith(`${summary} 15 of 45 runs returned inconsistent data`.trim()), text);
+});
+
+test('a run without recovery says how deep its outage was', async (context) => {
+  const out = join(temporaryFolder(context), 'data');
+  const query = `select range / 50 as sent_s, 5 as latency_ms, if(sent_s >= 10 and range % 4 = 0, 'error', 'ok') as outcome from range(2000)`;
+  await ingest({ paths: [], query, out, fault: 'crash', role: 'leader', injectAt: 10 });
+  assert.match(
+    await opening(out),
+    /^One run ended before recovery .*; a quarter of the requests were late or failed for ≥ 29 s\./,
+  );
+});
+
+test('a series without a baseline is compared with the time before its fault', async (context) => {
+  const out = join(temporaryFolder(context), 'data');
+  const query = 'select range as time_s, if(range < 10, 1000, 5) as throughput_per_s from range(30)';
+  await ingest({ paths: [], query, out, fault: 'crash', role: 'leader', injectAt: 10 });
+  assert.match(
+    await opening(out),
+    /^Throughput is 5 requests\/s under .*\(crash\), against 1,000 before it\./,
+  );
+});
+
+test('a disk delay under which no flush happened shows nothing', async (context) => {
+  const load = { durationS: 5, arrivals: 'closed' } as const;
+  const run = {
+    scenario: 'slow',
+    fault: 'disk-delay',
+    target_role: 'leader',
+    fault_confirmed: false,
+  } as const;
+  const data = await openDatasetOfLoads(context, {
+    calm: { ...load, perS: 100 },
+    slow: { ...load, perS: 60, run },
+  });
+  assert.equal(
+    (await openingOf(data)).text,
+    'The fault on the leader (disk delay) shows nothing, because the node never flushed its disk.',
+  );
 });
 
 test('runs are counted exactly', async () => {

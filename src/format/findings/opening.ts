@@ -6,10 +6,16 @@ import type { Finding } from '../../results/findings/finding.js';
 import { findingsOf } from '../../results/findings/findings.js';
 import { roleResults } from '../../results/findings/slowdowns.js';
 import { subjectByRun } from '../../results/findings/subjects.js';
-import { onRole } from '../phrases.js';
+import { uncapitalize } from '../phrases.js';
 import { listAll } from '../setup/values.js';
-import { caveatsOn, remarksOnBaseline, remarksOnOutage, remarksOnRole } from './remarks.js';
-import { FINDING_NAMES, statementOf } from './statements.js';
+import {
+  caveatsOn,
+  remarksOnOutage,
+  remarksOnRole,
+  remarksOnThroughput,
+  remarksOnUnhealthy,
+} from './remarks.js';
+import { statementOf } from './statements.js';
 import { type SubjectWords, subjectWords } from './subjects.js';
 import type { Tile } from './tile.js';
 
@@ -32,22 +38,24 @@ export async function openingOf(data: Dataset, relabel = (text: string) => text)
   const summary = written && relabel(written);
   const findings = await findingsOf(data);
   const words = subjectWords([...new Set((await subjectByRun(data)).values())], relabel);
-  const shown = findings.slice(0, MAX_FINDINGS);
-  const statements = shown.map((finding) => statementOf(finding, words));
+  const statements = findings.map((finding) => statementOf(finding, words));
+  const [shown, omitted] = [statements.slice(0, MAX_FINDINGS), statements.slice(MAX_FINDINGS)];
 
-  const remarks = [...new Set(shown.flatMap((finding) => caveatsOn(finding, words)))];
-  const omitted = new Set(
-    findings
-      .slice(MAX_FINDINGS)
-      .map((finding) =>
-        finding.type === 'slowdown' ? `a slowdown ${onRole(finding.role)}` : FINDING_NAMES[finding.type],
-      ),
-  );
-  if (omitted.size > 0) remarks.push(`Also found: ${listAll([...omitted])}.`);
+  const roles = await roleResults(data);
+  const remarks = [
+    ...new Set(findings.slice(0, MAX_FINDINGS).flatMap((finding) => caveatsOn(finding, words))),
+    ...roles.flatMap((role) => remarksOnUnhealthy(role, words)),
+  ];
+  const others = omitted.map(({ label, value }) => `${uncapitalize(label)} (${value})`);
+  if (others.length > 0) remarks.push(`Also found: ${listAll(others)}.`);
   else remarks.push(...(await whyNoOthers(data, findings, words)));
 
-  const sentences = [summary, ...statements.map(({ sentence }) => sentence), ...remarks];
-  const tiles = statements.map(({ sentence: _, ...tile }) => tile);
+  const sentences = [
+    summary?.replace(/[\p{L}\d]$/u, '$&.'),
+    ...shown.map(({ sentence }) => sentence),
+    ...remarks,
+  ];
+  const tiles = shown.map(({ sentence: _, ...tile }) => tile);
   return { summary, tiles, remarks, text: sentences.filter(Boolean).join(' ') };
 }
 
@@ -57,9 +65,11 @@ async function whyNoOthers(
   words: SubjectWords,
 ): Promise<string[]> {
   const ofRoles = (await roleResults(data)).flatMap((result) => remarksOnRole(result, words));
-  const remarks = [...new Set(ofRoles)];
-  const hasNothing = () => findings.length + remarks.length === 0;
-  if (!findings.some(({ type }) => type === 'outage' || type === 'no-recovery'))
-    remarks.push(...(await remarksOnOutage(data, words, hasNothing())));
-  return hasNothing() ? remarksOnBaseline(data, words) : remarks;
+  const hasNothing = findings.length + ofRoles.length === 0;
+  const hasOutage = findings.some(({ type }) => type === 'outage' || type === 'no-recovery');
+  return [
+    ...ofRoles,
+    ...(hasOutage ? [] : await remarksOnOutage(data, words, hasNothing)),
+    ...(hasNothing ? await remarksOnThroughput(data, words) : []),
+  ];
 }

@@ -1,8 +1,8 @@
-import { endsWithLift, isUnrecovered } from '../../results/derived/impacts.js';
+import { endsWithLift } from '../../results/derived/impacts.js';
 import type { LongestOutage, Outage } from '../../results/findings/finding.js';
-import { roleOf } from '../../results/performance/order.js';
+import { hasManyTrials } from '../../results/performance/stated-outages.js';
 import { asOneGap } from '../../results/runs/series-summary.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { formatTrials } from '../impact.js';
 import { headingOf } from '../measures.js';
 import { formatPartialDepth, runsWithOutage, UNTIL_LIFT } from '../outage.js';
@@ -13,13 +13,12 @@ import { againstPeers } from './peers.js';
 import type { SubjectWords } from './subjects.js';
 import type { Statement } from './tile.js';
 
-export function outageStatement({ worst, peers, among }: LongestOutage, words: SubjectWords): Statement {
+export function outageStatement(finding: LongestOutage, words: SubjectWords): Statement {
+  const { worst, peers, among, omitsTrials } = finding;
   const { configuration } = worst;
   const where = words.where(configuration);
   const value = lengthOf(worst);
-  // the mean of a system's better trials would flatter it
-  const recovered = peers.filter((peer) => countUnrecovered(peer) === 0);
-  const against = againstPeers(recovered, lengthOf, words);
+  const against = againstPeers(peers, lengthOf, words);
   if ('series' in worst) {
     const rank = among > 1 ? `In the worst of ${among} time series, ` : '';
     const detail = `throughput is at zero ${formatTimeAtZero(worst.series)}${where}${against}`;
@@ -29,15 +28,15 @@ export function outageStatement({ worst, peers, among }: LongestOutage, words: S
   const measure = 'stated' in worst ? headingOf(worst.measure) : 'outage';
   const name = among > 1 ? `longest ${measure}` : measure;
   const method = `(${methodOf(worst)})`;
-  const tile = { label: capitalize(name), value, detail: `${where} ${method}${against}`.trim() };
-  if (roleOf(configuration) === 'control' || configuration.fault === NO_FAULT)
-    return { ...tile, sentence: `The ${name} is ${value} ${tile.detail}.` };
-  const cause = `A ${words.target(configuration)}${words.details(configuration)}`;
+  const label = capitalize(omitsTrials ? `${name} with recovery` : name);
+  const detail = `${where} ${method}${against}`.trim();
+  const cause = `a ${words.target(configuration)}${words.details(configuration)}`;
   const effect = among > 1 ? `the ${name}:` : `${measure === 'outage' ? 'an' : 'a'} ${measure} of`;
-  return {
-    ...tile,
-    sentence: `${cause} causes ${effect} ${value}${words.inSystem(configuration)} ${method}${against}.`,
-  };
+  const claim = [NO_FAULT, CONTROL_FAULT].includes(configuration.fault)
+    ? `the ${name} is ${value} ${detail}`
+    : `${cause} causes ${effect} ${value}${words.inSystem(configuration)} ${method}${against}`;
+  const scope = omitsTrials ? 'among the trials that recovered, ' : '';
+  return { label, value, detail, sentence: capitalize(`${scope}${claim}.`) };
 }
 
 function lengthOf(outage: Outage): string {
@@ -48,23 +47,21 @@ function lengthOf(outage: Outage): string {
   return reading ? valueText(reading) : 'unknown';
 }
 
-function countUnrecovered(outage: Outage): number {
-  if ('series' in outage) return Number(outage.series.ends_at_zero);
-  return 'stated' in outage ? outage.stated.unrecovered : outage.impact.runs.filter(isUnrecovered).length;
-}
-
 function methodOf(outage: Exclude<Outage, { series: unknown }>): string {
-  const ofRecovered = countUnrecovered(outage) > 0 && 'mean of the trials that recovered';
   if ('stated' in outage) {
-    const { stated, measure, statistic } = outage;
-    const trials = stated.times[measure]?.trials ?? 1;
-    const ofAll = `median of ${trials + stated.unrecovered} trials`;
-    return `${statistic === 'median' ? ofAll : ofRecovered || formatTrials(trials)}, as stated`;
+    const time = outage.stated.times[outage.measure];
+    // the figure of many trials has their median
+    const median = hasManyTrials([outage.stated]) ? time?.median : null;
+    return joinWithCommas(
+      formatTrials(time?.trials ?? 1),
+      median != null && `median ${number(median)} s`,
+      'as stated',
+    );
   }
   const { impact } = outage;
   return joinWithCommas(
     formatPartialDepth(runsWithOutage(impact.runs)),
     endsWithLift(impact) && UNTIL_LIFT,
-    ofRecovered || formatTrials(meanOutage(impact)?.trials ?? 1),
+    formatTrials(meanOutage(impact)?.trials ?? 1),
   );
 }

@@ -6,13 +6,19 @@ import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { isRate, MAX_HARMLESS_CHANGE, showsHarm } from '../../results/findings/effects.js';
 import type { Finding } from '../../results/findings/finding.js';
 import type { RoleResult } from '../../results/findings/slowdowns.js';
-import { type ConfigurationSummary, measuredSummaries } from '../../results/performance/summaries.js';
+import { seriesMeans } from '../../results/performance/series-means.js';
+import {
+  type ConfigurationSummary,
+  isMeasured,
+  measuredSummaries,
+} from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatMeanOutcome, formatTrials } from '../impact.js';
 import { withThreshold } from '../outage.js';
 import { capitalize, number, onTargets } from '../phrases.js';
+import { formatRatioValue } from '../ratio.js';
 import type { SubjectWords } from './subjects.js';
 
 /** What changes how the ratios of a slowdown read. */
@@ -28,23 +34,33 @@ export function caveatsOn(finding: Finding, words: SubjectWords): string[] {
   ];
 }
 
-/** Says which faults on a role could not be judged, and whether the others were harmless. */
-export function remarksOnRole(result: RoleResult, words: SubjectWords): string[] {
-  const remarks: string[] = [];
-  const [unhealthy] = result.objections.get('unhealthy baseline') ?? [];
-  if (unhealthy) {
-    const failed = `${formatFailedPercent({ rows: unhealthy.baselineRows })} of the ${unhealthy.kind}s failed`;
-    remarks.push(`Ratios to a baseline in which ${failed}${words.inSystem(unhealthy)} are left out.`);
-  }
-  if (result.finding) return remarks;
-  if (result.effects.length > 0) return [...remarks, harmlessSentence(result)];
+/** The ratios to a baseline that fails are no findings, but their harm must not go unmentioned. */
+export function remarksOnUnhealthy({ objections }: RoleResult, words: SubjectWords): string[] {
+  const throughputOf = ({ ratios }: ConfigurationSummary) => ratios.throughput_per_s?.value ?? Infinity;
+  const [lowest] = (objections.get('unhealthy baseline') ?? []).toSorted(
+    (a, b) => throughputOf(a) - throughputOf(b) || 0,
+  );
+  if (!lowest) return [];
+  const failed = `${formatFailedPercent({ rows: lowest.baselineRows })} of the baseline’s ${lowest.kind}s failed`;
+  const ratio = lowest.ratios.throughput_per_s;
+  const claim = ratio ? `Throughput is at ${formatRatioValue(ratio, '%')}` : 'Latency was measured';
+  return [`${claim}${words.where(lowest)}, but the comparison is unreliable, because ${failed}.`];
+}
 
-  const [missed] = result.objections.get('no effect') ?? [];
-  if (missed && result.objections.size === 1) {
-    const fault = words.target(missed) + words.details(missed) + words.inSystem(missed);
-    remarks.push(`The ${fault} shows nothing, because ${whyMissed(missed)}.`);
+/** Says why a role has no slowdown. */
+export function remarksOnRole(result: RoleResult, words: SubjectWords): string[] {
+  const { finding, effects, objections } = result;
+  if (finding || objections.has('unhealthy baseline')) return [];
+  const nameOf = (summary: ConfigurationSummary) =>
+    words.target(summary) + words.details(summary) + words.inSystem(summary);
+  if (effects.length > 0) {
+    const alone = objections.get(undefined)?.find((summary) => isMeasured(summary) && !summary.baseline);
+    return [...(alone ? [`A ${nameOf(alone)} has no baseline.`] : []), harmlessSentence(result)];
   }
-  return remarks;
+  const [missed] = objections.get('no effect') ?? [];
+  return missed && objections.size === 1
+    ? [`The ${nameOf(missed)} shows nothing, because ${whyMissed(missed)}.`]
+    : [];
 }
 
 function whyMissed({ rows }: ConfigurationSummary): string {
@@ -85,17 +101,26 @@ export async function remarksOnOutage(
 }
 
 /** For a dataset that has no other result. */
-export async function remarksOnBaseline(data: Queryable, words: SubjectWords): Promise<string[]> {
+export async function remarksOnThroughput(data: Queryable, words: SubjectWords): Promise<string[]> {
   const all = await measuredSummaries(data);
+  if (all.some(({ fault }) => fault !== NO_FAULT))
+    return [...(await largestDrop(data, words)), 'No fault has a ratio to runs without a fault.'];
   // the throughput of an open loop only repeats its rate
-  const baselines = all.filter(({ fault, arrivals }) => fault === NO_FAULT && arrivals !== 'open');
+  const closedLoops = all.filter(({ arrivals }) => arrivals !== 'open');
   const rateOf = ({ means }: ConfigurationSummary): number => means.throughput_per_s?.value ?? 0;
-  const [peak] = baselines.toSorted((a, b) => rateOf(b) - rateOf(a));
-  const remarks: string[] = [];
-  if (all.some(({ fault }) => fault !== NO_FAULT)) remarks.push('No fault has a ratio to a baseline.');
-  if (peak && rateOf(peak) > 0) {
-    const rate = `${number(rateOf(peak))} ${peak.kind}s/s${words.inSystem(peak)} (${formatTrials(peak.rows.length)})`;
-    remarks.push(`Without a fault${words.details(peak)}, throughput reaches ${rate}.`);
-  }
-  return remarks;
+  const [peak] = closedLoops.toSorted((a, b) => rateOf(b) - rateOf(a));
+  if (!peak || rateOf(peak) === 0) return [];
+  const rate = `${number(rateOf(peak))} ${peak.kind}s/s${words.inSystem(peak)} (${formatTrials(peak.rows.length)})`;
+  return [`Without a fault${words.details(peak)}, throughput reaches ${rate}.`];
+}
+
+/** A time series has the time before its fault to compare with. */
+async function largestDrop(data: Queryable, words: SubjectWords): Promise<string[]> {
+  const timed = (await seriesMeans(data)).flatMap(({ configuration, before, during }) =>
+    before?.value && during ? { configuration, before: before.value, during: during.value } : [],
+  );
+  const [worst] = timed.sort((a, b) => a.during / a.before - b.during / b.before);
+  if (!worst) return [];
+  const rate = `${number(worst.during)} ${worst.configuration.kind}s/s${words.where(worst.configuration)}`;
+  return [`Throughput is ${rate}, against ${number(worst.before)} before it.`];
 }

@@ -1,6 +1,7 @@
 import { isRate } from '../../results/findings/effects.js';
 import type { Effect, Slowdown, Subject } from '../../results/findings/finding.js';
 import { PERCENTILE_LABELS } from '../../vocabulary/percentiles.js';
+import { formatFailedRequests, formatSystemFailures } from '../failed-runs.js';
 import { capitalize, isUnclear, joinWithCommas } from '../phrases.js';
 import { formatRatio, formatRatioInterval, formatRatioValue, ratioUnitOf } from '../ratio.js';
 import { againstPeers } from './peers.js';
@@ -34,7 +35,10 @@ function ratioText({ ratio, metric }: Effect): string {
 }
 
 function peerValue(peer: Effect): string {
-  return isUnclear(peer.ratio) ? formatRatio(peer.ratio, ratioUnitOf(peer.metric)) : ratioText(peer);
+  const { ratio, metric, configuration } = peer;
+  const value = isUnclear(ratio) ? formatRatio(ratio, ratioUnitOf(metric)) : ratioText(peer);
+  const failures = joinWithCommas(formatSystemFailures(configuration), formatFailedRequests(configuration));
+  return failures ? `${value} (${failures})` : value;
 }
 
 function quantityOf({ metric, configuration: { kind }, peaks }: Effect): string {

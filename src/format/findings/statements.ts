@@ -4,21 +4,21 @@ import { counted } from '../../common/counted.js';
 import type { FailedRequests, Finding, HarmedRuns, Subject, Tally } from '../../results/findings/finding.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatSomeLost } from '../impact.js';
+import { formatDepth } from '../outage.js';
 import { capitalize } from '../phrases.js';
-import { countText, numberText, SECONDS } from '../units.js';
+import { outageMeasureOf, runReading, valueText } from '../readings.js';
+import { countText } from '../units.js';
 import { outageStatement } from './outage.js';
 import { slowdownStatement } from './slowdown.js';
 import type { SubjectWords } from './subjects.js';
 import type { Statement, Tile } from './tile.js';
 
-export const FINDING_NAMES: Record<Finding['type'], string> = {
+const LABELS = {
   inconsistent: 'inconsistent data',
   'lost-writes': 'lost writes',
   'failed-runs': 'failed runs',
   'no-recovery': 'no recovery',
   'failed-requests': 'failed requests',
-  slowdown: 'a slowdown',
-  outage: 'an outage',
 };
 
 export function statementOf(finding: Finding, words: SubjectWords): Statement {
@@ -26,7 +26,7 @@ export function statementOf(finding: Finding, words: SubjectWords): Statement {
   if (finding.type === 'outage') return outageStatement(finding, words);
   const { value, detail } =
     finding.type === 'failed-requests' ? failedRequests(finding, words) : harmedRuns(finding, words);
-  return { label: capitalize(FINDING_NAMES[finding.type]), value, detail, sentence: `${value} ${detail}.` };
+  return { label: capitalize(LABELS[finding.type]), value, detail, sentence: `${value} ${detail}.` };
 }
 
 function failedRequests({ summary, among }: FailedRequests, words: SubjectWords): Omit<Tile, 'label'> {
@@ -41,17 +41,15 @@ function harmedRuns(
   finding: HarmedRuns & { configuration: Subject },
   words: SubjectWords,
 ): Omit<Tile, 'label'> {
-  const { type, total, worst, configuration, longestS } = finding;
+  const { type, total, worst, configuration, longest } = finding;
   const value = total.runs > 1 ? `${countText(total.hit)} of ${countText(total.runs)} runs` : 'One run';
   const where = words.where(configuration);
   const link = worst.hit < total.hit ? ', including' : ':';
   const ofWorst = where && worst.runs < total.runs ? `${link} ${runsText(worst)}` : '';
-  const seconds = numberText(SECONDS, { value: longestS, isBound: false });
-  const length = `, after ${worst.hit > 1 ? 'up to ' : ''}${seconds} s of outage`;
-  return {
-    value,
-    detail: outcomeOf(finding) + ofWorst + where + (type === 'no-recovery' && longestS > 0 ? length : ''),
-  };
+  const length = type === 'no-recovery' && longest && runReading(longest, outageMeasureOf([longest]));
+  const outage = length && length.value > 0 && `${formatDepth([longest])} for ${valueText(length)}`;
+  const ending = outage ? `; ${worst.hit > 1 ? 'at worst, ' : ''}${outage}` : '';
+  return { value, detail: outcomeOf(finding) + ofWorst + where + ending };
 }
 
 function runsText({ hit, runs }: Tally): string {

@@ -4,7 +4,6 @@ import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { cached } from '../core/query.js';
 import { isTokenDelay, isZeroLevel } from '../derived/baseline.js';
-import { MAX_LATE_SHARE } from '../outage/rules.js';
 import { countExcluded } from '../performance/excluded-runs.js';
 import { failedFraction, hasRatios } from '../performance/harm.js';
 import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from '../performance/measured.js';
@@ -22,6 +21,7 @@ type Measurements = ReadonlyMap<string, Measured[]>;
 
 /** A ratio this close to 1 is no finding. */
 export const MAX_HARMLESS_CHANGE = 0.1;
+const MAX_HEALTHY_FAILURES = 0.05;
 /** The first that shows harm is reported. */
 export const LATENCIES = [...new Set(['p99_ms', 'mean_ms', ...PERCENTILE_COLUMNS] as const)];
 
@@ -31,7 +31,9 @@ export function objectionTo(summary: ConfigurationSummary): 'no effect' | 'unhea
     ? summary.trials.every(({ fault_confirmed }) => fault_confirmed === false)
     : countExcluded(summary, 'unconfirmed') > 0;
   if (missed) return 'no effect';
-  return failedFraction({ rows: summary.baselineRows }) > MAX_LATE_SHARE ? 'unhealthy baseline' : undefined;
+  return failedFraction({ rows: summary.baselineRows }) > MAX_HEALTHY_FAILURES
+    ? 'unhealthy baseline'
+    : undefined;
 }
 
 /** The injector alone is no fault. */

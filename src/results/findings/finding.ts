@@ -34,8 +34,8 @@ export interface HarmedRuns {
   worst: Tally;
   /** Of the runs that were hit, and have requests. */
   impacts: RunImpact[];
-  /** The longest outage among those of the finding's configuration. */
-  longestS: number;
+  /** The one of these with the longest outage, in the finding's configuration. */
+  longest: RunImpact | undefined;
 }
 
 export interface FailedRequests {
@@ -68,9 +68,9 @@ export interface Slowdown {
 }
 
 /** Measured from requests, stated as a number, or seen in a time series. */
-export type Outage = { configuration: Subject; seconds: number } & (
+export type Outage = { configuration: Subject; seconds: number; unrecovered: number } & (
   | { impact: Impact }
-  | { stated: StatedOutages; measure: StatedMeasure; statistic: 'mean' | 'median' }
+  | { stated: StatedOutages; measure: StatedMeasure }
   | { series: SeriesSummaryRow }
 );
 
@@ -80,4 +80,6 @@ export interface LongestOutage {
   peers: Outage[];
   /** How many configurations, or time series, were compared. */
   among: number;
+  /** Whether trials that did not recover may have had a longer one. */
+  omitsTrials: boolean;
 }

@@ -1,4 +1,5 @@
 import { cached } from '../core/query.js';
+import { factorOf } from './effects.js';
 import { failedRequests } from './failed-requests.js';
 import type { Finding } from './finding.js';
 import { harmedRuns } from './harmed-runs.js';
@@ -7,10 +8,11 @@ import { roleResults } from './slowdowns.js';
 
 /**
  * What happened in all runs, including failed ones, in a fixed order: inconsistent data, lost writes, failed runs,
- * no recovery, failed requests, the worst slowdown of each role, and the longest outage.
+ * no recovery, failed requests, the worst slowdown of each role (the largest first), and the longest outage.
  */
 export const findingsOf = cached(async (data): Promise<Finding[]> => {
   const slowdowns = (await roleResults(data)).flatMap(({ finding }) => finding ?? []);
+  slowdowns.sort((a, b) => factorOf(b.further ?? b.worst) - factorOf(a.further ?? a.worst) || 0);
   return [
     ...(await harmedRuns(data)),
     ...(await failedRequests(data)),

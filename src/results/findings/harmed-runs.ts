@@ -3,7 +3,13 @@
 import { groupBy } from '../../common/group.js';
 import { sumOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { impactByRun, isUnrecovered, outageS, statedOutageByRun } from '../derived/impacts.js';
+import {
+  impactByRun,
+  isUnrecovered,
+  outageS,
+  type RunImpact,
+  statedOutageByRun,
+} from '../derived/impacts.js';
 import { excludedRuns } from '../performance/excluded-runs.js';
 import { allRuns } from '../runs/run.js';
 import { seriesByRun } from '../runs/series-summary.js';
@@ -80,18 +86,23 @@ async function countHarm(
     subject,
     ...tally(own),
     amount: sumOf(own.map(({ amount }) => amount ?? 0)),
-    longestS: Math.max(0, ...impactsOf(own).map(outageS)),
+    longest: impactsOf(own).sort((a, b) => outageS(b) - outageS(a))[0],
   }));
   const [first] = candidates.sort(
     (a, b) =>
-      b.amount - a.amount || b.hit / b.runs - a.hit / a.runs || b.hit - a.hit || b.longestS - a.longestS,
+      b.amount - a.amount ||
+      b.hit / b.runs - a.hit / a.runs ||
+      b.hit - a.hit ||
+      lengthOf(b.longest) - lengthOf(a.longest),
   );
   if (!first?.subject || first.hit === 0) return [];
-  const { subject: configuration, hit, runs, longestS } = first;
+  const { subject: configuration, hit, runs, longest } = first;
   const figures = [...ownFigures(type, configuration), ...(await outageFigures(data, configuration))];
   const [total, impacts] = [tally(outcomes), impactsOf(outcomes)];
-  return [{ type, configuration, figures, total, worst: { hit, runs }, impacts, longestS }];
+  return [{ type, configuration, figures, total, worst: { hit, runs }, impacts, longest }];
 }
+
+const lengthOf = (run?: RunImpact): number => (run ? outageS(run) : 0);
 
 function tally(outcomes: readonly Outcome[]): Tally {
   return { hit: outcomes.filter(({ isHit }) => isHit).length, runs: outcomes.length };

@@ -8,11 +8,13 @@ import { ROLES, type Role, roleOf } from '../performance/order.js';
 import { type ConfigurationSummary, configurationSummaries } from '../performance/summaries.js';
 import { effectsOf, factorOf, isInjected, isRate, LATENCIES, objectionTo, showsHarm } from './effects.js';
 import { performanceFigures } from './figures.js';
-import type { Effect, Finding } from './finding.js';
-import { faultOf, peersOf } from './subjects.js';
+import type { Effect, Finding, Slowdown } from './finding.js';
+import { faultOf, peersOf, systemOf } from './subjects.js';
 
 /** Latency is stated beside a loss of throughput if it suffers this many times more. */
-const MIN_FURTHER_FACTOR = 5;
+const MIN_FURTHER_FACTOR = 2;
+/** The p99 is the usual statistic. Another takes its place if that suffers this many times more. */
+const MIN_OTHER_STATISTIC_FACTOR = 5;
 
 /** What is known about the steady faults on one role. */
 export interface RoleResult {
@@ -22,7 +24,7 @@ export interface RoleResult {
   effects: Effect[];
   /** Those whose ratios are no evidence, by the reason. */
   objections: Map<ReturnType<typeof objectionTo>, ConfigurationSummary[]>;
-  finding: Finding | undefined;
+  finding: (Finding & Slowdown) | undefined;
 }
 
 export async function roleResults(data: Queryable): Promise<RoleResult[]> {
@@ -36,12 +38,17 @@ export async function roleResults(data: Queryable): Promise<RoleResult[]> {
     const ofRole = new Set(faults);
     const effects = allEffects.filter(({ configuration }) => ofRole.has(configuration));
     const harmful = effects.filter((effect) => showsHarm(effect, controls));
-    const finding = worstSlowdown(role, harmful, effects, new Set(faults.map(faultOf)).size);
+    const finding = worstSlowdown(role, harmful, effects, faults);
     return { role, faults, effects, objections: groupBy(faults, objectionTo), finding };
   });
 }
 
-function worstSlowdown(role: Role, harmful: Effect[], all: Effect[], among: number): Finding | undefined {
+function worstSlowdown(
+  role: Role,
+  harmful: Effect[],
+  all: Effect[],
+  faults: readonly ConfigurationSummary[],
+): RoleResult['finding'] {
   const rate = harmful.find(isRate);
   const minFactor = rate ? MIN_FURTHER_FACTOR * factorOf(rate) : 0;
   const latency = worstLatency(harmful.filter((effect) => factorOf(effect) > minFactor));
@@ -53,22 +60,28 @@ function worstSlowdown(role: Role, harmful: Effect[], all: Effect[], among: numb
     (other) =>
       other.metric === metric && other.configuration.kind === configuration.kind && !other.peaks === !peaks,
   );
-  const bars = performanceFigures(configuration, rate ? 'throughput' : 'latency');
+  // the overview has a fault at only one of its loads and settings
+  const hasOtherSetups = faults.some(
+    (other) =>
+      other.setting !== configuration.setting &&
+      systemOf(other) === systemOf(configuration) &&
+      faultOf(other) === faultOf(configuration),
+  );
+  const plots = performanceFigures(configuration, rate && !peaks ? 'throughput' : 'latency');
   return {
     type: 'slowdown',
     configuration,
-    figures: peaks ? performanceFigures(configuration, 'latency') : ['overview', ...bars],
+    figures: hasOtherSetups ? plots : ['overview', ...plots],
     role,
     worst,
     peers: peersOf(worst, alike),
     further: rate && latency,
-    among,
+    among: new Set(faults.map(faultOf)).size,
   };
 }
 
-/** The p99 is the usual statistic. Another takes its place if that suffers far more. */
 function worstLatency(harmful: readonly Effect[]): Effect | undefined {
   const worstOfEach = LATENCIES.flatMap((name) => harmful.find(({ metric }) => metric === name) ?? []);
   const largest = Math.max(...worstOfEach.map(factorOf));
-  return worstOfEach.find((effect) => MIN_FURTHER_FACTOR * factorOf(effect) > largest);
+  return worstOfEach.find((effect) => MIN_OTHER_STATISTIC_FACTOR * factorOf(effect) > largest);
 }

@@ -1,8 +1,8 @@
-import { NO_FAULT } from '../../vocabulary/faults.js';
-import type { Queryable } from '../core/query.js';
-import { hasRatios } from '../performance/harm.js';
-import { hasOnlyTotals } from '../performance/only-totals.js';
-import { measuredSummaries } from '../performance/summaries.js';
+import type { Queryable } from '../results/core/query.js';
+import { hasRatios } from '../results/performance/harm.js';
+import { hasOnlyTotals } from '../results/performance/only-totals.js';
+import { measuredSummaries } from '../results/performance/summaries.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
 
 /** Whether a dataset is a study of speed, and not of outages: most of its faults are bars, or it has only a load curve, or only totals. */
 export async function isAboutSpeed(data: Queryable): Promise<boolean> {
