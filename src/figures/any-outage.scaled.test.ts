@@ -246,6 +246,15 @@ test('a CDF ends at the fraction that recovered, and its quantiles are those of 
   );
 });
 
+test.for([
+  [6, true],
+  [7, false],
+] as const)('%i configurations with many trials are drawn as CDFs: %s', async ([count, isCdf], t) => {
+  const rows = Array.from({ length: 20 * count }, (_, i) => `S${i % count},crash,${1 + i}`);
+  const figure = await drawScene(await openRows(t, ['database,fault,outage_s', ...rows]), 'stated-outages');
+  assert.equal(figure?.captions.long.includes('CDF'), isCdf);
+});
+
 test('a CDF from 0 to 400 s has a log axis, says where its zeros are, and quotes a single trial', async (t) => {
   const rows = Array.from({ length: 21 }, (_, i) => `A,crash,${i * i}`);
   const figure = await drawScene(

@@ -115,6 +115,12 @@ test('beyond five runs, the terminal has the configurations and only the worst r
   assert.match(await run('check --data many --max-disruption 5s', 1), /trial-7.*14 s/);
 });
 
+test('of many runs with an outage, the five longest are listed', async () => {
+  await ingestTrials('varied', [1, 7, 2, 6, 3, 5, 4]);
+  const text = await run('summary --data varied');
+  assert.deepEqual(text.match(/(?<=trial-)\d(?= )/g)?.sort(), ['2', '4', '5', '6', '7']);
+});
+
 test('compare finds the longer time at zero', async () => {
   assert.match(await run('compare quick slow --fail-if-worse', 1), /longest gap.*5\.0+×.*worse/s);
 });

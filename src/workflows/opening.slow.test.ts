@@ -70,7 +70,7 @@ test.for([
   [
     'failed runs come first, and a fourth finding is named',
     `${HEADER},failed_per_s\nnone,,100,0\nflood,leader,50,50\nflood,follower,80,0\ndrought,leader,crashed,\ndrought,leader,crashed,`,
-    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: fault on a follower (80%).',
+    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: a slowdown on a follower (80%).',
   ],
   [
     'without faults, the peak is named with its load',

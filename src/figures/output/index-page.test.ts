@@ -34,6 +34,12 @@ test('figures of other data get neither the findings nor a path as their title',
   assert.doesNotMatch(page, /85%/);
 });
 
+test('a figure of earlier data is not the main figure', () => {
+  const earlier = entry('overview', { source: { name: 'results/sunday', checksum: 'old' } });
+  const page = indexPage([earlier, entry('baseline')], jobWith(['overview', 'baseline']));
+  assert.deepEqual(picturesOf(page), ['baseline.svg', 'overview.svg']);
+});
+
 test('a user’s text stays text in the header and the captions', () => {
   const text = '<script>alert(1)</script>';
   const page = indexPage([entry('overview', { short: text, long: text })], jobWith([], text));

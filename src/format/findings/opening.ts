@@ -6,7 +6,6 @@ import type { Finding } from '../../results/findings/finding.js';
 import { findingsOf } from '../../results/findings/findings.js';
 import { roleResults } from '../../results/findings/slowdowns.js';
 import { subjectByRun } from '../../results/findings/subjects.js';
-import { uncapitalize } from '../phrases.js';
 import { listAll } from '../setup/values.js';
 import {
   caveatsOn,
@@ -15,7 +14,7 @@ import {
   remarksOnThroughput,
   remarksOnUnhealthy,
 } from './remarks.js';
-import { statementOf } from './statements.js';
+import { briefly, statementOf } from './statements.js';
 import { type SubjectWords, subjectWords } from './subjects.js';
 import type { Tile } from './tile.js';
 
@@ -38,15 +37,14 @@ export async function openingOf(data: Dataset, relabel = (text: string) => text)
   const summary = written && relabel(written);
   const findings = await findingsOf(data);
   const words = subjectWords([...new Set((await subjectByRun(data)).values())], relabel);
-  const statements = findings.map((finding) => statementOf(finding, words));
-  const [shown, omitted] = [statements.slice(0, MAX_FINDINGS), statements.slice(MAX_FINDINGS)];
+  const shown = findings.slice(0, MAX_FINDINGS).map((finding) => statementOf(finding, words));
 
   const roles = await roleResults(data);
   const remarks = [
     ...new Set(findings.slice(0, MAX_FINDINGS).flatMap((finding) => caveatsOn(finding, words))),
     ...roles.flatMap((role) => remarksOnUnhealthy(role, words)),
   ];
-  const others = omitted.map(({ label, value }) => `${uncapitalize(label)} (${value})`);
+  const others = findings.slice(MAX_FINDINGS).map((finding) => briefly(finding, words));
   if (others.length > 0) remarks.push(`Also found: ${listAll(others)}.`);
   else remarks.push(...(await whyNoOthers(data, findings, words)));
 

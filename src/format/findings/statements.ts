@@ -5,7 +5,7 @@ import type { FailedRequests, Finding, HarmedRuns, Subject, Tally } from '../../
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatSomeLost } from '../impact.js';
 import { formatDepth } from '../outage.js';
-import { capitalize } from '../phrases.js';
+import { capitalize, onRole } from '../phrases.js';
 import { outageMeasureOf, runReading, valueText } from '../readings.js';
 import { countText } from '../units.js';
 import { outageStatement } from './outage.js';
@@ -29,6 +29,13 @@ export function statementOf(finding: Finding, words: SubjectWords): Statement {
   return { label: capitalize(LABELS[finding.type]), value, detail, sentence: `${value} ${detail}.` };
 }
 
+/** For a finding that has no room for its sentence. */
+export function briefly(finding: Finding, words: SubjectWords): string {
+  const { value } = statementOf(finding, words);
+  if (finding.type === 'outage') return `an outage of ${value}`;
+  return `${finding.type === 'slowdown' ? `a slowdown ${onRole(finding.role)}` : LABELS[finding.type]} (${value})`;
+}
+
 function failedRequests({ summary, among }: FailedRequests, words: SubjectWords): Omit<Tile, 'label'> {
   const ofBaseline = formatFailedPercent({ rows: summary.baselineRows });
   const against = ofBaseline && `, against ${ofBaseline} without the fault`;
@@ -48,7 +55,7 @@ function harmedRuns(
   const ofWorst = where && worst.runs < total.runs ? `${link} ${runsText(worst)}` : '';
   const length = type === 'no-recovery' && longest && runReading(longest, outageMeasureOf([longest]));
   const outage = length && length.value > 0 && `${formatDepth([longest])} for ${valueText(length)}`;
-  const ending = outage ? `; ${worst.hit > 1 ? 'at worst, ' : ''}${outage}` : '';
+  const ending = outage ? `; ${worst.hit > 1 ? 'in one of these, ' : ''}${outage}` : '';
   return { value, detail: outcomeOf(finding) + ofWorst + where + ending };
 }
 

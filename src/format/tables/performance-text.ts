@@ -91,8 +91,11 @@ function latencyTable(all: readonly ConfigurationSummary[]): CaptionedTable {
   const latencies = shownLatencies(all);
   const measured = havingAny(all, latencies);
   const headingOf = (name: LatencyStatistic) => (name === 'mean_ms' ? 'mean' : PERCENTILE_FACTS[name].name);
-  const cells = (mean: ConfigurationSummary) =>
-    Object.fromEntries(latencies.map((name) => [headingOf(name), meanCell(mean, name)]));
+  const hasFailures = measured.some(formatFailedRequests);
+  const cells = (mean: ConfigurationSummary) => ({
+    ...Object.fromEntries(latencies.map((name) => [headingOf(name), meanCell(mean, name)])),
+    ...(hasFailures && { requests: formatFailedRequests(mean) || null }),
+  });
   return { name: 'latency', caption: `Latency in ms: ${METHOD}.`, ...rowsWithNotes(measured, cells) };
 }
 
@@ -125,13 +128,11 @@ function rowsWithNotes(
   cellsOf: (mean: ConfigurationSummary) => FindingsRow,
 ) {
   const { marksOf, lines } = footnotes(all);
-  const hasFailures = all.some(formatFailedRequests);
   const rows = all.map((mean) => ({
     configuration: `${configurationLabel(mean)} ${marksOf(mean)}`.trimEnd(),
     type: `${mean.kind}s`,
     n: mean.rows.length,
     ...cellsOf(mean),
-    ...(hasFailures && { requests: formatFailedRequests(mean) || null }),
   }));
   const hasFractions = all.some(({ severity_share }) => severity_share != null);
   return { rows, notes: hasFractions ? [...lines, FRACTIONS_NOTE] : lines };

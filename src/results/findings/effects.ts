@@ -1,7 +1,7 @@
 // Decides which ratios are evidence of what a fault costs, and which of them show harm.
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
-import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
+import { isFurtherPercentile, PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { cached } from '../core/query.js';
 import { isTokenDelay, isZeroLevel } from '../derived/baseline.js';
 import { countExcluded } from '../performance/excluded-runs.js';
@@ -60,7 +60,9 @@ export const effectsOf = cached(async (data): Promise<Effect[]> => {
 function ownEffects(configuration: ConfigurationSummary, measurements: Measurements): Effect[] {
   const served = configuration.arrivals === 'open' ? servedRatio(configuration, measurements) : null;
   const ratios = { ...configuration.ratios, served };
-  const metrics = [served ? 'served' : 'throughput_per_s', ...LATENCIES] as const;
+  // beside a p99, the further percentiles would only add chances for noise
+  const latencies = LATENCIES.filter((name) => !(ratios.p99_ms && isFurtherPercentile(name)));
+  const metrics = [served ? 'served' : 'throughput_per_s', ...latencies] as const;
   return metrics.flatMap((metric) => {
     const ratio = ratios[metric];
     return ratio ? { configuration, metric, ratio } : [];

@@ -11,7 +11,7 @@ import { performanceFigures } from './figures.js';
 import type { Effect, Finding, Slowdown } from './finding.js';
 import { faultOf, peersOf, systemOf } from './subjects.js';
 
-/** Latency is stated beside a loss of throughput if it suffers this many times more. */
+/** Latency is stated beside a loss of throughput if it clearly rises, and suffers this many times more. */
 const MIN_FURTHER_FACTOR = 2;
 /** The p99 is the usual statistic. Another takes its place if that suffers this many times more. */
 const MIN_OTHER_STATISTIC_FACTOR = 5;
@@ -50,8 +50,9 @@ function worstSlowdown(
   faults: readonly ConfigurationSummary[],
 ): RoleResult['finding'] {
   const rate = harmful.find(isRate);
-  const minFactor = rate ? MIN_FURTHER_FACTOR * factorOf(rate) : 0;
-  const latency = worstLatency(harmful.filter((effect) => factorOf(effect) > minFactor));
+  const addsToRate = (effect: Effect) =>
+    !rate || (factorOf(effect) > MIN_FURTHER_FACTOR * factorOf(rate) && (effect.ratio.low ?? Infinity) > 1);
+  const latency = worstLatency(harmful.filter(addsToRate));
   const worst = rate ?? latency;
   if (!worst) return undefined;
 
