@@ -61,7 +61,9 @@ test('a study of speed opens with its plots and shares, and one of failover with
     /(overview|baseline|leader-throughput)\.png ## Performance relative to the baseline/,
   );
   const failover = await openDatasetOfLoads(context, fiveLosses({ postgres: {} }));
-  assert.match(openingOf(await packedPage(failover.folder, new Map())), /every-request\.png ## Downtime/);
+  const page = await packedPage(failover.folder, new Map());
+  assert.match(openingOf(page), /timeline\.png ## Downtime/);
+  assert.match(page, /figure-every-request\.png/);
 });
 
 test('an unpacked package gives the same package again', async () => {
