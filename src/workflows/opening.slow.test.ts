@@ -50,7 +50,17 @@ test.for([
   [
     'a ratio to a baseline that fails is no finding',
     `${HEADER},failed_per_s\nnone,,20,80\nflood,leader,10,10`,
-    '80% of the requests failed without a fault; 1 other configuration also had failures. Throughput is at 50% under a fault on the leader (flood), but the comparison is unreliable, because 80% of the baseline’s requests failed.',
+    '80% of the requests failed without a fault; 1 other configuration also had failures. A fault on the leader (flood) leaves 50% of the throughput, but that is unreliable, because 80% of the baseline’s requests failed.',
+  ],
+  [
+    'beside a baseline that fails, a rise in latency is not hidden by an unharmed throughput',
+    `${HEADER},failed_per_s,mean_ms\nnone,,90,10,10\nflood,leader,90,0,3000`,
+    '10% of the requests failed without a fault. A fault on the leader (flood) makes the mean latency 300× as long, but that is unreliable, because 10% of the baseline’s requests failed.',
+  ],
+  [
+    'dropped requests of unknown type are a fraction of all requests',
+    'kind,throughput,failed_per_s\nread,60,0\nwrite,30,0\nrequest,0,10',
+    '10% of the requests failed.',
   ],
   [
     'latency stands in for throughput that did not fall',
@@ -61,6 +71,12 @@ test.for([
     'a far larger loss of latency is stated too',
     `${HEADER},p95_ms\nnone,,100,10\nflood,leader,50,20\ndrought,leader,99,900`,
     'The worst fault on the leader (flood) leaves 50% of the throughput (one trial); another (drought) makes the p95 latency 90× as long (one trial).',
+  ],
+  [
+    'a large but noisy rise in latency is stated with its doubt',
+    `${HEADER},p99_ms\nnone,,100,10\nnone,,100,10\nflood,leader,85,200\nflood,leader,85,800`,
+    // 50 ± 12.706 × 30
+    'A fault on the leader (flood) leaves 85% of the throughput, and makes the p99 latency 50× as long (inconclusive: the 95% confidence interval is 0 to 431×).',
   ],
   [
     'failed requests come before slowdowns',
@@ -115,7 +131,7 @@ test.for([
   [
     'of many systems, the best is named',
     'system,fault,outage_s\nA,crash,3\nB,crash,9\nC,crash,1\nD,crash,4\nE,crash,5',
-    'A fault (crash) causes the longest outage: 9 s in B (one run, as stated), against 1 s in C, the best of 5 systems.',
+    'A fault (crash) causes the longest outage: 9 s in B (one run, as stated), against 1 s in C, the best of the other systems.',
   ],
   [
     'time series are ranked by the sum of their gaps, and one that ends at zero did not recover',

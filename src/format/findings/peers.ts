@@ -11,7 +11,6 @@ export function againstPeers<T extends { configuration: Subject }>(
   words: SubjectWords,
 ): string {
   const values = peers.map((peer) => textOf(peer) + words.inSystem(peer.configuration));
-  if (values.length > MAX_NAMED_PEERS)
-    return `, against ${values.at(-1)}, the best of ${values.length + 1} systems`;
+  if (values.length > MAX_NAMED_PEERS) return `, against ${values.at(-1)}, the best of the other systems`;
   return values.length > 0 ? `, against ${listAll(values)}` : '';
 }

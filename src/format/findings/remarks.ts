@@ -18,7 +18,7 @@ import { formatFailedPercent } from '../failed-runs.js';
 import { formatMeanOutcome, formatTrials } from '../impact.js';
 import { withThreshold } from '../outage.js';
 import { capitalize, number, onTargets } from '../phrases.js';
-import { formatRatioValue } from '../ratio.js';
+import { effectWords } from './slowdown.js';
 import type { SubjectWords } from './subjects.js';
 
 /** What changes how the ratios of a slowdown read. */
@@ -35,16 +35,14 @@ export function caveatsOn(finding: Finding, words: SubjectWords): string[] {
 }
 
 /** The ratios to a baseline that fails are no findings, but their harm must not go unmentioned. */
-export function remarksOnUnhealthy({ objections }: RoleResult, words: SubjectWords): string[] {
-  const throughputOf = ({ ratios }: ConfigurationSummary) => ratios.throughput_per_s?.value ?? Infinity;
-  const [lowest] = (objections.get('unhealthy baseline') ?? []).toSorted(
-    (a, b) => throughputOf(a) - throughputOf(b) || 0,
-  );
-  if (!lowest) return [];
-  const failed = `${formatFailedPercent({ rows: lowest.baselineRows })} of the baseline’s ${lowest.kind}s failed`;
-  const ratio = lowest.ratios.throughput_per_s;
-  const claim = ratio ? `Throughput is at ${formatRatioValue(ratio, '%')}` : 'Latency was measured';
-  return [`${claim}${words.where(lowest)}, but the comparison is unreliable, because ${failed}.`];
+export function remarksOnUnhealthy({ unreliable }: RoleResult, words: SubjectWords): string[] {
+  if (!unreliable || !showsHarm(unreliable, [])) return [];
+  const { configuration } = unreliable;
+  const cause = `A ${words.target(configuration)}${words.details(configuration)}`;
+  const failed = `${formatFailedPercent({ rows: configuration.baselineRows })} of the baseline’s ${configuration.kind}s failed`;
+  return [
+    `${cause} ${effectWords(unreliable)}${words.inSystem(configuration)}, but that is unreliable, because ${failed}.`,
+  ];
 }
 
 /** Says why a role has no slowdown. */

@@ -1,5 +1,6 @@
 import { isRate } from '../../results/findings/effects.js';
 import type { Effect, Slowdown, Subject } from '../../results/findings/finding.js';
+import { faultOf } from '../../results/findings/subjects.js';
 import { PERCENTILE_LABELS } from '../../vocabulary/percentiles.js';
 import { formatFailedRequests, formatSystemFailures } from '../failed-runs.js';
 import { capitalize, isUnclear, joinWithCommas } from '../phrases.js';
@@ -48,7 +49,7 @@ function quantityOf({ metric, configuration: { kind }, peaks }: Effect): string 
   return LATENCY_LABELS[metric].replace('latency', `${type}latency`);
 }
 
-function effectWords(effect: Effect): string {
+export function effectWords(effect: Effect): string {
   const [ratio, quantity] = [ratioText(effect), quantityOf(effect)];
   return isRate(effect) ? `leaves ${ratio} of the ${quantity}` : `makes the ${quantity} ${ratio} as long`;
 }
@@ -66,7 +67,9 @@ function doubtAbout({ ratio, metric, peaks }: Effect): string {
 
 function furtherWords(further: Effect, worst: Effect, words: SubjectWords): string {
   const { configuration } = further;
-  if (configuration.setting === worst.configuration.setting) return `, and ${effectWords(further)}`;
+  if (configuration.setting === worst.configuration.setting)
+    return `, and ${effectWords(further)}${isUnclear(further.ratio) ? doubtAbout(further) : ''}`;
   const outcome = effectWords(further) + words.inSystem(configuration) + doubtAbout(further);
-  return `; another${words.details(configuration)} ${outcome}`;
+  const cause = faultOf(configuration) === faultOf(worst.configuration) ? 'the same fault' : 'another';
+  return `; ${cause}${words.details(configuration)} ${outcome}`;
 }

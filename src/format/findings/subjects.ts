@@ -19,7 +19,7 @@ export interface SubjectWords {
   details(subject: Subject): string;
   /** Returns ` in etcd`. Empty if the dataset has only one system. */
   inSystem(subject: Subject): string;
-  /** Returns ` in etcd under a fault on the leader (crash)`, ` without a fault`, or nothing. */
+  /** Returns ` in etcd under a fault on the leader (freeze)`, ` without a fault`, or nothing. */
   where(subject: Subject): string;
 }
 

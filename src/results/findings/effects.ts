@@ -41,18 +41,15 @@ export function isInjected(summary: ConfigurationSummary): boolean {
   return summary.fault !== CONTROL_FAULT && !isZeroLevel(summary) && !isTokenDelay(summary);
 }
 
-/** Every usable ratio of the faults and of the controls, the most harmful first. */
+/** Every ratio of the faults and of the controls, the most harmful first. */
 export const effectsOf = cached(async (data): Promise<Effect[]> => {
   const measurements = await measuredByRun(data);
   const effects = (await configurationSummaries(data))
-    .filter((summary) => hasRatios(summary) && !objectionTo(summary))
+    .filter((summary) => hasRatios(summary))
     .flatMap((summary) => ownEffects(summary, measurements));
-  // a curve that never saturated only repeats its offered load
+  // a curve that never saturated may have a higher peak
   for (const peaks of await peakComparisons(data))
-    if (
-      !peaks.unsaturated.includes(peaks.points) &&
-      !objectionTo({ ...peaks.peak, baselineRows: peaks.baselinePeak.rows })
-    )
+    if (!peaks.unsaturated.includes(peaks.points))
       effects.push({ configuration: peaks.peak, metric: 'throughput_per_s', ratio: peaks.ratio, peaks });
   return effects.sort((a, b) => factorOf(b) - factorOf(a) || 0);
 });

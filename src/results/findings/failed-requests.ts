@@ -1,3 +1,4 @@
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Queryable } from '../core/query.js';
 import { impactByRun } from '../derived/impacts.js';
 import { takesNodeAway } from '../derived/leader-losses.js';
@@ -6,6 +7,20 @@ import { type ConfigurationSummary, measuredSummaries } from '../performance/sum
 import { seriesByRun } from '../runs/series-summary.js';
 import { outageFigures, performanceFigures } from './figures.js';
 import type { Finding } from './finding.js';
+
+/** Beside reads and writes, the type `request` has those of unknown type, such as dropped ones. Its fraction must be of all. */
+function withAllRequests(
+  summary: ConfigurationSummary,
+  all: readonly ConfigurationSummary[],
+): ConfigurationSummary {
+  if (summary.kind !== ANY_REQUEST) return summary;
+  const types = all.filter(({ setting }) => setting === summary.setting);
+  return {
+    ...summary,
+    rows: types.flatMap(({ rows }) => rows),
+    baselineRows: types.flatMap(({ baselineRows }) => baselineRows),
+  };
+}
 
 /** Finds the configuration with the largest fraction of failed requests, with or without a fault. */
 export async function failedRequests(data: Queryable): Promise<Finding[]> {
@@ -19,7 +34,9 @@ export async function failedRequests(data: Queryable): Promise<Finding[]> {
   const isOutage = (summary: ConfigurationSummary) =>
     takesNodeAway(summary.fault) && beganHealthy(summary) && wasDown(summary);
 
-  const failing = (await measuredSummaries(data))
+  const all = await measuredSummaries(data);
+  const failing = all
+    .map((summary) => withAllRequests(summary, all))
     .filter((summary) => failedFraction(summary) > MAX_UNREPORTED_FAILURES && !isOutage(summary))
     .sort((a, b) => failedFraction(b) - failedFraction(a));
   const [worst] = failing;

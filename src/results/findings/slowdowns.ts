@@ -11,7 +11,7 @@ import { performanceFigures } from './figures.js';
 import type { Effect, Finding, Slowdown } from './finding.js';
 import { faultOf, peersOf, systemOf } from './subjects.js';
 
-/** Latency is stated beside a loss of throughput if it clearly rises, and suffers this many times more. */
+/** Latency is stated beside a loss of throughput if it suffers this many times more. */
 const MIN_FURTHER_FACTOR = 2;
 /** The p99 is the usual statistic. Another takes its place if that suffers this many times more. */
 const MIN_OTHER_STATISTIC_FACTOR = 5;
@@ -22,6 +22,8 @@ export interface RoleResult {
   faults: ConfigurationSummary[];
   /** Their usable ratios, the most harmful first. */
   effects: Effect[];
+  /** The most harmful ratio to a baseline that was not healthy. */
+  unreliable: Effect | undefined;
   /** Those whose ratios are no evidence, by the reason. */
   objections: Map<ReturnType<typeof objectionTo>, ConfigurationSummary[]>;
   finding: (Finding & Slowdown) | undefined;
@@ -36,10 +38,12 @@ export async function roleResults(data: Queryable): Promise<RoleResult[]> {
   return ROLES.map((role) => {
     const faults = steady.filter((summary) => roleOf(summary) === role);
     const ofRole = new Set(faults);
-    const effects = allEffects.filter(({ configuration }) => ofRole.has(configuration));
+    const all = allEffects.filter(({ configuration }) => ofRole.has(configuration));
+    const effects = all.filter(({ configuration }) => !objectionTo(configuration));
+    const unreliable = all.find((effect) => objectionTo(effect.configuration) === 'unhealthy baseline');
     const harmful = effects.filter((effect) => showsHarm(effect, controls));
     const finding = worstSlowdown(role, harmful, effects, faults);
-    return { role, faults, effects, objections: groupBy(faults, objectionTo), finding };
+    return { role, faults, effects, unreliable, objections: groupBy(faults, objectionTo), finding };
   });
 }
 
@@ -50,9 +54,8 @@ function worstSlowdown(
   faults: readonly ConfigurationSummary[],
 ): RoleResult['finding'] {
   const rate = harmful.find(isRate);
-  const addsToRate = (effect: Effect) =>
-    !rate || (factorOf(effect) > MIN_FURTHER_FACTOR * factorOf(rate) && (effect.ratio.low ?? Infinity) > 1);
-  const latency = worstLatency(harmful.filter(addsToRate));
+  const minFactor = rate ? MIN_FURTHER_FACTOR * factorOf(rate) : 0;
+  const latency = worstLatency(harmful.filter((effect) => factorOf(effect) > minFactor));
   const worst = rate ?? latency;
   if (!worst) return undefined;
 

@@ -40,6 +40,13 @@ test('a closed loop is saturated once more workers add little', async (t) => {
   ]);
 });
 
+test('a closed loop that still grows is compared if it has as many workers as the baseline', async (t) => {
+  const rows = ['none,,1,100', 'none,,8,990', 'none,,64,1000', 'crash,follower,2,5', 'crash,follower,128,50'];
+  assert.deepEqual(await peaksOf(t, 'fault,target_role,workers,throughput_per_s', ...rows), [
+    ['follower', 0.05, true],
+  ]);
+});
+
 test.for([
   ['each load has a baseline', [...BASELINE, 'crash,follower,500,400', 'crash,follower,1000,450']],
   [

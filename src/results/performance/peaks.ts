@@ -48,7 +48,8 @@ export const peakComparisons = cached(async (data): Promise<PeakComparison[]> =>
     const baselinePeak = peakOf(baselinePoints);
     const ratio = ratioOf(peak, baselinePeak, 'throughput_per_s');
     if (!ratio) return [];
-    const unsaturated = [points, baselinePoints].filter((curve) => isUnsaturated(curve, all));
+    const peakLoad = Math.max(loadOf(peak), loadOf(baselinePeak));
+    const unsaturated = [points, baselinePoints].filter((curve) => isUnsaturated(curve, peakLoad, all));
     return { points, baselinePoints, peak, baselinePeak, ratio, unsaturated };
   });
 });
@@ -72,12 +73,13 @@ function baselineCurve(fault: ConfigurationSummary, curves: readonly Curve[]): C
   return candidates.find(([first]) => first?.session === fault.session) ?? candidates[0];
 }
 
-function isUnsaturated(curve: Curve, all: readonly ConfigurationSummary[]): boolean {
+/** A closed loop that was taken to the load of both peaks can be compared there, even if it still grows. */
+function isUnsaturated(curve: Curve, peakLoad: number, all: readonly ConfigurationSummary[]): boolean {
   const [previous, last] = curve.slice(-2);
   if (!previous || !last) return true;
   if (last.arrivals !== 'open') {
     const growth = throughputOf(last) / throughputOf(previous);
-    return growth > (loadOf(last) / loadOf(previous)) ** MAX_SATURATED_EXPONENT;
+    return loadOf(last) < peakLoad && growth > (loadOf(last) / loadOf(previous)) ** MAX_SATURATED_EXPONENT;
   }
   // the offered load is that of all operation types together
   const operationTypes = all.filter(({ setting }) => setting === last.setting);
