@@ -129,7 +129,7 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.doesNotMatch(stdout, /add .*scenario/);
   assert.match(
     stdout,
-    /^Faults on the leader .*\n.*\n\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*databases.*errors/,
+    /^The worst fault on the leader .*\n.*\n.*\n\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*databases.*errors/,
   );
   const study = await openCommitted('shipped/study');
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
