@@ -34,6 +34,8 @@ type Config struct {
 	Transaction    TransactionConfig `json:"transaction"`
 	Policy         Policy            `json:"policy"`
 	Timeouts       TimeoutsConfig    `json:"timeouts"`
+
+	ConstantPadding bool `json:"constant_padding,omitempty"`
 }
 
 // SetupConfig says whether to create tables, and how long to wait for the cluster.

@@ -121,7 +121,7 @@ func (l *link) elementKey(key, value int64) string {
 }
 
 func encodeValue(op *Operation, number int64) string {
-	return strconv.FormatInt(number, 10) + paddingSeparator + string(filler[:op.Padding])
+	return strconv.FormatInt(number, 10) + paddingSeparator + string(paddingBytes(op))
 }
 
 func decodeValue(value string) int64 {

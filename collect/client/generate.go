@@ -54,6 +54,7 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	}
 	g.next.ID++
 	op.Padding = g.randomIn(g.config.ValueBytes)
+	op.HasConstantPadding = g.config.ConstantPadding
 	switch op.Kind {
 	case Txn:
 		op.Begin = "BEGIN " + strings.ToUpper(g.config.Transaction.Begin)

@@ -18,7 +18,9 @@ type Operation struct {
 	ExpectKnown bool
 	// Padding is the number of additional bytes to store with each value.
 	Padding int
-	Steps   []Step
+	// HasConstantPadding means that these bytes are the same in every write.
+	HasConstantPadding bool
+	Steps              []Step
 	// Begin is the statement that begins a transaction, such as BEGIN IMMEDIATE.
 	Begin string
 	// IntendedNs is the time at which the operation is due.

@@ -47,6 +47,7 @@ func fill(config Config, clock *Clock, pool *sql.DB, events io.Writer) error {
 				return
 			}
 			op := &Operation{Kind: Write, Key: key, Value: key + 1, Padding: config.ValueBytes.Max, IntendedNs: clock.Now()}
+			op.HasConstantPadding = config.ConstantPadding
 			if reply := executor.Run(op, worker); reply.Reason != "" {
 				failure.Store(reply.Error)
 				return

@@ -2,7 +2,9 @@
  * Serves the file of a disk through FUSE, and delays its flushes. A loop device on that file is a disk with slow flushes: the kernel turns
  * fsync, fdatasync and O_DSYNC writes alike into a flush of the file.
  *
- *     delay-flushes IMAGE FOLDER    mounts FOLDER, and goes on in the background
+ *     delay-flushes IMAGE FOLDER [FLUSH]    mounts FOLDER, and goes on in the background
+ *
+ * With FLUSH, a flush takes that many microseconds, and does not reach the real disk. Disks that share one would slow each other.
  *
  *     FOLDER/disk       has the content of IMAGE
  *     FOLDER/control    write the delay to it, in microseconds. Read from it how many delayed flushes have begun, how many
@@ -21,6 +23,7 @@
 #include <unistd.h>
 
 static int image;
+static long long flush_us = -1;
 static atomic_llong delay_us, begun_flushes, ended_flushes, delayed_ns;
 
 static int is_disk(const char *path) { return strcmp(path, "/disk") == 0; }
@@ -62,22 +65,33 @@ static int on_fallocate(const char *path, int mode, off_t offset, off_t length, 
   return result_of(fallocate(image, mode, offset, length));
 }
 
+static void sleep_us(long long us) {
+  nanosleep(&(struct timespec){.tv_sec = us / 1000000, .tv_nsec = us % 1000000 * 1000}, NULL);
+}
+
+static int flush(void) {
+  if (flush_us < 0) return result_of(fdatasync(image));
+  sleep_us(flush_us);
+  return 0;
+}
+
 static int on_fsync(const char *path, int is_data_only, struct fuse_file_info *file) {
   long long start_ns = now_ns(), us = delay_us;
-  if (us == 0) return result_of(fdatasync(image));
+  if (us == 0) return flush();
   begun_flushes++;
-  nanosleep(&(struct timespec){.tv_sec = us / 1000000, .tv_nsec = us % 1000000 * 1000}, NULL);
-  int result = result_of(fdatasync(image));
+  sleep_us(us);
+  int result = flush();
   delayed_ns += now_ns() - start_ns;
   ended_flushes++;
   return result;
 }
 
 int main(int count, char **arguments) {
-  if (count != 3) {
-    fputs("usage: delay-flushes IMAGE FOLDER\n", stderr);
+  if (count != 3 && count != 4) {
+    fputs("usage: delay-flushes IMAGE FOLDER [FLUSH]\n", stderr);
     return 2;
   }
+  if (count == 4) flush_us = atoll(arguments[3]);
   image = open(arguments[1], O_RDWR);
   if (image < 0) {
     perror(arguments[1]);
