@@ -8,8 +8,11 @@ import { removeIfKilled } from './flushes.js';
 const IMAGE_FOLDER = '/disks';
 const EXT4_FOLDER = '/ext4';
 
+/** SELinux denies a labelled container the use of loop devices and of the host's files. */
+const UNLABELLED = ['--security-opt', 'label=disable'];
 /** What a container needs to make loop devices, which have the major number 7. */
 const KEEPER_OPTIONS = [
+  ...UNLABELLED,
   '--device',
   '/dev/loop-control',
   '--device-cgroup-rule',
@@ -24,7 +27,7 @@ const FUSE_KEEPER_OPTIONS = [
   ...['--security-opt', 'apparmor=unconfined', '--cpu-shares', '262144'],
 ];
 /** SYS_ADMIN is needed only to stop a file system, or to make it fail. */
-const MOUNT_OPTIONS = ['--cap-add', 'SYS_ADMIN', '-v', `/sys/fs/ext4:${EXT4_FOLDER}`];
+const MOUNT_OPTIONS = [...UNLABELLED, '--cap-add', 'SYS_ADMIN', '-v', `/sys/fs/ext4:${EXT4_FOLDER}`];
 
 /** A command that succeeds in a container with these options only if the engine can make disks. */
 export const DISK_PROBE = { command: makeDiskScript(IMAGE_FOLDER), options: KEEPER_OPTIONS };
@@ -53,7 +56,7 @@ export async function makeDockerDisks(
   spec: DiskSpec = {},
 ): Promise<NodeDisks> {
   const labelOptions = Object.entries(labels).flatMap(([name, value]) => ['--label', `${name}=${value}`]);
-  const run = ['run', '--rm', '-i', '--network', 'none', '--security-opt', 'label=disable', ...labelOptions];
+  const run = ['run', '--rm', '-i', '--network', 'none', ...labelOptions];
   const shellWith = (options: readonly string[]) =>
     openShell('docker', [...run, ...options, image, 'sh'], { detached: true });
   const keeper = await shellWith(spec.delaysFlushes ? FUSE_KEEPER_OPTIONS : KEEPER_OPTIONS);
