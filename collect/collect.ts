@@ -133,7 +133,7 @@ async function openCampaign(options: CollectOptions) {
   const isComposeChecked = await checkComposeFiles(stacks);
   const campaign = resumed ?? (await createCampaign(options, stacks));
   if (resumed && options.addsBaselines) {
-    const planned = await createCampaign(options, stacks);
+    const planned = await createCampaign(options, stacks, resumed.keepsEarlierMethod);
     requireSameRuns(resumed, planned, folder);
     resumed.runs = planned.runs;
   }

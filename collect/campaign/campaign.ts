@@ -12,7 +12,7 @@ import type { OfSystem } from '../model/system.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Study } from '../study/configurations.js';
-import { needsDisks, upgradeDisks, upgradeRun, upgradeStudy } from './upgrade.js';
+import { needsDisks, upgradeDisks, upgradeRun, upgradeStudy, withEarlierMethod } from './upgrade.js';
 
 export interface Campaign {
   name: string;
@@ -31,6 +31,8 @@ export interface Campaign {
   study?: Study;
   /** The systems of a study, which may have no `runs`. Read them with `systemsOf`. */
   systems?: readonly OfSystem[];
+  /** Set if a release up to 0.8.0 began it. Its further runs then also lack the settings of planning/method.ts. */
+  keepsEarlierMethod?: boolean;
   runs: PlannedRun[];
 }
 
@@ -91,7 +93,7 @@ export function withDebianReleases(needs: CampaignNeeds, own: object = {}): Camp
 }
 
 /** The version of campaign.json, which is in its field `format`. A file without this field is older than version 1. */
-const FORMAT = 4;
+const FORMAT = 5;
 
 export async function writeCampaign(campaign: Campaign, folder: string): Promise<void> {
   const { plan } = campaignPaths(folder);
@@ -99,6 +101,8 @@ export async function writeCampaign(campaign: Campaign, folder: string): Promise
   let format = campaign.study ? 3 : 1;
   // or continue it without disks
   if (campaign.study && needsDisks(campaign.study)) format = 4;
+  // or with other padding and flushes
+  if (!campaign.keepsEarlierMethod) format = FORMAT;
   await writeFileWhole(plan, `${JSON.stringify({ format, ...campaign }, null, 2)}\n`);
 }
 
@@ -116,10 +120,16 @@ export async function readCampaign(folder: string): Promise<Campaign> {
         `a newer dqlite-reliability wrote this file (format ${format}, expected at most ${FORMAT}): update dqlite-reliability`,
       );
     const runs = campaign.runs.map((run: PlannedRun) => upgradeRun(run, format, campaign.runtime));
-    return {
+    const upgraded = {
       ...campaign,
       ...(campaign.study && { study: upgradeDisks(upgradeStudy(campaign.study), format) }),
       runs,
+    };
+    if (format >= 5) return upgraded;
+    return {
+      ...upgraded,
+      ...(upgraded.study && { study: withEarlierMethod(upgraded.study) }),
+      keepsEarlierMethod: true,
     };
   } catch (cause) {
     throw new UserError(`${plan} cannot be read as a campaign: ${(cause as Error).message}`, { cause });

@@ -8,6 +8,7 @@ import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeOptions } from '../model/runtime.js';
 import { withBaselines } from '../planning/baselines.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
+import { withCurrentMethod } from '../planning/method.js';
 import { obstaclesOf } from '../planning/obstacles.js';
 import { takePart } from '../planning/part.js';
 import { planCampaign } from '../planning/plan.js';
@@ -24,7 +25,11 @@ import { recordStacks, type Stacks } from './stacks.js';
 import { faultsOfStudy } from './study-columns.js';
 
 /** Plans a new campaign. @throws UserError if a run is impossible on every machine */
-export async function createCampaign(options: CollectOptions, stacks: Stacks): Promise<Campaign> {
+export async function createCampaign(
+  options: CollectOptions,
+  stacks: Stacks,
+  keepsEarlierMethod = false,
+): Promise<Campaign> {
   const { name, part, runtime = DEFAULT_RUNTIME } = options;
   if (part && options.after) {
     throw new UserError(
@@ -97,7 +102,8 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     ),
   });
   if (until) requireComparison(allRuns);
-  const runs = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));
+  const possible = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));
+  const runs = keepsEarlierMethod ? possible : possible.map(withCurrentMethod);
   const systems = releases.map((release) => ({ release, stack: stacks[release]?.description }));
   possibleRuns(faultsOfStudy({ study: options.study, systems, runs }), false);
   return {

@@ -5,7 +5,12 @@ import type { MachineFacts, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { fileSystemOf } from '../planning/disks.js';
 import type { KnownColumns } from '../study/capture.js';
-import { configurationsOf, faultKindsOf, type StudyConfiguration } from '../study/configurations.js';
+import {
+  configurationsOf,
+  faultKindsOf,
+  type StudyConfiguration,
+  settingsOf,
+} from '../study/configurations.js';
 import { clientSettingsOf } from '../study/design.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
 import type { Campaign } from './campaign.js';
@@ -23,7 +28,10 @@ export function studyColumns(
   remoteMachines: readonly MachineFacts[],
 ): KnownColumns {
   const design = subject.study.design;
-  const planned = plannedRunOf(configuration, severity, subject, trial);
+  const planned = {
+    ...plannedRunOf(configuration, severity, subject, trial),
+    ...settingsOf(systemOf(subject), subject.study),
+  };
   const columns = plannedColumns(planned, campaign);
   const pinned = pinnedRolesOf(subject).join(' and ');
   return {

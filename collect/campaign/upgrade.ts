@@ -88,6 +88,11 @@ export function upgradeDisks(study: Study, format: number): Study {
   return { ...study, combinations, lacksFaultDisks: true };
 }
 
+export function withEarlierMethod(study: Study): Study {
+  const combinations = study.combinations?.map(withEarlierMethod);
+  return { ...study, ...(combinations && { combinations }), keepsEarlierMethod: true };
+}
+
 export function upgradeRun({ fault, ...run }: StoredRun, format: number, runtime: string): PlannedRun {
   // in format 0, some runtimes removed a node's IP address as soon as the node exited, which now needs a setting
   const losesAddress = format === 0 && LEGACY_NODE_ADDRESS[runtime] === 'goes';

@@ -15,11 +15,16 @@ const UNMOUNT_TIMEOUT_MS = 30_000;
  * campaign is killed.
  * @param fuseFolder if given, the device gets its file through delay-flushes, which is mounted there
  */
-export const makeDiskScript = (folder: string, sizeMiB = SPARSE_DISK_MB, fuseFolder?: string): string => `(
+export const makeDiskScript = (
+  folder: string,
+  sizeMiB = SPARSE_DISK_MB,
+  fuseFolder?: string,
+  flushMs: number | null = null,
+): string => `(
   set -e; image=$(mktemp -p ${quoted(folder)}); truncate -s ${sizeMiB}M "$image"
   mkfs.ext4 -q -F -b 4096 -m 0 -e remount-ro -E lazy_journal_init=1 "$image"
   debugfs -w -R 'rmdir lost+found' "$image" >/dev/null 2>&1
-  ${fuseFolder ? serveThroughFuse(quoted(fuseFolder)) : 'file=$image'}
+  ${fuseFolder ? serveThroughFuse(quoted(fuseFolder), flushMs) : 'file=$image'}
   for try in $(seq 20); do
     name=$(losetup -f | grep -o 'loop[0-9]*')
     [ -b /dev/$name ] || mknod /dev/$name b $(tr : ' ' </sys/block/$name/dev)
@@ -29,8 +34,10 @@ export const makeDiskScript = (folder: string, sizeMiB = SPARSE_DISK_MB, fuseFol
   done
   exit 1)`;
 
-const serveThroughFuse = (folder: string) =>
-  `mkdir ${folder}; delay-flushes "$image" ${folder}; file=${folder}/disk`;
+function serveThroughFuse(folder: string, flushMs: number | null): string {
+  const flushUs = flushMs === null ? '' : Math.round(1000 * flushMs);
+  return `mkdir ${folder}; delay-flushes "$image" ${folder} ${flushUs}; file=${folder}/disk`;
+}
 
 /** e2fsck ends with 1 if it has corrected errors. It makes a new lost+found, which stays only if it has files. */
 const repairScript = (device: string) =>
@@ -69,14 +76,14 @@ export interface NodeDisks {
 export async function makeDisks(
   place: DiskPlace,
   names: readonly string[],
-  { volumeMB, delaysFlushes }: DiskSpec = {},
+  { volumeMB, delaysFlushes, flushMs }: DiskSpec = {},
 ): Promise<NodeDisks> {
   const { keeper } = place;
   const fuseFolderOf = (name: string) => (delaysFlushes ? `${place.imageFolder}/${name}.fuse` : undefined);
   const byName = new Map<string, Disk>();
   for (const name of names) {
     const output = await keeper.run(
-      makeDiskScript(place.imageFolder, volumeMB ?? undefined, fuseFolderOf(name)),
+      makeDiskScript(place.imageFolder, volumeMB ?? undefined, fuseFolderOf(name), flushMs),
     );
     byName.set(name, await place.add(name, output.trim().split('\n').at(-1) ?? ''));
   }

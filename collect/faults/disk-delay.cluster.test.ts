@@ -44,7 +44,7 @@ test('fdatasync takes 0, 10 and 100 ms longer in the target, and in no other nod
   const load = { ...work, settings: clientSchema.parse({ rate: 1 }), ratePerS: 1, seed: 1 };
   await runtime.prepare('trixie', new Set([work.workload]));
   assert.equal(await runtime.whyUnavailable('fuse'), undefined);
-  const disks = disksOf({ faults: [{ kind: 'disk-delay' }] });
+  const disks = disksOf({ faults: [{ kind: 'disk-delay' }], nodeSettings: { flush_ms: 3 } });
   const cluster = await runtime.up({ ...work, ...disks, release: 'trixie', driver: CLIENT_NODE.name, load });
   const target = cluster.nodes[1] ?? assert.fail();
   const delayed = async (limitMs: number) => {
@@ -55,6 +55,7 @@ test('fdatasync takes 0, 10 and 100 ms longer in the target, and in no other nod
   };
 
   assert.deepEqual(await delayed(10), []);
+  assert.equal((await delayed(3)).length, cluster.nodes.length, 'every flush takes the fixed time');
   for (const severity of [10, 100]) {
     const injection = await diskDelay.prepare({ cluster, severity } as unknown as FaultContext);
     await injection.inject(target);

@@ -9,6 +9,8 @@ export interface DiskSpec {
   readonly cutsPower?: boolean;
   /** Whether the flushes of those file systems can be delayed. It needs `volumeMB`. */
   readonly delaysFlushes?: boolean;
+  /** How long such a flush takes without a delay. Null: as long as that of the real disk, which all nodes share. */
+  readonly flushMs?: number | null;
 }
 
 export interface Flushes {

@@ -79,6 +79,7 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
     keys: { count: settings.keys, ...distribution, ...(settings.fresh_keys && { fresh: true }) },
     mix: typeof mix === 'string' ? mixShares(mix, workload) : mix,
     value_bytes: { min: settings.value_bytes, max: settings.value_bytes },
+    ...(settings.value_bytes > 0 && settings.padding !== 'random' && { constant_padding: true }),
     returning: settings.returning,
     policy: { name: settings.policy },
     timeouts: {

@@ -23,6 +23,8 @@ export const nodeSettingsSchema = z.strictObject({
   cpus: z.number().min(0.01).max(1024).optional(),
   /** Gives each node its own file system of this size in MiB. Default: none, or DEFAULT_VOLUME_MB if a fault needs one. */
   volume_MB: z.int().min(64).max(65_536).optional(),
+  /** Gives each node its own file system, whose flushes take this long and never reach the real disk. Default: none, or 1 with `disk-delay`. */
+  flush_ms: z.number().min(0).max(1000).optional(),
   /**
    * What happens to a node's address when its program ends. `stays`: the host is alive and refuses
    * connections at once. `goes`: the host is gone, so connections get no answer. Default: `stays`.

@@ -38,8 +38,28 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
 /** Returns a key for the settings that the capacity depends on. Time-outs that only expire during a fault are not among them. */
 export function loadKey(run: Configuration): string {
   const { release, workload, workers, client, nodeSettings = {} } = run;
-  const { count, voters, cpus, volume_MB, busy_timeout_ms } = nodeSettings;
-  const { mix, keys, zipf, value_bytes, policy, release: clientRelease = release } = client!;
-  const nodeKey = [release, count, voters, cpus, volume_MB, busy_timeout_ms, disksOf(run).delaysFlushes];
-  return JSON.stringify([workload, workers, mix, keys, zipf, value_bytes, policy, clientRelease, ...nodeKey]);
+  const { count, voters, cpus, volume_MB, flush_ms, busy_timeout_ms } = nodeSettings;
+  const { mix, keys, zipf, value_bytes, padding, policy, release: clientRelease = release } = client!;
+  const nodeKey = [
+    release,
+    count,
+    voters,
+    cpus,
+    volume_MB,
+    flush_ms,
+    busy_timeout_ms,
+    disksOf(run).delaysFlushes,
+  ];
+  return JSON.stringify([
+    workload,
+    workers,
+    mix,
+    keys,
+    zipf,
+    value_bytes,
+    padding,
+    policy,
+    clientRelease,
+    ...nodeKey,
+  ]);
 }

@@ -33,6 +33,7 @@ export function* neededCapabilities({
   }
   if (nodeSettings?.cpus) yield ['nodes.cpus', 'cpu-limit'];
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'volumes'];
+  if (nodeSettings?.flush_ms !== undefined) yield ['flush_ms', 'fuse'];
   if (nodeSettings?.tcp_retries2 || client?.tcp_retries2) yield ['tcp_retries2', 'tcp-settings'];
   // with this setting, a node's IP address disappears when the node exits, so nodes cannot share one address
   if (nodeSettings?.address === 'goes') yield ['address: goes', 'own-address'];

@@ -8,18 +8,19 @@ import { type DiskSpec, SPARSE_DISK_MB } from '../model/disks.js';
 import { DEFAULT_VOLUME_MB } from '../model/node-roles.js';
 import { type Configuration, isComparable } from '../model/planned-run.js';
 
-type DiskNeeds = Pick<Configuration, 'nodeSettings' | 'comparedFaults'> & {
+export type DiskNeeds = Pick<Configuration, 'nodeSettings' | 'comparedFaults'> & {
   faults: readonly { kind: FaultKind }[];
 };
 
 export function disksOf({ faults, comparedFaults = [], nodeSettings }: DiskNeeds): Required<DiskSpec> {
   const kinds = [...faults.map(({ kind }) => kind), ...comparedFaults];
   const needs = new Set(kinds.flatMap((kind) => MECHANICS[kind].needs));
-  const delaysFlushes = needs.has('fuse');
+  const flushMs = nodeSettings?.flush_ms ?? null;
+  const delaysFlushes = needs.has('fuse') || flushMs !== null;
   let volumeMB = nodeSettings?.volume_MB ?? null;
   if (needs.has('volumes')) volumeMB ??= DEFAULT_VOLUME_MB;
   if (delaysFlushes) volumeMB ??= SPARSE_DISK_MB;
-  return { volumeMB, cutsPower: needs.has('power'), delaysFlushes };
+  return { volumeMB, cutsPower: needs.has('power'), delaysFlushes, flushMs };
 }
 
 /** Gives the disks of a run with `disk-delay` to all runs that can be compared with it. */

@@ -79,6 +79,7 @@ function* requirementsOf(run: Configuration): Generator<[string, Ability]> {
     if (GO_CLIENT_SETTINGS.includes(name)) yield [name, 'go-client'];
   }
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'data-folder'];
+  if (nodeSettings?.flush_ms !== undefined) yield ['flush_ms', 'data-folder'];
   if (nodeSettings?.election_timeout_ms) yield ['election_timeout_ms', 'etcd-settings'];
   if (nodeSettings?.timeouts === 'short') yield ['timeouts: short', 'short-timeouts'];
   if (client && client.policy !== 'bare') yield [`policy: ${client.policy}`, 'go-client'];
@@ -99,6 +100,7 @@ const REQUEST_SETTINGS = [
   'keys',
   'zipf',
   'value_bytes',
+  'padding',
   'operation_timeout_s',
   'tcp_retries2',
 ] as const;

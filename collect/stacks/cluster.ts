@@ -134,7 +134,7 @@ export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsP
 }
 
 async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
-  const { load, nodeSettings, volumeMB, cutsPower, delaysFlushes, signal } = spec;
+  const { load, nodeSettings, volumeMB, cutsPower, delaysFlushes, flushMs, signal } = spec;
   const { compose, driver, engine, campaign, label, image } = stack;
   const { nodes, data } = compose.stack.description;
   const sysctls = (retries: number | undefined) =>
@@ -147,7 +147,7 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
     holderImage: image,
     order: load ?? TRIAL_ORDER,
     isQuiet: load?.isSliced,
-    nodeDisks: volumeMB && data ? { target: data, volumeMB, delaysFlushes } : undefined,
+    nodeDisks: volumeMB && data ? { target: data, volumeMB, delaysFlushes, flushMs } : undefined,
     diskPlan: cutsPower ? stack.diskPlan : undefined,
     nodeQuota: cpuQuotaOf(nodeSettings),
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),

@@ -10,8 +10,8 @@ import { CLIENT } from '../model/node.js';
 import type { Runtime } from '../model/runtime.js';
 import { disksOf } from '../planning/disks.js';
 import { KeptClusters } from '../run/kept-clusters.js';
-import { faultKindsOf } from './configurations.js';
-import { clientSettingsOf, maxWorkers } from './design.js';
+import { faultKindsOf, settingsOf } from './configurations.js';
+import { maxWorkers } from './design.js';
 import type { ConfiguredCluster, MeasureOptions } from './measure-clusters.js';
 import { awaitMembers } from './members.js';
 
@@ -82,13 +82,13 @@ function clusterSpecOf({ study, system, release, seed, signal }: ClusterOptions)
   const workload = 'reads';
   const workers = maxWorkers(design);
   const durationS = 1;
-  const settings = clientSettingsOf(system, design);
+  const { nodeSettings, client: settings } = settingsOf(system, study);
   return {
     workload,
     workers,
     durationS,
-    nodeSettings: design.nodes,
-    ...disksOf({ faults: [], comparedFaults: faultKindsOf(system, study), nodeSettings: design.nodes }),
+    nodeSettings,
+    ...disksOf({ faults: [], comparedFaults: faultKindsOf(system, study), nodeSettings }),
     release,
     driver: CLIENT,
     load: {

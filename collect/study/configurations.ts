@@ -2,9 +2,12 @@
 
 import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { CONTROL_FAULT } from '../../src/vocabulary/faults.js';
+import type { ClientSettings } from '../model/client-settings.js';
+import type { NodeSettings } from '../model/node-settings.js';
 import type { Combination } from '../model/planned-run.js';
 import type { System } from '../model/system.js';
-import type { Design } from './design.js';
+import { withFixedFlush, withRandomPadding } from '../planning/method.js';
+import { clientSettingsOf, type Design } from './design.js';
 import {
   type FaultLevel,
   hasHogs,
@@ -34,6 +37,8 @@ export interface Study {
   confinesHogRuns?: boolean;
   /** Whether its nodes lack the disks that its faults need, as they did up to 0.7.0. Default: false. */
   lacksFaultDisks?: boolean;
+  /** Whether its runs lack the settings of planning/method.ts, as they did up to 0.8.0. Default: false. */
+  keepsEarlierMethod?: boolean;
   /** What a command must ask for to continue the study, if no study file describes it. */
   resumedBy?: Pick<Study, 'design' | 'faults'> & { ignores: readonly ('cpus' | 'seconds')[] };
   /** If the file has lists: a study for each combination of their values. These are measured, `trials` times. */
@@ -123,6 +128,17 @@ export function configurationsOf(
 export function faultKindsOf(system: System, study: StudyScope): FaultKind[] {
   if (study.lacksFaultDisks) return [];
   return configurationsOf(system, study).flatMap(({ fault }) => fault?.kind ?? []);
+}
+
+/** The settings of a system's nodes and client, as its runs record them. */
+export function settingsOf(
+  system: System,
+  study: StudyScope,
+): { nodeSettings: NodeSettings | undefined; client: ClientSettings } {
+  const stated = { nodeSettings: study.design.nodes, client: clientSettingsOf(system, study.design) };
+  if (study.keepsEarlierMethod) return stated;
+  const nodeSettings = withFixedFlush({ ...stated, faults: [], comparedFaults: faultKindsOf(system, study) });
+  return { nodeSettings, client: withRandomPadding(stated.client) };
 }
 
 /** The baseline, the other points of the curve, and the control. */

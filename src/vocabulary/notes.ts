@@ -29,4 +29,8 @@ export const NOTES = {
   machineShared: 'the gain may be an artefact, because the nodes share one machine’s CPUs and disk',
 } as const;
 
+/** Follows `machineShared` where it is printed. Stored files have that note without it. */
+export const SHARED_MACHINE_ADVICE =
+  'nodes.flush_ms gives each node a disk of its own, and nodes.cpus a CPU budget';
+
 export const NOTE_SEPARATOR = '; ';

@@ -29,6 +29,7 @@ export interface LoadConfig {
   };
   readonly mix: Readonly<Record<string, number>>;
   readonly value_bytes: { readonly min: number; readonly max: number };
+  readonly constant_padding?: boolean;
   readonly timeouts: { readonly operation_ms: number };
 }
 

@@ -30,7 +30,7 @@ export class Generator {
     this.writeShare = write / (read + write);
     this.random = createRandom(config.seed);
     this.chooseSlot = slotChooser(config.keys);
-    this.textOf = valueTexts(config.value_bytes.max);
+    this.textOf = valueTexts(config);
     this.nextFreshKey = 2 * config.keys.count;
   }
 

@@ -17,10 +17,11 @@ const PROGRESS_EVERY_MS = 1000;
 /** Gives each key a value, and announces its progress. These writes are not recorded. */
 export async function fill(
   connection: Connection,
-  { keys, value_bytes, timeouts }: LoadConfig,
+  config: LoadConfig,
   announce: (event: object) => void,
 ): Promise<void> {
-  const textOf = valueTexts(value_bytes.max);
+  const { keys, value_bytes, timeouts } = config;
+  const textOf = valueTexts(config);
   const store = async (key: number, attempt = 1): Promise<void> => {
     try {
       const write = async () => connection.write(keyText(key), textOf(key + 1, value_bytes.max));

@@ -1,6 +1,8 @@
+import { randomBytes } from 'node:crypto';
 import { inspect } from 'node:util';
 import { createRandom } from '../../../src/common/random.js';
 import type { AnyStack, Connection } from '../../model/stack.js';
+import type { LoadConfig } from './config.js';
 
 // The load numbers its keys and values. A database gets the key 17 as `k17`, and the value 42 as `42`. With `value_bytes`, an underscore
 // and random letters follow the value.
@@ -8,14 +10,26 @@ import type { AnyStack, Connection } from '../../model/stack.js';
 export const keyText = (key: number) => `k${key}`;
 export const keyNumber = (text: string) => Number(text.slice(1));
 
-/** Returns a function that makes the text of a value, with up to `maxPadding` additional bytes. */
-export function valueTexts(maxPadding: number): (value: number, padding: number) => string {
+/** Returns a function that makes the text of a value, with `padding` additional bytes. These are new on every call, unless they are constant. */
+export function valueTexts(
+  config: Pick<LoadConfig, 'value_bytes' | 'constant_padding'>,
+): (value: number, padding: number) => string {
+  const lettersOf = config.constant_padding ? constantLetters(config.value_bytes.max) : randomLetters;
+  return (value, padding) => (padding > 0 ? `${value}_${lettersOf(padding - 1)}` : `${value}`);
+}
+
+function randomLetters(length: number): string {
+  const bytes = randomBytes(length);
+  for (let i = 0; i < length; i++) bytes[i] = 97 + (bytes.readUInt8(i) % 26);
+  return bytes.toString('latin1');
+}
+
+function constantLetters(maxLength: number): (length: number) => string {
   const random = createRandom(1);
-  const letters = Array.from({ length: maxPadding }, () =>
+  const letters = Array.from({ length: maxLength }, () =>
     String.fromCharCode(97 + Math.floor(26 * random())),
-  );
-  const filler = `_${letters.join('')}`;
-  return (value, padding) => `${value}${filler.slice(0, padding)}`;
+  ).join('');
+  return (length) => letters.slice(0, length);
 }
 
 /** What a read found: the number of a value, null for none, or a text that no write of the load has made. */

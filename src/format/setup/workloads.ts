@@ -15,6 +15,7 @@ interface ClientSettings {
   preload?: false;
   zipf?: number;
   value_bytes?: number;
+  padding?: string;
 }
 
 const OPERATION_NAMES: Record<string, string> = {
@@ -147,7 +148,9 @@ function keysOf({ keys, zipf, fresh_keys, preload }: ClientSettings): string {
   return `${count}, ${zipf ? `Zipfian distribution (exponent ${zipf})` : 'uniform distribution'}`;
 }
 
-function valuesOf({ value_bytes: bytes }: ClientSettings): string {
+function valuesOf({ value_bytes: bytes, padding }: ClientSettings): string {
   if (bytes === undefined) return `value size ${NOT_RECORDED}`;
-  return bytes > 0 ? `${bytes.toLocaleString('en-US')}-byte values` : 'integer values without padding';
+  return bytes > 0
+    ? `${bytes.toLocaleString('en-US')}-byte ${padding === 'random' ? 'random ' : ''}values`
+    : 'integer values without padding';
 }

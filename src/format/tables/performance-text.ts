@@ -16,6 +16,7 @@ import type { LatencyStatistic, Metric } from '../../results/performance/table.j
 import { totalsOf } from '../../results/performance/totals.js';
 import { allRuns } from '../../results/runs/run.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
+import { NOTES, SHARED_MACHINE_ADVICE } from '../../vocabulary/notes.js';
 import { PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { formatFailedRequests, formatNoTrials } from '../failed-runs.js';
@@ -154,7 +155,9 @@ function footnotes(all: readonly Pick<ConfigurationSummary, 'notes'>[]) {
   const markOf = (note: string) => `[${distinct.indexOf(note) + 1}]`;
   return {
     marksOf: ({ notes }: Pick<ConfigurationSummary, 'notes'>) => notes.map(markOf).join(' '),
-    lines: distinct.map((note) => `${markOf(note)} ${note}`),
+    lines: distinct.map(
+      (note) => `${markOf(note)} ${note}${note === NOTES.machineShared ? `: ${SHARED_MACHINE_ADVICE}` : ''}`,
+    ),
   };
 }
 

@@ -25,6 +25,7 @@ import { formatReplication, formatSetups } from './format-replication.js';
 import { isTested, judge } from './judge.js';
 import { labeller, nameWithoutRole, nameWithRole, storedFaultName } from './labels.js';
 import { type LoadedSide, loadSides, type Pair, type Sources } from './load-sides.js';
+import { methodWarnings } from './methods.js';
 import { comparisonOverview, type DrawnEffect } from './overview.js';
 import { machinesDiffer } from './setups.js';
 import { type CommonCondition, commonConditions, pointsUnder, rowsUnder, type Side } from './sides.js';
@@ -109,7 +110,8 @@ function formatFindings(findings: Findings, { margin, allRows, data }: CompareOp
   const failures = findings.failures.map(withLabel);
   const isOneMachine = !machinesDiffer(a.setup, b.setup);
   const isReplication = !isOneMachine || (!data && a.setup.isStudy && b.setup.isStudy);
-  const heading = isReplication ? formatSetups([a.setup, b.setup]) : `A: ${a.name}\nB: ${b.name}\n`;
+  const names = isReplication ? formatSetups([a.setup, b.setup]) : `A: ${a.name}\nB: ${b.name}\n`;
+  const heading = names + methodWarnings(conditions);
   if (!isReplication || allRows || effects.length === 0) {
     const tables = comparisonText([a.name, b.name], judgements, margin, failures);
     const losses = formatUnmatchedLosses(unmatchedLosses);

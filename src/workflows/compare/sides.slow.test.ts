@@ -3,6 +3,7 @@ import { test } from 'vitest';
 import { runMetrics } from '../../results/performance/run-measures.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
+import { methodWarnings } from './methods.js';
 import { commonConditions, ofDataset, ofRelease } from './sides.js';
 
 const all = await runMetrics(await openClientDataset(afterFile));
@@ -35,6 +36,30 @@ test('datasets are compared release by release, if they have one in common', () 
     commonConditions(ofDataset('before', built('trixie')), ofDataset('now', built('mine'))).length,
     conditions,
   );
+});
+
+test('runs with new bytes and a fixed flush time are compared with earlier ones, with a warning', () => {
+  const stating = (client: object, nodes: object | null) =>
+    all.map((run) => {
+      const client_settings = JSON.stringify({
+        ...JSON.parse(run.configuration.client_settings ?? '{}'),
+        ...client,
+      });
+      const node_settings = nodes && JSON.stringify(nodes);
+      return { ...run, configuration: { ...run.configuration, client_settings, node_settings } };
+    });
+  const before = ofDataset('before', stating({}, null));
+  const asked = commonConditions(before, ofDataset('now', stating({ padding: 'random' }, { flush_ms: 1 })));
+  assert.equal(asked.length, conditions);
+  assert.match(
+    methodWarnings(asked),
+    /^warning: A has constant padding.* B has random padding.*\nwarning: A has flushes to the real disk, and B has a fixed/,
+  );
+  assert.equal(
+    methodWarnings(commonConditions(before, ofDataset('now', stating({ padding: 'constant' }, null)))),
+    '',
+  );
+  assert.deepEqual(commonConditions(before, ofDataset('slower', stating({}, { flush_ms: 10 }))), []);
 });
 
 test('two datasets share no block', () => {

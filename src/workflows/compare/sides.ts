@@ -6,6 +6,7 @@ import { hasOutage } from '../../results/performance/notes.js';
 import { inWindowOf, type MeasuredValues } from '../../results/performance/run-measures.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
+import { DEFAULT_FLUSH_MS } from '../../vocabulary/faults.js';
 import type { Point } from './measures.js';
 
 /** One side of a comparison: A or B. */
@@ -64,7 +65,7 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
     ...(!hasCommonRelease && { database: null, debian_release: null }),
   };
   const keyOf = ({ configuration }: MeasuredValues) =>
-    configurationKey({ ...withoutVerification(configuration), ...ignored });
+    configurationKey({ ...withoutLaterSettings(configuration), ...ignored });
   const [groupsA, groupsB] = [groupBy(a.runs, keyOf), groupBy(b.runs, keyOf)];
   const restA = [...groupsA].flatMap(([key, runs]) => (groupsB.has(key) ? [] : [runs]));
   const restB = [...groupsB].flatMap(([key, runs]) => (groupsA.has(key) ? [] : [runs]));
@@ -143,13 +144,20 @@ function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
   ];
 }
 
-/** Drops the settings that only serve to verify writes, so that a scenario is still compared with its runs from before it had them. */
-function withoutVerification(configuration: Configuration): Configuration {
-  if (!configuration.client_settings) return configuration;
+/**
+ * Drops the settings that only serve to verify writes, so that a scenario is still compared with its runs from before it had them.
+ * The same holds for the padding and the default flush time, whose difference gets a warning.
+ */
+function withoutLaterSettings(configuration: Configuration): Configuration {
+  const { flush_ms: flushMs, ...nodes } = JSON.parse(configuration.node_settings ?? '{}');
+  const otherNodeSettings = Object.keys(nodes).length > 0 ? JSON.stringify(nodes) : null;
+  const node_settings = flushMs === DEFAULT_FLUSH_MS ? otherNodeSettings : configuration.node_settings;
+  if (!configuration.client_settings) return { ...configuration, node_settings };
   const { final_reads: _, fresh_keys: __, ...settings } = JSON.parse(configuration.client_settings);
+  if (configuration.source === 'measured') delete settings.padding;
   // two files may have their columns in another order, and a number as text
   const pairs = Object.entries(settings).map(
     ([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
   );
-  return { ...configuration, client_settings: pairs.sort().join('\n') };
+  return { ...configuration, node_settings, client_settings: pairs.sort().join('\n') };
 }

@@ -15,6 +15,7 @@ export function candidateOf(run: Row<'runs'>): Candidate {
   // in older datasets, the policy kine-2023 has the name kine
   const settings = run.client_settings.replace('"policy":"kine"', '"policy":"kine-2023"');
   const client = JSON.parse(settings) as Record<string, unknown>;
+  if (client['value_bytes']) client['padding'] ??= 'constant';
   const faults = faultsOf(run);
   return {
     durationS: run.duration_s,

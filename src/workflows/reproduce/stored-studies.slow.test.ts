@@ -7,7 +7,7 @@ import { campaignPaths, readCampaign, writeCampaign } from '../../../collect/cam
 import { runIdOf } from '../../../collect/campaign/study-columns.js';
 import { subjectsOf } from '../../../collect/campaign/subjects.js';
 import { systemOf } from '../../../collect/model/system.js';
-import { configurationsOf, withFault } from '../../../collect/study/configurations.js';
+import { configurationsOf, settingsOf, withFault } from '../../../collect/study/configurations.js';
 import { prepareRun } from '../../../collect/study/prepare-run.js';
 import { interleavedConfigurations, plannedUnbrokenRuns } from '../../../collect/study/trial.js';
 import { packagePath } from '../../common/paths.js';
@@ -98,7 +98,15 @@ describe.for([
   ] as const)('warns of the bias that %s had', async ([version, warning]) => {
     pretendEightCpus();
     const { stderr } = await recording(async () => warnAboutBias(await read(version)));
-    assert.match(stderr, warning);
+    const [method = '', ...others] = stderr.split('\n');
+    assert.match(method, /^NOTE: .*constant padding.*--fresh$/);
+    assert.match(others.join('\n'), warning);
+  });
+
+  test('keeps the constant padding that it began with', async () => {
+    const [subject] = subjectsOf(await read('0.6.0'));
+    assert(subject);
+    assert.equal(settingsOf(systemOf(subject), subject.study).client.padding, undefined);
   });
 
   test.for(['0.5.0', '1e5deaab', '0.6.0'])(
