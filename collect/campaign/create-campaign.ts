@@ -74,6 +74,7 @@ export async function createCampaign(
       ? ownScenario(one)
       : studies.map((study) => withDesign(loadScenario(one, options.client, stackNodes), study)),
   );
+  if (!options.addsBaselines) scenarios.forEach(refuseCampaignFields);
   for (const warning of scenarios.flatMap(scenarioWarnings)) say(`Note: ${warning}`);
   const hardest = options.hardest || options.everyFault;
   const hitFirstNode = options.hitFirstNode || options.everyFault;
@@ -117,6 +118,17 @@ export async function createCampaign(
     ...(options.study && { study: options.study, systems }),
     ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
   };
+}
+
+/** A campaign of several scenarios has one value of these for all, from its options. */
+function refuseCampaignFields(scenario: Scenario): void {
+  const options = { systems: '--databases or --stack', trials: '--trials', duration: '--duration' };
+  for (const field of ['systems', 'trials', 'duration'] as const) {
+    if (scenario[field] !== undefined)
+      throw new UserError(
+        `${scenario.name}: only reproduce reads the field ${field}. Run the file with reproduce, or leave the field out and give collect ${options[field]}`,
+      );
+  }
 }
 
 /** The scenario of a study is its leader crash. */

@@ -6,7 +6,7 @@ import { bytes } from '../../src/common/quantities.js';
 import { textTable } from '../../src/common/table.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { voterCountOf } from '../model/node-roles.js';
-import { systemOf } from '../model/system.js';
+import { type System, systemOf } from '../model/system.js';
 import { describeDisks } from '../planning/disks.js';
 import { describePlan } from '../planning/plan.js';
 import {
@@ -17,7 +17,7 @@ import {
 } from '../study/configurations.js';
 import { type FaultLevel, formatFaultLevel } from '../study/fault-table.js';
 import { interleavedConfigurations } from '../study/trial.js';
-import type { Campaign } from './campaign.js';
+import { type Campaign, systemsOf } from './campaign.js';
 import { expectedDurationS, formatDuration } from './progress.js';
 import { clustersThatFit, estimateClusterMB, NEW_TRIAL, storingSeconds, TimeLeft } from './study-size.js';
 import { pinnedRolesOf, type Subject, subjectsOf } from './subjects.js';
@@ -39,7 +39,10 @@ export function requireMemory(campaign: Campaign, freeBytes: number): void {
 export function describeCampaign(campaign: Campaign, freeBytes: number): string {
   const { study, runs } = campaign;
   const wholeRunsS = expectedDurationS(runs);
-  if (!study) return `${describePlan(runs)}\nTime: about ${formatDuration(wholeRunsS)}.\n`;
+  if (!study) {
+    const names = systemsOf(campaign).map((system) => nameOf(systemOf(system)));
+    return `Runs of ${names.join(', ')}:\n${describePlan(runs)}\nTime: about ${formatDuration(wholeRunsS)}.\n`;
+  }
   const subjects = subjectsOf(campaign);
   let totalS = wholeRunsS;
   let storingS = 0;
@@ -79,15 +82,16 @@ function describeSubject(subject: Subject, freeBytes: number): string {
       load: `${study.hasDefaultCrashRate ? 'up to ' : ''}${crash.client.rate} requests/s, ${counted(crash.trials, 'run')}`,
     });
   const clusterMB = estimateClusterMB(subject);
-  const name = system.debian ? `${system.label} (${system.debian})` : system.label;
   const wanted = Math.max(1, countClusters(interleavedConfigurations(configurations, study)));
   const clusters = Math.min(wanted, clustersThatFit(clusterMB, freeBytes));
   return [
-    `${[name, ...describeNodes(subject)].join(', ')}:\n`,
+    `${[nameOf(system), ...describeNodes(subject)].join(', ')}:\n`,
     textTable(['fault', 'role', 'workers', 'load'], rows),
     `Memory: about ${bytes(clusters * clusterMB * MIB)}, for ${counted(clusters, 'cluster')} at a time; ${bytes(freeBytes)} are free.\n`,
   ].join('');
 }
+
+const nameOf = ({ label, debian }: System): string => (debian ? `${label} (${debian})` : label);
 
 function describeLevel(level: FaultLevel): string {
   const isZero = level.amount !== undefined && level.amount === FAULTS[level.kind].zeroLevelSeverity;

@@ -61,7 +61,7 @@ function unitOfField(field: string, kind: unknown): string | undefined {
   if (field === 'severity') return faultDescription(String(parseScalar(`${kind}`)))?.unit ?? undefined;
   if (field === 'rate') return 'per_s';
   if (field === 'mix') return 'mix';
-  return /^(for|inject_at|lift_at|read_seconds|write_seconds)$/.test(field)
+  return /^(for|duration|inject_at|lift_at|read_seconds|write_seconds)$/.test(field)
     ? 's'
     : /_(s|ms|MB)$/.exec(field)?.[1];
 }

@@ -11,6 +11,7 @@ import { normalizeInput } from './normalize-input.js';
 import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';
 import { describeIssue } from './scenario-issue.js';
 import { scenarioProblems } from './scenario-problems.js';
+import { sharedDefaults } from './shared-fields.js';
 
 const SCENARIO_FOLDER = packagePath('collect', 'scenarios');
 
@@ -128,21 +129,15 @@ export function parseScenario(
   }
   const toError = (problems: readonly string[]) =>
     new UserError(`${path} is not a scenario:\n${problems.map((one) => `  ${one}`).join('\n')}`);
-  let data: unknown;
-  try {
-    const parsed = parseYaml(text.replaceAll('\u00a0', ' ')) as { client?: object } | null;
-    const overridden = client && parsed ? { ...parsed, client: { ...parsed.client, ...client } } : parsed;
-    data = normalizeInput(overridden, Object.values(KNOWN_NAMES).flat());
-  } catch (error) {
-    throw new UserError(`${path}: ${describeYamlError(error as Error, text)}`, { cause: error });
-  }
+  let data = parseStatedFields(text, path, client);
   const { nodes } = Object(data);
   const doAllVote = typeof nodes === 'number' || Array.isArray(nodes);
   if (doAllVote) data = { ...Object(data), nodes: { count: nodes } };
   const result = scenarioSchema.safeParse(data, { reportInput: true });
   if (!result.success) throw toError(result.error.issues.flatMap((issue) => describeIssue(issue, data)));
   const { fault, faults: faultList, title = name, question = title, ...fields } = result.data;
-  const rest = { ...fields, title, question, ...(doAllVote && { doAllVote }) };
+  const workers = fields.workers ?? sharedDefaults().workers;
+  const rest = { ...fields, title, question, workers, ...(doAllVote && { doAllVote }) };
   const faults = faultList ?? (fault ? [fault] : []);
   const faultPaths = faultList?.map((_, i) => `faults[${i}]`) ?? ['fault'];
   const problems = scenarioProblems(rest, faults, faultPaths, stackNodes);
@@ -150,6 +145,17 @@ export function parseScenario(
   if (problems.length > 0) throw toError(problems);
   if (rest.driver) return { name, ...rest, driver: rest.driver, faults };
   return { name, ...rest, driver: 'client', client: rest.client ?? scenarioClientSchema.parse({}), faults };
+}
+
+/** Returns what a scenario file states, in standard spelling, but not yet checked by the schema. */
+export function parseStatedFields(text: string, path: string, client?: RawClientSettings): unknown {
+  try {
+    const parsed = parseYaml(text.replaceAll('\u00a0', ' ')) as { client?: object } | null;
+    const overridden = client && parsed ? { ...parsed, client: { ...parsed.client, ...client } } : parsed;
+    return normalizeInput(overridden, Object.values(KNOWN_NAMES).flat());
+  } catch (error) {
+    throw new UserError(`${path}: ${describeYamlError(error as Error, text)}`, { cause: error });
+  }
 }
 
 export function describeYamlError(

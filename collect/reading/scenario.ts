@@ -6,13 +6,8 @@ import { WORKLOAD_NAMES } from '../../src/vocabulary/workloads.js';
 import { clientSchema, PERCENT, scenarioClientSchema } from '../model/client-settings.js';
 import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../model/node-settings.js';
 import type { PlannedRun } from '../model/planned-run.js';
+import { oneOrMore, sharedSchema } from './shared-fields.js';
 
-/** Accepts a list, or a single value as a list of one. It does not use `z.union`, whose errors are less precise. */
-export const oneOrMore = <T extends z.ZodType>(value: T) =>
-  z.preprocess(
-    (input) => (input === undefined || Array.isArray(input) ? input : [input]),
-    z.array(value).min(1),
-  );
 const timeSchema = z.custom<number | string>(
   (at) =>
     typeof at === 'string' ? Number(PERCENT.exec(at)?.[1]) < 100 : Number.isFinite(at) && Number(at) >= 0,
@@ -43,7 +38,9 @@ export const scenarioSchema = z.strictObject({
   title: z.string().min(1).optional(),
   question: z.string().min(1).optional(),
   workload: z.enum(WORKLOAD_NAMES),
-  workers: oneOrMore(z.int().min(1).max(256)),
+  ...sharedSchema.partial().shape,
+  /** The length of a run in seconds, as with --duration. */
+  duration: z.int().min(1).optional(),
   /** The role of the node that runs the workers of the 2022 benchmark. Other workloads run in the client. */
   driver: z.enum(['leader', 'follower']).optional(),
   /** The outcome that dqlite's design predicts. It is written down before the first run. */
@@ -82,6 +79,7 @@ export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults' | 'tit
   title: string;
   /** Default: its title. */
   question: string;
+  workers: number[];
   /** The name that the user typed: `crash` runs crash.yml with all of its targets, and `crash-leader` only with the target `leader`. */
   name: string;
   driver: PlannedRun['driverRole'];

@@ -1,6 +1,7 @@
 // Expands the lists of a study file. Each combination of their values is measured like a system of its own.
 
 import { combinationsOf } from '../../src/common/combinations.js';
+import { counted } from '../../src/common/counted.js';
 import { UserError } from '../../src/common/errors.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
@@ -20,6 +21,7 @@ export interface ChosenSettings {
   readonly combination: Combination | undefined;
   /** Undefined if each system keeps its default nodes. */
   readonly nodes: NodeSettings | undefined;
+  readonly workers: number;
   readonly client: Pick<StudyClient, 'mix' | 'value_bytes'>;
 }
 
@@ -35,23 +37,33 @@ interface Choice<T> {
  * @throws UserError if a combination is impossible
  */
 export function chooseSettings(
-  nodes: StudyFile['nodes'],
-  client: ClientLists,
+  { nodes, client, workers }: Pick<StudyFile, 'nodes'> & { client: ClientLists; workers: number[] },
   nodeCounts: readonly number[],
 ): ChosenSettings[] {
   const lists = [...(typeof nodes === 'object' ? Object.values(nodes) : []), client.mix, client.value_bytes];
-  const count = lists.reduce<number>((product, list) => product * [list].flat().length, 1);
+  const count = lists.reduce<number>((product, list) => product * [list].flat().length, workers.length);
   if (count > MAX_COMBINATIONS)
     throw new UserError(
-      `the lists in nodes and client give ${count} combinations, expected at most ${MAX_COMBINATIONS}`,
+      `the lists in nodes, client and workers give ${count} combinations, expected at most ${MAX_COMBINATIONS}`,
     );
 
-  const all = combinationsOf(nodeChoices(nodes, nodeCounts), mixChoices(client), sizeChoices(client));
-  const chosen = all.map(([ofNodes, ofMix, ofSize]): ChosenSettings => {
-    const name = [ofNodes, ofMix, ofSize].flatMap(({ names }) => names).join('-');
-    const label = [ofNodes, ofMix, ofSize].flatMap(({ labels }) => labels).join(', ');
+  const all = combinationsOf(
+    nodeChoices(nodes, nodeCounts),
+    mixChoices(client),
+    sizeChoices(client),
+    workerChoices(workers),
+  );
+  const chosen = all.map((choices): ChosenSettings => {
+    const [ofNodes, ofMix, ofSize, ofWorkers] = choices;
+    const name = choices.flatMap(({ names }) => names).join('-');
+    const label = choices.flatMap(({ labels }) => labels).join(', ');
     const combination = name ? { name, label } : undefined;
-    return { combination, nodes: ofNodes.value, client: { ...ofMix.value, ...ofSize.value } };
+    return {
+      combination,
+      nodes: ofNodes.value,
+      workers: ofWorkers.value,
+      client: { ...ofMix.value, ...ofSize.value },
+    };
   });
   const repeated = firstRepeated(chosen.map(({ combination }) => combination?.label));
   if (repeated) throw new UserError(`${repeated} would be measured twice: list each value only once`);
@@ -90,6 +102,11 @@ function mixChoices({ mix }: ClientLists): Choice<Pick<StudyClient, 'mix'>>[] {
     const percent = Number((100 * fractions.read).toPrecision(4));
     return { value: { mix: fractions }, names: [`read${percent}`], labels: [`${percent}% reads`] };
   });
+}
+
+function workerChoices(counts: readonly number[]): Choice<number>[] {
+  if (counts.length === 1) return counts.map((value) => ({ value, names: [], labels: [] }));
+  return counts.map((value) => ({ value, names: [`workers${value}`], labels: [counted(value, 'worker')] }));
 }
 
 function sizeChoices({ value_bytes: sizes }: ClientLists): Choice<Pick<StudyClient, 'value_bytes'>>[] {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { UserError } from '../../src/common/errors.js';
-import { packagePath } from '../../src/common/paths.js';
+import { DEFAULT_STUDY_PATH } from '../reading/shared-fields.js';
 import { type ChosenSettings, chooseSettings, fractionsOf } from './combinations.js';
 import type { OperationType, Study } from './configurations.js';
 import type { Design } from './design.js';
@@ -35,7 +35,7 @@ export interface ResolvedStudy
 
 type DefaultStudy = ResolvedStudy & { crash: Required<StatedCrash> };
 
-const readDefaults = (): DefaultStudy => readStudyFile(packagePath('collect/study.yml')) as DefaultStudy;
+const readDefaults = (): DefaultStudy => readStudyFile(DEFAULT_STUDY_PATH) as DefaultStudy;
 
 /** Where a study runs. */
 export interface StudyEnvironment {
@@ -99,7 +99,7 @@ export function resolveStudy(
 export function toStudy(resolved: ResolvedStudy, environment: StudyEnvironment): Study {
   if (resolved.preload === false && resolved.kind !== 'write')
     throw new UserError('preload: false needs kind: write, because reads would find no keys');
-  const studies = chooseSettings(resolved.nodes, resolved.client, environment.nodeCounts).map(
+  const studies = chooseSettings(resolved, environment.nodeCounts).map(
     (chosen): Study => ({
       trials: resolved.trials,
       seconds: { read: resolved.read_seconds, write: resolved.write_seconds },
@@ -121,7 +121,7 @@ export function toStudy(resolved: ResolvedStudy, environment: StudyEnvironment):
 }
 
 function designFor(chosen: ChosenSettings, resolved: ResolvedStudy, environment: StudyEnvironment): Design {
-  const { workers, curve, dqlite, crash } = resolved;
+  const { curve, dqlite, crash } = resolved;
   const { mix: _, value_bytes: __, ...sharedClient } = resolved.client;
   const client = { ...sharedClient, ...chosen.client };
   const readFaults = parseFaults(dqlite.read_faults, environment);
@@ -129,7 +129,7 @@ function designFor(chosen: ChosenSettings, resolved: ResolvedStudy, environment:
   const { rate } = readDefaults().crash.client;
   return {
     nodes: chosen.nodes,
-    workers,
+    workers: chosen.workers,
     curve,
     writeCurve: resolved.write_curve,
     client,
@@ -238,6 +238,7 @@ function toYaml(resolved: ResolvedStudy): string {
   const style = { collectionStyle: 'flow', lineWidth: 0, aliasDuplicateObjects: false } as const;
   const lines = Object.entries(resolved).map(([name, value]) => {
     if (value === undefined) return '';
+    if (name === 'workers' && resolved.workers.length === 1) return `workers: ${value}\n`;
     if (name === 'title') return `title: ${JSON.stringify(value)}\n`;
     return `${name}: ${stringify(value, style)}`;
   });

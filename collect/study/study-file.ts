@@ -76,8 +76,6 @@ function applySchema(fields: unknown, path: string): StudyFile {
   }
   const file = result.data as StudyFile;
   const stated = fields as StudyFile;
-  // without brackets, `systems: dqlite, etcd` is a single string
-  if (file.systems) file.systems = file.systems.flatMap((names) => names.trim().split(/,\s+/));
   if (file.client) file.client = withoutDefaults(file.client, stated.client);
   const crash = file.crash || {};
   if (crash.client && stated.crash) crash.client = withoutDefaults(crash.client, stated.crash.client);

@@ -4,11 +4,11 @@ import { z } from '../../src/common/bundled/zod.js';
 import { MIXES } from '../../src/vocabulary/workloads.js';
 import { type ClientSettings, clientSchema } from '../model/client-settings.js';
 import { scenarioNodeSettingsSchema } from '../model/node-settings.js';
-import { faultSchema, oneOrMore } from '../reading/scenario.js';
+import { faultSchema } from '../reading/scenario.js';
+import { oneOrMore, sharedSchema, workerCount as workers } from '../reading/shared-fields.js';
 import type { StatedFault } from './stated-faults.js';
 import { MIN_RUN_S } from './unbroken-run.js';
 
-const workers = z.int().min(1).max(256);
 /** Also accepts a single value, as a list of one. */
 const listOf = <T extends z.ZodType>(value: T) => z.preprocess((input) => [input].flat(), z.array(value));
 const valueOrList = <T extends z.ZodType>(value: T) => z.union([value, z.array(value).min(1)]).optional();
@@ -43,11 +43,9 @@ const crash = z.strictObject({ trials: z.int().min(1).max(100), workers, client:
 export const studySchema = z
   .strictObject({
     title: z.string().min(1),
-    systems: oneOrMore(z.string().min(1)),
+    ...sharedSchema.shape,
     nodes: z.union([z.int().min(1), nodeSettings]),
-    trials: z.int().min(1).max(10_000),
     cpus: z.union([z.int().min(1), z.literal('all')]),
-    workers,
     client: studyClient,
     kind: z.enum(['read', 'write']),
     curve: listOf(workers),

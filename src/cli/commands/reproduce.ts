@@ -53,7 +53,7 @@ export const reproduce: DefineCommand = (program) => {
     )
     .option(
       '--duration <s>',
-      'seconds per run of a scenario, unless it asks for other runs; default: 30',
+      'seconds per run of a scenario, unless it asks for other runs; default: its duration, or 30',
       positiveInteger,
     )
     .option(

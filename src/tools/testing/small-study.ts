@@ -12,7 +12,7 @@ import { type Cleanup, temporaryFolder } from './made-up-runs.js';
 const SMALL_STUDY: StudyFile = {
   trials: 1,
   kind: 'read',
-  workers: 4,
+  workers: [4],
   curve: [],
   client: { keys: 100 },
   read_seconds: 4,

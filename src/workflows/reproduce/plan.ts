@@ -68,12 +68,8 @@ export async function planReproduction(
     return planFixedScenarios(systems, options, path);
   }
   if (!isScenario) return planStudy(path, systemArgs, options, cpus);
-  const systems = await readStudySystems(systemArgs, '.');
-  return {
-    ...planScenario(path, systems, options),
-    name: nameFromFile(path),
-    runtime: chooseRuntime(systems, options),
-  };
+  const plan = await planScenario(path, systemArgs, options);
+  return { ...plan, name: nameFromFile(path), runtime: chooseRuntime(plan.systems, options) };
 }
 
 async function planStudy(

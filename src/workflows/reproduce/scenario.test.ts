@@ -45,6 +45,52 @@ test('a scenario gets a baseline and a control of its length', async () => {
   );
 });
 
+const CRASH = 'workload: registers\nfault: { kind: crash, target: follower, inject_at: 5 }\n';
+
+test.for([
+  ['', {}, [], 'trixie: 9 workers, 3 trials of 30 s'],
+  ['systems: etcd\ntrials: 2\nworkers: 4\nduration: 1 min', {}, [], 'etcd: 4 workers, 2 trials of 60 s'],
+  [
+    'systems: etcd\ntrials: 2\nduration: 60',
+    { trials: 5, duration: 20 },
+    ['cowsql'],
+    'cowsql: 9 workers, 5 trials of 20 s',
+  ],
+] as const)(
+  'a scenario with %j and the options %j %j measures %s',
+  async ([text, options, systems, expected]) => {
+    const { runs } = await campaignOf(CRASH + text, { trials: undefined, ...options }, [...systems]);
+    const run = runs.at(-1);
+    assert.equal(
+      `${run?.release}: ${run?.workers} workers, ${run?.trial} trials of ${run?.durationS} s`,
+      expected,
+    );
+  },
+);
+
+test('the plan of a scenario names its systems', async () => {
+  assert.match(describeCampaign(await campaignOf(CRASH), 8e9), /^Runs of dqlite \(trixie\):\n/);
+  const both = await campaignOf(`${CRASH}systems: dqlite, etcd`);
+  assert.match(describeCampaign(both, 8e9), /^Runs of (?=.*dqlite)(?=.*etcd)/);
+});
+
+test.for(['systems: [etcd]', 'trials: 2', 'duration: 10'])(
+  'collect refuses a scenario with %s',
+  async (line) => {
+    writeFileSync(path, CRASH + line);
+    const draft = draftCampaign({ scenarios: [path], name: 'test', seed: 1, trials: 1, durationS: 30 }, {});
+    await assert.rejects(draft, /mine: only reproduce reads the field .* give collect --/);
+  },
+);
+
+test('a study takes a list of workers too, each with its own baseline', async () => {
+  const rows = await rowsOf('kind: read\ncrash: false\ncurve: []\nworkers: [4, 16]\nfaults: [crash]');
+  const loadsOf = (fault: string) =>
+    rows.filter((row) => row.fault === fault).map((row) => `${row.database_label}: ${row.workers}`);
+  for (const fault of ['none', 'crash'])
+    assert.deepEqual(loadsOf(fault), ['dqlite, 4 workers: 4', 'dqlite, 16 workers: 16']);
+});
+
 test('each load and node setting has its own, and a list of nodes means voters', async () => {
   const rows = await rowsOf(
     'workload: reads\nworkers: 8\nnodes: [3, 5]\nclient: { rate: [100, 300] }\nfault: { kind: cpu-limit, target: follower, severity: 0.1, inject_at: 0 }',

@@ -75,7 +75,7 @@ export function requireSameStudy(wanted: Study, begun: Study, folder: string): v
         'write_seconds (--write-seconds)': study.seconds.write,
       }),
       ...(!ignored.includes('cpus') && { cpus }),
-      'a list in nodes or client': study.combinations?.map((part) => part.design),
+      'a list in nodes, client or workers': study.combinations?.map((part) => part.design),
     };
     // the stored study has lost its undefined fields
     return JSON.parse(JSON.stringify(fields));
