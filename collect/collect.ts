@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { counted } from '../src/common/counted.js';
 import { UserError } from '../src/common/errors.js';
+import { writeFileWhole } from '../src/common/files.js';
 import { interruptible } from '../src/common/interrupt.js';
 import { output } from '../src/common/output.js';
 import { say } from '../src/common/say.js';
@@ -91,6 +92,7 @@ export async function collect(
         if (hasBegun && !options.addsBaselines) return;
         if (!hasBegun) await options.makeRoom?.();
         await writeCampaign(campaign, folder);
+        if (options.scenarioFile) await writeFileWhole(join(captures, 'study.yml'), options.scenarioFile);
         hasBegun = true;
       };
       const runOptions = {

@@ -14,6 +14,8 @@ export interface CollectOptions
   scenarios: readonly string[];
   /** Adds a baseline and a control to the only scenario. With `resume`, `trials` may then change. Default: false. */
   addsBaselines?: boolean;
+  /** That scenario with the options filled in, for the dataset. Default: none is kept. */
+  scenarioFile?: string;
   /** Adds the scenarios for all faults that this machine can inject. */
   everyFault?: boolean;
   out: string;

@@ -24,7 +24,7 @@ const PURE_MIXES = new Map([
   ['read-only', { read: 1 }],
   ['write-only', { write: 1 }],
 ]);
-const FREE_TEXT_FIELDS = ['title', 'question', 'expect', 'systems'];
+const FREE_TEXT_FIELDS = ['name', 'title', 'question', 'expect', 'systems'];
 
 /**
  * Converts what users type in a scenario into what the schema expects. `10 s` and `"8"` become numbers, `1, 2` becomes a list, and `yes`

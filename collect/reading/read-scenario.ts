@@ -8,7 +8,7 @@ import { scenarioClientSchema } from '../model/client-settings.js';
 import { refuseComposeFile } from './compose-file.js';
 import { experimentTypeOf } from './file-type.js';
 import { normalizeInput } from './normalize-input.js';
-import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';
+import { KNOWN_NAMES, SCENARIO_NAME, type Scenario, scenarioSchema } from './scenario.js';
 import { describeIssue } from './scenario-issue.js';
 import { scenarioProblems } from './scenario-problems.js';
 import { sharedDefaults } from './shared-fields.js';
@@ -121,8 +121,8 @@ export function parseScenario(
   refuseComposeFile(text, path);
   if (experimentTypeOf(text) === 'study')
     throw new UserError(`${path} is a study, not a scenario. To run it, type: npm run reproduce -- ${path}`);
-  const name = basename(path, extname(path));
-  if (!/^[a-z0-9][a-z0-9-]*$/.test(name)) {
+  const fileName = basename(path, extname(path));
+  if (!SCENARIO_NAME.test(fileName)) {
     throw new UserError(
       `${path}: expected a file name of lower-case letters, digits and hyphens, such as slow-disk.yml`,
     );
@@ -135,7 +135,14 @@ export function parseScenario(
   if (doAllVote) data = { ...Object(data), nodes: { count: nodes } };
   const result = scenarioSchema.safeParse(data, { reportInput: true });
   if (!result.success) throw toError(result.error.issues.flatMap((issue) => describeIssue(issue, data)));
-  const { fault, faults: faultList, title = name, question = title, ...fields } = result.data;
+  const {
+    fault,
+    faults: faultList,
+    name = fileName,
+    title = name,
+    question = title,
+    ...fields
+  } = result.data;
   const workers = fields.workers ?? sharedDefaults().workers;
   const rest = { ...fields, title, question, workers, ...(doAllVote && { doAllVote }) };
   const faults = faultList ?? (fault ? [fault] : []);

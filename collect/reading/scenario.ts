@@ -34,7 +34,11 @@ export const faultSchema = z.strictObject({
 
 export type ScenarioFault = z.infer<typeof faultSchema>;
 
+export const SCENARIO_NAME = /^[a-z0-9][a-z0-9-]*$/;
+
 export const scenarioSchema = z.strictObject({
+  /** Default: that of the file. A dataset's copy has another file name, but its runs must keep theirs. */
+  name: z.string().regex(SCENARIO_NAME, 'expected lower-case letters, digits and hyphens').optional(),
   title: z.string().min(1).optional(),
   question: z.string().min(1).optional(),
   workload: z.enum(WORKLOAD_NAMES),

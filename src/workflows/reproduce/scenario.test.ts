@@ -83,6 +83,21 @@ test.for(['systems: [etcd]', 'trials: 2', 'duration: 10'])(
   },
 );
 
+test.for([
+  SLOW_PERIOD,
+  `${CRASH}Workers: 2, 4\nnodes: [3, 5]\ntitle: "Yes, 2"\nclient: { mix: read-only, rate: 50% }`,
+])('the file that the dataset keeps gives the same runs without any option: %j', async (text) => {
+  const plan = await planOf(text, { trials: 2, duration: 40 }, ['etcd']);
+  const original = plan.campaign(plan);
+  const copyPath = join(folder, 'study.yml');
+  writeFileSync(copyPath, original.scenarioFile ?? '');
+  const again = await planReproduction([copyPath], {}, [0, 1]);
+  const runsOf = async (campaign: typeof original) =>
+    (await draftCampaign({ ...campaign, name: 'test', seed: 1 }, {})).runs;
+  assert.deepEqual(await runsOf(again.campaign(again)), await runsOf(original));
+  assert.equal(again.title, plan.title);
+});
+
 test('a study takes a list of workers too, each with its own baseline', async () => {
   const rows = await rowsOf('kind: read\ncrash: false\ncurve: []\nworkers: [4, 16]\nfaults: [crash]');
   const loadsOf = (fault: string) =>

@@ -1,6 +1,7 @@
 // Plans `reproduce` for a scenario file.
 
 import { dirname } from 'node:path';
+import { stringify } from 'yaml';
 import { faultColumns } from '../../../collect/planning/fault-columns.js';
 import { isLeaderLoss, planFaults } from '../../../collect/planning/plan-faults.js';
 import { loadScenario, parseStatedFields } from '../../../collect/reading/read-scenario.js';
@@ -49,7 +50,17 @@ export async function planScenario(
         );
       const trials =
         options.trials ?? (Math.max(scenario.trials ?? 0, existing?.blocks ?? 0) || defaults.trials);
-      return { ...systemsPlan(systems), scenarios: [path], addsBaselines: true, trials, durationS };
+      const { name, workers } = scenario;
+      const resolved = { name, ...stated, systems: entries, workers, trials, duration: durationS };
+      const scenarioFile = `# To measure this scenario again: npm run reproduce -- study.yml\n${stringify(resolved)}`;
+      return {
+        ...systemsPlan(systems),
+        scenarios: [path],
+        scenarioFile,
+        addsBaselines: true,
+        trials,
+        durationS,
+      };
     },
   };
 }
