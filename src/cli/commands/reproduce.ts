@@ -1,5 +1,6 @@
 import { parseFaultLevel, STUDY_FAULTS } from '../../../collect/study/fault-table.js';
 import { MIN_RUN_S } from '../../../collect/study/unbroken-run.js';
+import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
@@ -104,14 +105,13 @@ If you stop the command, type it again to continue. With a larger --trials, it a
     .action(async (systems: string[], options: ReproduceOptions & { dryRun?: true }) => {
       const { dryRun, reproduce, sayPhase } = await import('../../workflows/reproduce/reproduce.js');
       if (options.dryRun) return print(await dryRun(systems, options));
-      const { datasetFolder, figuresFolder, figures, mainFigure, notices, summary } = await reproduce(
-        systems,
-        options,
-      );
+      const { datasetFolder, figuresFolder, figures, mainFigure, notices, summary, failure } =
+        await reproduce(systems, options);
       for (const notice of notices) say(`\n${notice}`);
       sayPhase('summary');
       print(summary);
       say(`All numbers: npm run summary -- --data ${datasetFolder}`);
+      if (failure) throw new UserError(failure);
       print(
         `figures are in ${figuresFolder}\n${mainFigure ? `Main figure: ${figuresFolder}/${mainFigure}.png\n` : ''}`,
       );

@@ -23,7 +23,7 @@ import { planReproduction } from './plan.js';
 import type { ExistingCampaign, PlanOptions, ReproductionPlan } from './plan-types.js';
 import { addSwapIfNeeded, type Setup, setUpRuntime } from './set-up.js';
 import { isOnlyDqlite } from './study.js';
-import { summarise } from './summary.js';
+import { summarise, whyNoFaultWasMeasured } from './summary.js';
 
 const SEED = 2022;
 
@@ -43,6 +43,8 @@ export interface Reproduction {
   /** What differs from the default on this machine, and why. */
   readonly notices: readonly string[];
   readonly summary: string;
+  /** Set if no run with a fault is usable. */
+  readonly failure: string | undefined;
 }
 
 interface CheckedPlan {
@@ -99,6 +101,7 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
     mainFigure,
     notices,
     summary,
+    failure: await withDataset(folders.dataset, whyNoFaultWasMeasured),
   };
 }
 

@@ -10,7 +10,7 @@ import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
-import { summarise } from './summary.js';
+import { summarise, whyNoFaultWasMeasured } from './summary.js';
 
 test('the summary of a reproduction has each fault beside 2022’s ratio', async () => {
   const summary = await withDataset(EXAMPLE, summarise);
@@ -36,6 +36,34 @@ test('the summary of a study fits 100 columns, and has 2022 only beside reads', 
       ['writes', '–'],
     ],
   );
+});
+
+const UNCONFIRMED = { fault: 'pause', target_role: 'leader', fault_confirmed: false } as const;
+const FAILED = { ...UNCONFIRMED, status: 'failed' } as const;
+
+test.for([
+  ['no fault was planned', [], undefined],
+  ['one fault is confirmed', [UNCONFIRMED, { ...UNCONFIRMED, fault_confirmed: true }], undefined],
+  [
+    'the system hung under the fault',
+    [{ ...FAILED, failure: 'not_ended', status_reason: 'it hung' }],
+    undefined,
+  ],
+  [
+    'no fault took effect',
+    [UNCONFIRMED, { ...FAILED, failure: 'no_leader', status_reason: 'no leader was seen' }],
+    ['  run-0: no measurement shows that its fault took effect', '  run-1: no leader was seen'],
+  ],
+] as const)('the reasons why a reproduction fails if %s', async ([, runs, expected], context) => {
+  const folder = temporaryFolder(context);
+  writeCapture(join(folder, 'in/baseline'));
+  for (const [i, run] of runs.entries())
+    writeCapture(join(folder, `in/run-${i}`), {
+      run: { ...run, run_id: `run-${i}`, scenario: 'mine', trial: i + 1 },
+    });
+  await ingestInto(folder, join(folder, 'out'));
+  const failure = await withDataset(join(folder, 'out'), whyNoFaultWasMeasured);
+  assert.deepEqual(failure?.split('\n').slice(1, -1), expected);
 });
 
 test('another load than that of 2022 is not put beside it', async () => {

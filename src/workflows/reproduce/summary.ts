@@ -9,6 +9,7 @@ import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import { byRoleAndFault } from '../../format/tables/performance.js';
 import { failureTable, throughputTable, totalTable } from '../../format/tables/performance-text.js';
 import { phaseTable } from '../../format/tables/phases.js';
+import type { Queryable } from '../../results/core/query.js';
 import { repeats2022 } from '../../results/core/run-filters.js';
 import {
   matchesFaultAndRole,
@@ -19,6 +20,7 @@ import {
 import { bySystem } from '../../results/derived/systems.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { type ConfigurationSummary, configurationSummaries } from '../../results/performance/summaries.js';
+import { faultRunsIfAllUnusable } from '../../results/runs/unusable-faults.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 
@@ -72,4 +74,15 @@ function describePeak(means: readonly ConfigurationSummary[], system: string): s
   const interval = low === null || high === null ? '' : ` (${number(Math.max(0, low))} to ${number(high)})`;
   const subject = joinWithCommas('Without a fault', system);
   return [`${subject}: up to ${number(value)} ${kind}s/s${interval}, with ${counted(workers, 'worker')}.`];
+}
+
+/** Undefined if a run with a fault is usable, or if none was planned. */
+export async function whyNoFaultWasMeasured(data: Queryable): Promise<string | undefined> {
+  const runs = await faultRunsIfAllUnusable(data);
+  if (runs.length === 0) return undefined;
+  const reasons = runs.map(
+    ({ run_id, status_reason }) =>
+      `  ${run_id}: ${status_reason ?? 'no measurement shows that its fault took effect'}\n`,
+  );
+  return `no run with a fault is usable:\n${reasons.join('')}The dataset has these runs. Fix the problem, and add --fresh to measure again`;
 }
