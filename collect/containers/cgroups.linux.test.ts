@@ -27,6 +27,19 @@ test('a quarter of a core is 25 ms in every 100 ms, and the lift gives a node it
   assert.deepEqual([v2.values(), v1.values()], [['75000 50000'], ['50000', '75000']]);
 });
 
+test.for([
+  [1, 'freezer.state', 'FROZEN', true],
+  [1, 'freezer.state', 'FREEZING', false],
+  [2, 'cgroup.events', 'populated 1\nfrozen 1', true],
+  [2, 'cgroup.events', 'populated 1\nfrozen 0', false],
+] as const)('in cgroup v%i, %s with %j means frozen: %s', async ([version, file, text, expected], t) => {
+  const { cgroups, group } = await groupWith(t, version, { [file]: text });
+  assert.equal(
+    cgroups.isFrozen(group, (path) => readFileSync(path, 'utf8')),
+    expected,
+  );
+});
+
 test('a node may swap four times its memory limit', async (t) => {
   const v2 = await groupWith(t, 2, { 'memory.max': 'max', 'memory.swap.max': '0' });
   // cgroup v1 limits memory and swap together

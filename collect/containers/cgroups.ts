@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { DEFAULT_CPU_PERIOD_MS } from '../../src/vocabulary/cpu-period.js';
 import { quoted } from '../docker/network-shell.js';
-import type { CgroupFolders } from '../observe/cgroup.js';
+import type { CgroupFolders, ReadFile } from '../observe/cgroup.js';
 
 const PERIOD_US = 1000 * DEFAULT_CPU_PERIOD_MS;
 /** Each try to lower a limit on memory makes the kernel free some more. */
@@ -32,6 +32,12 @@ export class Cgroups {
         ? [[`${folder}/cgroup.freeze`, frozen ? 1 : 0]]
         : [[`${folder}/freezer.state`, frozen ? 'FROZEN' : 'THAWED']],
     );
+  }
+
+  /** False while the kernel is still freezing the group. */
+  isFrozen(group: CgroupFolders, read: ReadFile): boolean {
+    const file = this.version === 2 ? 'cgroup.events' : 'freezer.state';
+    return /^(frozen 1|FROZEN)$/m.test(read(`${group('freezer')}/${file}`) ?? '');
   }
 
   async pin(group: CgroupFolders, cpu: number | string | null, cpuCount: number): Promise<void> {

@@ -3,6 +3,7 @@ import { openTraceShell } from '../docker/network-shell.js';
 import { LimitRemoved, type Nodes } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
+import { pollUntil } from '../observe/clock.js';
 import { diskLimitIn, diskOfVolume } from '../observe/disk.js';
 import type { Cgroups } from './cgroups.js';
 import { containerCpuHogs } from './container-cpu-hogs.js';
@@ -21,6 +22,9 @@ interface ContainerNodesOptions {
   /** Whether each start of a node makes a new network namespace. Default: false. */
   readonly losesNetwork?: boolean;
 }
+
+/** A process freezes only once it gets a CPU, or has left its system call. */
+const FREEZING = { everyMs: 1, forMs: 1000 };
 
 /** Starts, ends, limits and observes nodes in containers. It needs nothing of their images, not even a shell. */
 export function containerNodes(containers: Containers, options: ContainerNodesOptions): Nodes {
@@ -93,6 +97,12 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
       if (frozen) frozenNodes.add(node.name);
       else frozenNodes.delete(node.name);
       return change(node, (cgroups, group) => cgroups.freeze(group, frozen));
+    },
+    async isFrozen(node) {
+      const { machine, group } = containers.of(node);
+      if (!group) return false;
+      const readState = () => machine.read((read) => machine.cgroups.isFrozen(group, read));
+      return (await pollUntil(readState, FREEZING)) ?? false;
     },
     pin: (node, cpu) => change(node, (cgroups, group) => cgroups.pin(group, cpu, machineOf(node).info.NCPU)),
     limitCpu(node, cpus, periodMs) {

@@ -127,6 +127,8 @@ export interface Nodes {
   /** Restarts a node that has ended: either `empty`, so that it joins again without data, or with its data and another `release`. */
   restartWith?(node: Node, change: { empty: true } | { release: string }): Promise<void>;
   freeze(node: Node, frozen: boolean): Promise<void>;
+  /** Asks the kernel whether all of the node's processes have stopped. Waits briefly for those that are about to. */
+  isFrozen(node: Node): Promise<boolean>;
   /** `cpu` is a core, or a list such as `0-1`. */
   pin(node: Node, cpu: number | string | null): Promise<void>;
   limitCpu(node: Node, cpus: number | null, periodMs?: number): Promise<void>;

@@ -66,7 +66,7 @@ test('a fault is measured less often the longer it has been confirmed', async ()
     const { clock, surroundings } = new ScriptedRuntime([{}]);
     const begin = clock.nowMs();
     const state = () => ({
-      plan: { faults: [{ injectAtS: 2 }] },
+      plan: { faults: [{ kind: 'crash', injectAtS: 2 }] },
       faults: [{ stage, measurements: [{}] }],
       beganAt: begin - 1000 * (2 + ageS),
       pending: [],

@@ -108,12 +108,14 @@ export async function execute(command: Command, context: CommandContext): Promis
 }
 
 function measurePauseMs({ plan, faults, beganAt }: RunState, fault: number, now: number): number {
-  const { measurements, stage } = faults[fault]!;
+  const { measurements, measureError, stage } = faults[fault]!;
+  const { kind, injectAtS } = plan.faults[fault]!;
+  if (MECHANICS[kind].isMeasuredAtOnce && measurements.length === 0 && measureError === null) return 0;
   // the first measurement comes sooner: the evidence of a crash is the exit code, which is gone once the node is started again
   if (measurements.length === 0) return FIRST_MEASURE_PAUSE_MS;
   if (stage !== 'confirmed') return MEASURE_PAUSE_MS;
   // measurements cost CPU time, and after the confirmation only the last one is kept
-  const ageMs = now - beganAt! - 1000 * plan.faults[fault]!.injectAtS;
+  const ageMs = now - beganAt! - 1000 * injectAtS;
   return Math.min(Math.max(Math.round(ageMs / 10), MEASURE_PAUSE_MS), MAX_MEASURE_PAUSE_MS);
 }
 

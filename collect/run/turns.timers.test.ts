@@ -866,3 +866,13 @@ test('a crashed node is dated at its death, not when that is noticed', async (t)
   assert.equal(timeOf('node_exited'), timeOf('fault_injected'));
   assert.ok(timeOf('node_exited') < timeOf('fault_confirmed'));
 });
+
+test.for([true, false])('two pauses of 10 ms are confirmed if the node froze: %s', async (effective, t) => {
+  const faults = [planned('pause', 'follower', 2.01), { ...planned('pause', 'same', 2.03), injectAtS: 2.02 }];
+  const { findings } = await run(t, { effective }, { faults });
+  assert.equal(findings.fault_confirmed, effective);
+  assert.deepEqual(
+    findings.evidence.map(({ metric, during }) => [metric, during]),
+    Array(2).fill(['frozen', Number(effective)]),
+  );
+});

@@ -21,7 +21,10 @@ const oneOf =
 
 /** What the next release added. */
 const ADDED_AFTER: Record<EarlierRelease, Additions> = {
-  '0.8.0': { columns: { series_summary: ['gaps', 'total_gap_s'] } },
+  '0.8.0': {
+    columns: { series_summary: ['gaps', 'total_gap_s'] },
+    values: { 'evidence.metric': oneOf('frozen') },
+  },
   '0.7.0': {
     tables: ['slice_requests'],
     columns: {

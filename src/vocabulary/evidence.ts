@@ -34,6 +34,7 @@ const METRICS = {
     unit: 'ns',
     confirms: 'at most',
   },
+  frozen: { about: 'whether the kernel reports the node as frozen', unit: 'flag' },
   leadership_moved: { about: 'whether the leader has changed', unit: 'flag' },
   confirmed_by_stack: { about: 'whether the fault’s function confirm() has returned true', unit: 'flag' },
   votes: { about: 'whether the node is a voter', unit: 'flag', confirms: 'at most' },

@@ -149,7 +149,7 @@ const FAULT_ENTRIES = {
     done: 'frozen',
     about: 'the node is frozen, and goes on at the lift',
     unavailable: true,
-    evidence: ['cpu_time'],
+    evidence: ['cpu_time', 'frozen'],
   },
   'network-rate': {
     label: 'Network rate',

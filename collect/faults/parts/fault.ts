@@ -10,8 +10,10 @@ export interface Fault {
   readonly needs: readonly Capability[];
   /** Whether `lift` restarts a node whose process has exited. Default: false, so that such a node stays down and no lift is recorded. */
   readonly liftStartsNode?: boolean;
-  /** Whether a planned lift waits for the first measurement, because that takes long and cannot be made later. Default: false. */
+  /** Whether a planned lift waits for the first measurement, because that cannot be made later. Default: false. */
   readonly liftWaitsForEvidence?: boolean;
+  /** Whether the first measurement follows the injection without a pause, because the fault may last only milliseconds. Default: false. */
+  readonly isMeasuredAtOnce?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
   readonly needsClientWorkload?: boolean;
   /** Whether the node's process must be running. That holds anyway for a fault with `endsProcess`. Default: false. */

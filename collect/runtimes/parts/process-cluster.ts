@@ -185,6 +185,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       if (await pollUntil(hasReacted, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
       throw new Error(`${node.name} did not ${frozen ? 'stop' : 'continue'} in time`);
     },
+    isFrozen: async (node) => isStopped(processOf(node).pid),
     async pin(node, cpu) {
       const { pid } = processOf(node);
       const cpuList = cpu === null ? unpinnedCpuList! : String(cpu);

@@ -18,6 +18,7 @@ const beyondReach = (): never => {
 /** What only the toolkit's own faults use. The runtime refuses those. */
 const NO_CONTROL = {
   freeze: beyondReach,
+  isFrozen: beyondReach,
   pin: beyondReach,
   limitCpu: beyondReach,
   limitMemory: beyondReach,

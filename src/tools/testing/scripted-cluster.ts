@@ -193,6 +193,10 @@ export class ScriptedCluster implements Cluster {
     if (frozen) this.replaceIfLeader(this.node(name));
   }
 
+  async isFrozen({ name }: Node) {
+    return this.script.effective && this.node(name).frozen;
+  }
+
   async pin(node: Node, cpu: number | null) {
     this.recordCall('pin', node.name, cpu);
   }
