@@ -31,7 +31,7 @@ export interface Campaign {
   study?: Study;
   /** The systems of a study, which may have no `runs`. Read them with `systemsOf`. */
   systems?: readonly OfSystem[];
-  /** Set if a release up to 0.8.0 began it. Its further runs then also lack the settings of planning/method.ts. */
+  /** Set if a release up to 0.8.0 began it. Its further runs then also lack the settings of planning/method.ts, and may share clusters. */
   keepsEarlierMethod?: boolean;
   runs: PlannedRun[];
 }

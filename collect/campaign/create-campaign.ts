@@ -105,6 +105,7 @@ export async function createCampaign(
   if (until) requireComparison(allRuns);
   const possible = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));
   const runs = keepsEarlierMethod ? possible : possible.map(withCurrentMethod);
+  if (options.addsBaselines && !keepsEarlierMethod) for (const run of runs) run.hasOwnCluster = true;
   const systems = releases.map((release) => ({ release, stack: stacks[release]?.description }));
   possibleRuns(faultsOfStudy({ study: options.study, systems, runs }), false);
   return {

@@ -12,7 +12,7 @@ export interface CollectOptions
     Pick<CampaignRunOptions, 'halfWidths' | 'jobs'>,
     Pick<RuntimeOptions, 'tryResults' | 'readKeys'> {
   scenarios: readonly string[];
-  /** Adds a baseline and a control to the only scenario. With `resume`, `trials` may then change. Default: false. */
+  /** Adds a baseline and a control to the only scenario, and gives each run its own cluster. With `resume`, `trials` may then change. Default: false. */
   addsBaselines?: boolean;
   /** That scenario with the options filled in, for the dataset. Default: none is kept. */
   scenarioFile?: string;

@@ -34,6 +34,8 @@ export interface PlannedRun {
   faults: readonly PlannedFault[];
   /** The faults of runs that this one is compared with. It gets the disks that those need. */
   comparedFaults?: readonly FaultKind[];
+  /** Whether it gets new nodes that no later run uses. Default: `clusterUseOf` decides by its faults. */
+  hasOwnCluster?: true;
   trial: number;
   block: number;
   /** The place of the run in the whole campaign, from 1. */

@@ -12,7 +12,14 @@ import { systemOf } from '../model/system.js';
  */
 export type ClusterUse = 'shared' | 'renewed' | 'exclusive';
 
-export function clusterUseOf({ faults, release, stack, nodeSettings }: Configuration): ClusterUse {
+export function clusterUseOf({
+  faults,
+  release,
+  stack,
+  nodeSettings,
+  hasOwnCluster,
+}: Configuration): ClusterUse {
+  if (hasOwnCluster) return 'exclusive';
   // a fault can permanently promote a standby or spare to voter, but the next run needs the planned roles
   if (faults.length > 0 && initialRolesOf(nodeSettings).some((role) => role !== 'voter')) return 'exclusive';
   // nodes of other databases may still be recovering when a run ends

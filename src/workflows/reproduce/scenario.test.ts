@@ -3,10 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { campaignPaths, readCampaign, writeCampaign } from '../../../collect/campaign/campaign.js';
+import { createCampaign } from '../../../collect/campaign/create-campaign.js';
+import type { CollectOptions } from '../../../collect/campaign/options.js';
 import { plannedColumns } from '../../../collect/campaign/planned-columns.js';
 import { changeTrials, requireSameRuns } from '../../../collect/campaign/resume.js';
 import { faultsOfStudy } from '../../../collect/campaign/study-columns.js';
 import { describeCampaign } from '../../../collect/campaign/study-preview.js';
+import { clusterUseOf } from '../../../collect/planning/cluster-use.js';
 import { planCampaign } from '../../../collect/planning/plan.js';
 import { parseScenario } from '../../../collect/reading/read-scenario.js';
 import { nodeArguments } from '../../../collect/runtimes/parts/node-arguments.js';
@@ -205,6 +208,15 @@ test('a begun scenario continues with more or fewer trials, but not with another
   for (const trials of [1, 2, 5]) requireSameRuns(begun, await campaignOf(SLOW_PERIOD, { trials }), folder);
   const changed = await campaignOf(SLOW_PERIOD.replace('for: 8', 'for: 9'), { trials: 2 });
   assert.throws(() => requireSameRuns(begun, changed, folder), /begun with another file/);
+});
+
+test('each run of a scenario has its own cluster, unless 0.8.0 began the campaign', async () => {
+  const plan = await planOf(SLOW_PERIOD);
+  const options = { ...plan.campaign(plan), name: 'test', seed: 1 } as CollectOptions;
+  const current = await createCampaign(options, {});
+  const earlier = await createCampaign(options, {}, true);
+  assert.deepEqual(current.runs.map(clusterUseOf), Array(4).fill('exclusive'));
+  assert.deepEqual(earlier.runs.map(clusterUseOf), Array(4).fill('shared'));
 });
 
 test.for([2, 5])('a study that was begun with 3 trials continues with %i', async (trials) => {
