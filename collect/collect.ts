@@ -22,6 +22,7 @@ import { createProgressReporter, expectedDurationS } from './campaign/progress.j
 import { changeTrials, requireSameRuns, whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
 import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
+import { faultsOfStudy } from './campaign/study-columns.js';
 import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
 import { localResources } from './observe/resources.js';
 import { disksOf } from './planning/disks.js';
@@ -74,6 +75,7 @@ export async function collect(
     tryResults,
     readKeys,
     cutsPower,
+    hasVolumes: [...campaign.runs, ...faultsOfStudy(campaign)].some((run) => disksOf(run).volumeMB),
     cpus: campaign.study?.design.cpus,
   };
   const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);

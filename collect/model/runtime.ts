@@ -57,6 +57,8 @@ export interface RuntimeOptions {
   readonly logFolder?: string | undefined;
   /** Whether a run cuts the power. The trial start of a stack then finds out where it writes. Default: false. */
   readonly cutsPower?: boolean | undefined;
+  /** Whether a run gives the nodes volumes. The trial start of a stack then checks its `data` folder. Default: false. */
+  readonly hasVolumes?: boolean | undefined;
   /** Reads what a stack's own load writes in its trial start. */
   readonly tryResults?: TryResults | undefined;
   /** Reads the keys that a stack's own load has written, for the final reads. */

@@ -14,6 +14,7 @@ import { logsOfCopy, startCopy } from './compose/copy.js';
 import type { DiskPlan } from './compose/disk-plan.js';
 import type { StackCompose } from './compose/read.js';
 import { removeCopy } from './compose/remove.js';
+import { requireData } from './data-folder.js';
 import { type Driver, loadContainer } from './driver.js';
 import { stackNodes } from './nodes.js';
 import { awaitHealth } from './own-load/health.js';
@@ -104,6 +105,7 @@ export interface TrialOptions {
   readonly signal: AbortSignal | undefined;
   readonly tryResults?: TryResults | undefined;
   readonly cutsPower?: boolean | undefined;
+  readonly hasVolumes?: boolean | undefined;
 }
 
 /**
@@ -112,7 +114,10 @@ export interface TrialOptions {
  *   has used its copy up
  * @throws StartError with the logs
  */
-export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsPower }: TrialOptions) {
+export async function tryStack(
+  stack: PreparedStack,
+  { signal, tryResults, cutsPower, hasVolumes }: TrialOptions,
+) {
   const { compose, engine } = stack;
   const found = await removeIfItFails(stack, { signal }, async () => {
     const ready = await startReadyCopy(stack, { signal });
@@ -126,6 +131,9 @@ export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsP
         tryResults,
         verify: verifierOf(compose, watcher, stack.readKeys),
       }));
+    const { nodes, data } = compose.stack.description;
+    const nodeIds = nodes.flatMap((node) => copy.services.get(node)?.id ?? []);
+    if (hasVolumes && data) await requireData(engine, nodeIds, data);
     const diskPlan = cutsPower ? await planPower(compose, copy, engine) : undefined;
     return { version, loadEndsByItself, diskPlan, copy: copy.loadId === undefined ? ready : undefined };
   });

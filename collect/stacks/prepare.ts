@@ -23,7 +23,7 @@ interface PrepareOptions
  * @returns the stack, the copy of the trial if a run can use it, and the columns that tell what its runs have measured
  */
 export async function prepareStack(file: StackFile, options: PrepareOptions) {
-  const { say, logFolder, signal, tryResults, cutsPower, builds, ...place } = options;
+  const { say, logFolder, signal, tryResults, cutsPower, hasVolumes, builds, ...place } = options;
   const { database, label, nodes, load } = file.description;
   const compose = await readCompose(file);
   const driver = await bundleDriver(file);
@@ -31,14 +31,17 @@ export async function prepareStack(file: StackFile, options: PrepareOptions) {
   await buildImage(place.engine, 'driver', DEFAULT_RELEASE, say);
   const stack: PreparedStack = { ...place, compose, driver, image: imageName('driver', DEFAULT_RELEASE) };
   say(`trying ${label} and its ${load ? 'load' : 'driver'} …`);
-  const { version, copy, ...found } = await tryStack(stack, { signal, tryResults, cutsPower }).catch(
-    async (error) => {
-      if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
-      const folder = join(logFolder, database);
-      await writeLogs(folder, error.logs);
-      throw new UserError(`${error.message}\nThe logs of its containers are in ${folder}`);
-    },
-  );
+  const { version, copy, ...found } = await tryStack(stack, {
+    signal,
+    tryResults,
+    cutsPower,
+    hasVolumes,
+  }).catch(async (error) => {
+    if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
+    const folder = join(logFolder, database);
+    await writeLogs(folder, error.logs);
+    throw new UserError(`${error.message}\nThe logs of its containers are in ${folder}`);
+  });
   if (copy?.watcher.warning) say(copy.watcher.warning);
   const ofNodes = images.filter(({ service }) => nodes.includes(service));
   const listed = (values: readonly string[]) => [...new Set(values)].join(';');

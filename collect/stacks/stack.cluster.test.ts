@@ -77,7 +77,7 @@ faults:
   - { kind: stop, target: db-b, inject_at: 6, lift_at: 9 }
   - { kind: crash, target: db-a, inject_at: 8, lift_at: 13 }`;
 
-async function collect(t: TestContext, read: string) {
+async function collect(t: TestContext, read: string, otherFiles = {}) {
   const folder = temporaryFolder(t);
   writeOutputFiles(folder, {
     'docker-compose.yml': COMPOSE,
@@ -85,6 +85,7 @@ async function collect(t: TestContext, read: string) {
     'store.cjs': STORE,
     'files.ts': driver(read),
     'tour.yml': SCENARIO,
+    ...otherFiles,
   });
   const args = [
     'collect',
@@ -155,4 +156,20 @@ test('a wrong read ends the campaign before any fault, and the logs are kept', a
   assert.match(all, /files\.ts: .*read.*\n(.*\n)*The logs of its containers are in .*logs\/files$/);
   assert.match(readFileSync(join(out, 'logs/files/db-a.log'), 'utf8'), /starting with \[redacted\]/);
   assert.deepEqual(readdirSync(out), ['logs']);
+});
+
+test.for([
+  ['/data', 1, /data: \/data is still empty on every node.* A node wrote \/tmp\/trial/],
+  ['/srv', 1, /data: \/srv is still empty/],
+  // only db-a stores anything, and only from its first write on
+  ['/tmp', 0, /1 run made, 0 failed/],
+] as const)('a disk fault on a store with data: %s exits with %i', async ([data, status, expected], t) => {
+  const read = 'async (key) => (await call(key)) || null';
+  const { exitCode, all } = await collect(t, read, {
+    'files.ts': driver(read).replace('nodes:', `data: '${data}', nodes:`),
+    'tour.yml':
+      'workload: registers\nclient: { rate: 20 }\nfault: { kind: disk-full, target: db-b, inject_at: 1, for: 1 }',
+  });
+  assert.match(all, expected);
+  assert.equal(exitCode, status);
 });
