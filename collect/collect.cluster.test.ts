@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -9,6 +9,7 @@ import { packagePath } from '../src/common/paths.js';
 import { buildImages } from '../src/tools/testing/first-builds.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
 import { localEngine } from './docker/api.js';
+import { findCompose } from './docker/compose-command.js';
 import { pollUntil } from './observe/clock.js';
 
 const engine = localEngine();
@@ -23,7 +24,7 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 function collect(...args: string[]) {
-  const out = join(folder, 'campaign');
+  const out = join(folder, 'data/mine');
   return execa(process.execPath, [CLI, 'collect', '--name', NAME, '--out', out, ...args], {
     reject: false,
     all: true,
@@ -39,7 +40,7 @@ async function leftBehind(): Promise<string[]> {
 }
 
 async function manifestOf(run: string): Promise<Manifest> {
-  return JSON.parse(await readFile(join(folder, 'campaign', 'captures', run, CAPTURE.manifest), 'utf8'));
+  return JSON.parse(await readFile(join(folder, 'data/mine', 'captures', run, CAPTURE.manifest), 'utf8'));
 }
 
 test('Ctrl-C in the middle of a campaign leaves no container, and --resume finishes the campaign', async () => {
@@ -61,7 +62,7 @@ test('Ctrl-C in the middle of a campaign leaves no container, and --resume finis
   const resumed = await collect('--resume');
   assert.equal(resumed.exitCode, 0, resumed.all);
   // on a busy machine an attempt may have failed, which is kept next to the run
-  const captures = (await readdir(join(folder, 'campaign', 'captures'))).filter(
+  const captures = (await readdir(join(folder, 'data/mine', 'captures'))).filter(
     (name) => !/-a\d+$/.test(name),
   );
   assert.deepEqual(captures.sort(), ['crash-follower-w02-t1', 'slow-cpu-follower-0.25cpus-w02-t1']);
@@ -83,7 +84,37 @@ test('the 100 writes of each worker are found as rows', async () => {
   assert.equal(run.status, 'complete');
   assert.equal(run.rows_found, 200);
   assert.equal(files.filter(({ path }) => path.startsWith(CAPTURE.results)).length, 4);
-  assert.ok(existsSync(join(folder, 'campaign', 'captures', run.run_id, CAPTURE.samples)));
+  assert.ok(existsSync(join(folder, 'data/mine', 'captures', run.run_id, CAPTURE.samples)));
+});
+
+test('the commands of the guide start a cluster of a finished campaign, which outlives the next campaign', async () => {
+  const scenario = join(folder, 'short.yml');
+  await writeFile(scenario, 'title: No fault\nworkload: registers\nworkers: 2\nclient: { rate: 50 }\n');
+  const measured = await collect(scenario, '--duration', '2');
+  assert.equal(measured.exitCode, 0, measured.all);
+  const guide = await readFile(packagePath('docs', 'scenarios.md'), 'utf8');
+  const [, commands = ''] = /## Start a cluster by hand.*?```sh\n(.*?)\n```/s.exec(guide) ?? [];
+  const compose = (await findCompose()).command.join(' ');
+  const [enter, start, query, stop] = commands.replaceAll('docker compose', compose).split('\n');
+  // with the default name, the test would remove a developer's own cluster
+  const env = { COMPOSE_PROJECT_NAME: 'test-by-hand' };
+  const type = (line?: string) =>
+    execa('sh', ['-ec', `${enter}\n${line}`], { cwd: folder, env, stdin: 'ignore' });
+
+  try {
+    await type(start);
+    assert.match((await type(query)).stdout, /^42\s*$/m);
+    const resumed = await collect('--resume');
+    assert.equal(resumed.exitCode, 0, resumed.all);
+    const roles = async () => {
+      const { stdout } = await type(query?.replace('"SELECT 6 * 7"', '.cluster'));
+      return stdout.match(/voter/g)?.length === 3 || undefined;
+    };
+    assert.ok(await pollUntil(roles, { everyMs: 200, forMs: 60_000 }), 'all three nodes become voters');
+  } finally {
+    await type(stop);
+  }
+  assert.equal((await type(`${compose} ps -q`)).stdout, '');
 });
 
 test('for an unknown scenario, the error suggests a similar name', async () => {

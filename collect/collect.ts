@@ -56,7 +56,7 @@ export async function collect(
   const { campaign, stacks, isComposeChecked } = await openCampaign(options);
   requireConsent(Object.values(stacks), options.hit);
   const folder = resolve(options.out);
-  const { captures, plan, logs } = campaignPaths(folder);
+  const { captures, plan, logs, clusters } = campaignPaths(folder);
   if (!options.resume && !options.makeRoom && existsSync(plan)) throw await existingCampaignError(folder);
   await options.setUp(withDebianReleases(needsOf(campaign), { ...campaign.builds, ...stacks }));
   if (!isComposeChecked) await checkComposeFiles(stacks);
@@ -72,6 +72,7 @@ export async function collect(
     builds: campaign.builds,
     stacks,
     logFolder: logs,
+    clustersFolder: clusters,
     tryResults,
     readKeys,
     cutsPower,

@@ -51,6 +51,7 @@ export const campaignPaths = (folder: string) => ({
   captures: join(folder, 'captures'),
   /** The logs of a stack that does not pass its trial start. */
   logs: join(folder, 'logs'),
+  clusters: join(folder, 'clusters'),
 });
 
 /** Ends every message about a campaign that has stopped before its last run. */

@@ -55,6 +55,8 @@ export interface RuntimeOptions {
   readonly stacks?: Readonly<Record<string, StackFile>> | undefined;
   /** Where to keep the logs of a stack that does not pass its trial start. */
   readonly logFolder?: string | undefined;
+  /** Where to keep the Compose files that start built-in databases by hand. Default: none are written. */
+  readonly clustersFolder?: string | undefined;
   /** Whether a run cuts the power. The trial start of a stack then finds out where it writes. Default: false. */
   readonly cutsPower?: boolean | undefined;
   /** Whether a run gives the nodes volumes. The trial start of a stack then checks its `data` folder. Default: false. */

@@ -1,6 +1,5 @@
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
-import { parseRelease } from '../../../src/vocabulary/databases.js';
 import type { RemoteMachine } from '../../containers/remote-machine.js';
 import { thisMachine } from '../../containers/this-machine.js';
 import type { NodeDisks } from '../../disks/disks.js';
@@ -13,7 +12,7 @@ import { freeSubnets, NO_FREE_SUBNET_ADVICE } from '../../docker/subnet.js';
 import type { Cluster, ClusterSpec } from '../../model/cluster.js';
 import { nodeNames } from '../../model/node-roles.js';
 import { removeCopy } from '../../stacks/compose/remove.js';
-import { CLIENT_HOLDER, type ComposeOptions, composeFile, holdersOf } from './compose-file.js';
+import { CLIENT_HOLDER, type ComposeOptions, composeFile, holdersOf, nodesIn } from './compose-file.js';
 import { containerCluster } from './container-cluster.js';
 
 interface ComposePlace {
@@ -47,7 +46,7 @@ export async function composeCluster(
   const volumes = new Map(hasDisks ? names.map((name) => [name, `${prefix}${name}`]) : []);
   const image = imageOf(spec.release);
   const options = { spec, image, campaign, volumes, cpus: engine.cpus };
-  const { nodes, failure } = await createContainers(names, options, reset, { network, vm });
+  const { nodes, failure } = await createContainers(options, reset, { network, vm });
   if (failure) {
     await down();
     throw new UserError(`the cluster could not be created: ${failure}`);
@@ -75,7 +74,6 @@ export async function composeCluster(
 
 /** Creates the containers and their network. If Docker has given the addresses to another network, tries the next free ones. */
 async function createContainers(
-  names: readonly string[],
   options: Omit<ComposeOptions, 'nodes' | 'subnet'>,
   cleanUp: () => Promise<unknown>,
   { network, vm }: Pick<ComposePlace, 'network' | 'vm'>,
@@ -85,10 +83,7 @@ async function createContainers(
   const subnets = freeSubnets(network, await vm?.agent.read((read) => read('/proc/net/route')));
   for (;;) {
     const subnet = subnets.shift()!;
-    const { database } = parseRelease(spec.release);
-    const nodes = names.map((name, i) => {
-      return { name, address: { host: `${subnet}.${11 + i}`, port: 9001, database, dial: vm?.agent.dial } };
-    });
+    const nodes = nodesIn(subnet, spec, vm?.agent.dial);
     const input = JSON.stringify(composeFile({ ...options, nodes, subnet }));
     const up = (...extraArgs: string[]) => {
       const project = `dqlite-reliability-${campaign}`;

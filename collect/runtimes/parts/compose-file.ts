@@ -1,6 +1,8 @@
+import { parseRelease } from '../../../src/vocabulary/databases.js';
 import { type ClusterSpec, losesAddress } from '../../model/cluster.js';
 import { cpuQuotaOf } from '../../model/cpu-budget.js';
-import { CLIENT, type Node } from '../../model/node.js';
+import { CLIENT, type Dial, type Node } from '../../model/node.js';
+import { nodeNames } from '../../model/node-roles.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 
 export interface ComposeOptions {
@@ -9,7 +11,8 @@ export interface ComposeOptions {
   readonly image: string;
   /** The first three octets of the network's IPv4 addresses. */
   readonly subnet: string;
-  readonly campaign: string;
+  /** Default: none, so no campaign removes the cluster. */
+  readonly campaign?: string;
   /** Default: all. */
   readonly cpus?: string | undefined;
   /** The Docker volume of each node. Empty if the nodes have none. */
@@ -26,10 +29,17 @@ export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {
   return [...(losesAddress(spec) ? [] : nodes.map(holderOf)), ...(spec.load ? [CLIENT_HOLDER] : [])];
 }
 
+export function nodesIn(subnet: string, spec: ClusterSpec, dial?: Dial): Node[] {
+  const { database } = parseRelease(spec.release);
+  return nodeNames(spec.nodeSettings).map((name, i) => {
+    return { name, address: { host: `${subnet}.${11 + i}`, port: 9001, database, dial } };
+  });
+}
+
 /** Returns the Compose file of a cluster. dqlite has no authentication, so no port is published. */
 export function composeFile(options: ComposeOptions): object {
   const { nodes, spec, image, subnet, campaign, volumes, cpus } = options;
-  const label = { 'dqlite-reliability.campaign': campaign };
+  const label = campaign ? { 'dqlite-reliability.campaign': campaign } : {};
   const networkOf = (address: object, retries: number | undefined) => ({
     networks: { cluster: address },
     ...(retries !== undefined && { sysctls: { 'net.ipv4.tcp_retries2': String(retries) } }),
