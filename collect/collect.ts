@@ -26,6 +26,7 @@ import { faultsOfStudy } from './campaign/study-columns.js';
 import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
 import { localResources } from './observe/resources.js';
 import { disksOf } from './planning/disks.js';
+import { lacksCurrentMethod } from './planning/method.js';
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
@@ -143,6 +144,10 @@ async function openCampaign(options: CollectOptions) {
     resumed.runs = planned.runs;
   }
   if (resumed?.study && options.study) changeTrials(resumed.study, options.study);
+  if (campaign.keepsEarlierMethod && (campaign.study || campaign.runs.some(lacksCurrentMethod)))
+    say(
+      'NOTE: this campaign was begun with 0.8.0 or earlier, so its writes keep constant padding, and the volumes of disk-delay share one disk. For the present method, start a new campaign',
+    );
   return { campaign, stacks, isComposeChecked };
 }
 

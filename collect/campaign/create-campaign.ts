@@ -28,7 +28,7 @@ import { faultsOfStudy } from './study-columns.js';
 export async function createCampaign(
   options: CollectOptions,
   stacks: Stacks,
-  keepsEarlierMethod = false,
+  isOfEarlierRelease = false,
 ): Promise<Campaign> {
   const { name, part, runtime = DEFAULT_RUNTIME } = options;
   if (part && options.after) {
@@ -42,6 +42,7 @@ export async function createCampaign(
     );
   }
   const after = await Promise.all((options.after ?? []).map((one) => readEarlierRuns(resolve(one), name)));
+  const keepsEarlierMethod = isOfEarlierRelease || after.flat().some((run) => run.hasEarlierMethod);
   // Trials that --after adds must count as a new session. A session is identified by its campaign and seed, so change the seed
   const seed = options.seed + Math.max(0, ...after.flat().map(({ block }) => block));
   const until = options.until && createUntil(options.until.reach, options.trials, options.until.most);
@@ -116,6 +117,7 @@ export async function createCampaign(
     ...(Object.keys(builds).length > 0 && { builds }),
     ...(descriptions.length > 0 && { stacks: await recordStacks(stacks) }),
     ...(until && { until }),
+    ...(keepsEarlierMethod && { keepsEarlierMethod }),
     ...(options.study && { study: options.study, systems }),
     ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
   };

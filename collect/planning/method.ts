@@ -1,6 +1,7 @@
 // The settings that a run gets unless its file states them. They are recorded with the run, because releases up to 0.8.0 measured without
 // them: writes had constant padding, and delayed volumes flushed to the one real disk.
 
+import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_FLUSH_MS } from '../../src/vocabulary/faults.js';
 import type { ClientSettings } from '../model/client-settings.js';
 import type { NodeSettings } from '../model/node-settings.js';
@@ -24,4 +25,8 @@ export function withCurrentMethod(run: PlannedRun): PlannedRun {
     ...(run.client && { client: withRandomPadding(run.client) }),
     ...(nodeSettings && { nodeSettings }),
   };
+}
+
+export function lacksCurrentMethod(run: PlannedRun): boolean {
+  return !isDeepStrictEqual(withCurrentMethod(run), run);
 }

@@ -10,7 +10,7 @@ const fault = (
   target: PlannedFault['target'],
   injectAtS: number,
   liftAtS: number | null,
-  kind: PlannedFault['kind'] = 'pause',
+  kind: PlannedFault['kind'] = 'network-cut',
 ): PlannedFault => ({ kind, target, severity: null, unit: null, injectAtS, liftAtS });
 
 const planOf = (...faults: PlannedFault[]): RunPlan => ({
@@ -83,7 +83,7 @@ test('simultaneous faults are injected together, and each is lifted and recovers
 
 test('a fault that is lifted at the moment when another is injected is not forgotten', () => {
   const { told } = play(
-    planOf(fault('leader', 1, 5), fault('same', 5, 7, 'network-cut')),
+    planOf(fault('leader', 1, 5), fault('same', 5, 7, 'pause')),
     [1000, time],
     [1001, done('inject', 0)],
     [5000, time],
@@ -173,7 +173,7 @@ test('if no node fits the target, the run fails', () => {
   const more = planOf(...plan.faults, fault('another', 1, null), fault('leader', 1, null));
   const { state, told } = play(more, [1000, time]);
   assert.equal(state.failure?.kind, 'wrong_target');
-  assert.match(state.failure!.reason, /^pause .* another: add nodes/);
+  assert.match(state.failure!.reason, /^network-cut .* another: add nodes/);
   assert.equal(
     told.length,
     3,

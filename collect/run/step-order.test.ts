@@ -9,7 +9,7 @@ const plan: RunPlan = {
   roles: ['voter', 'voter', 'voter'],
   driver: 'raft2',
   durationS: 10,
-  faults: [{ kind: 'pause', target: 'leader', severity: null, unit: null, injectAtS: 2, liftAtS: 6 }],
+  faults: [{ kind: 'network-cut', target: 'leader', severity: null, unit: null, injectAtS: 2, liftAtS: 6 }],
 };
 
 type Seen = Observation extends infer O ? (O extends Observation ? Omit<O, 'at'> : never) : never;
@@ -66,7 +66,7 @@ test('a fault that takes until the end to inject is lifted when it is there', ()
   assert.deepEqual(told.slice(2), [
     '2000: do inject',
     '10000: do end_load',
-    '10500: fault_injected (pause)',
+    '10500: fault_injected (network-cut)',
     '10500: do lift',
     '10600: fault_lifted (end of the workload)',
     '10600: do restart',

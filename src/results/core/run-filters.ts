@@ -1,6 +1,6 @@
 import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { DATABASES, databaseKey } from '../../vocabulary/databases.js';
-import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, DEFAULT_FLUSH_MS, NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import {
   CALIBRATION_SCENARIO,
@@ -85,13 +85,21 @@ export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] 
   return all.filter((one) => databaseKey(one) === first);
 }
 
+/** Returns `node_settings` without the flush time that `disk-delay` brings with it, which releases up to 0.8.0 did not record. */
+export function withoutDefaultFlush(nodeSettings: string | null = null): string | null {
+  const { flush_ms: flushMs, ...others } = JSON.parse(nodeSettings ?? '{}');
+  if (flushMs !== DEFAULT_FLUSH_MS) return nodeSettings;
+  return Object.keys(others).length > 0 ? JSON.stringify(others) : null;
+}
+
 const VALUE_BYTES_2022 = 1024;
 
 /** Whether these runs repeat the workload of 2022. Figures can then show the published values beside the measured values. */
 export function repeats2022(one: Pick<Setup, 'workload'> & Partial<Setup>): boolean {
   if (one.workload === SLICED_WORKLOAD) {
     const { mix, zipf, value_bytes = VALUE_BYTES_2022 } = JSON.parse(one.client_settings ?? '{}');
-    if (mix || zipf || value_bytes !== VALUE_BYTES_2022 || one.node_settings) return false;
+    if (mix || zipf || value_bytes !== VALUE_BYTES_2022 || withoutDefaultFlush(one.node_settings))
+      return false;
   }
   return WORKLOADS_OF_2022.includes(one.workload) && hasDatabase(one, 'dqlite');
 }

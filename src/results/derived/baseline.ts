@@ -1,5 +1,5 @@
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { SETUP_COLUMNS } from '../core/run-filters.js';
+import { SETUP_COLUMNS, withoutDefaultFlush } from '../core/run-filters.js';
 import type { Configuration } from './configurations.js';
 
 const SHARED_COLUMNS = SETUP_COLUMNS.filter((name) => name !== 'client_settings');
@@ -15,6 +15,10 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   const healthy = all.filter(
     (other) => other.fault === NO_FAULT && COMPARED_COLUMNS.every((name) => other[name] === one[name]),
   );
+  // with --every-fault, only the runs of disk-delay have its volumes
+  const node_settings = withoutDefaultFlush(one.node_settings);
+  if (healthy.length === 0 && one.fault === 'disk-delay' && node_settings !== one.node_settings)
+    return baselineOf({ ...one, node_settings }, all);
   // the rate of an imported run is in none of its settings
   const distance = ({ offered_per_s: rate }: T) => Math.abs((rate ?? 0) - (one.offered_per_s ?? 0));
   if (one.source === 'imported') healthy.sort((a, b) => distance(a) - distance(b));

@@ -11,17 +11,22 @@ const METHODS: readonly ((configuration: Configuration) => string)[] = [
       : 'a fixed flush time',
 ];
 
-/** Returns a line for each way in which the sides were measured differently. */
+/** Returns a line for each way in which runs that are compared were measured differently. */
 export function methodWarnings(conditions: readonly CommonCondition[]): string {
-  const pairs = conditions.flatMap(({ points }) => {
-    const [a, b] = ['A', 'B'].map((side) => points.find((point) => point.side === side)?.configuration);
-    return a?.source === 'measured' && b?.source === 'measured' ? [[a, b] as const] : [];
-  });
   const warnings = METHODS.flatMap((methodOf) => {
-    const [a, b] = pairs.find((pair) => methodOf(pair[0]) !== methodOf(pair[1])) ?? [];
-    return a && b
-      ? `warning: A has ${methodOf(a)}, and B has ${methodOf(b)}. That alone can make them differ: measure both alike\n`
-      : [];
+    const methodsIn = ({ points }: CommonCondition, side?: string) => {
+      const measured = points.filter(
+        (point) =>
+          point.configuration.source === 'measured' &&
+          point.side === (side ?? point.side) &&
+          !point.isBaseline,
+      );
+      return [...new Set(measured.map(({ configuration }) => methodOf(configuration)))];
+    };
+    const mixed = conditions.find((condition) => methodsIn(condition).length > 1);
+    if (!mixed) return [];
+    const [a, b] = ['A', 'B'].map((side) => methodsIn(mixed, side).join(' or '));
+    return `warning: A has ${a}, and B has ${b}. That alone can make them differ: measure both alike\n`;
   });
   return warnings.join('');
 }

@@ -59,6 +59,8 @@ test('runs with new bytes and a fixed flush time are compared with earlier ones,
     methodWarnings(commonConditions(before, ofDataset('now', stating({ padding: 'constant' }, null)))),
     '',
   );
+  const both = ofDataset('both', [...stating({}, null), ...stating({ padding: 'random' }, null)]);
+  assert.match(methodWarnings(commonConditions(before, both)), /B has constant padding.* or random padding/);
   assert.deepEqual(commonConditions(before, ofDataset('slower', stating({}, { flush_ms: 10 }))), []);
 });
 

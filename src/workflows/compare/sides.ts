@@ -1,12 +1,12 @@
 import { unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { joinWithCommas } from '../../format/phrases.js';
+import { withoutDefaultFlush } from '../../results/core/run-filters.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { inWindowOf, type MeasuredValues } from '../../results/performance/run-measures.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
-import { DEFAULT_FLUSH_MS } from '../../vocabulary/faults.js';
 import type { Point } from './measures.js';
 
 /** One side of a comparison: A or B. */
@@ -149,9 +149,7 @@ function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
  * The same holds for the padding and the default flush time, whose difference gets a warning.
  */
 function withoutLaterSettings(configuration: Configuration): Configuration {
-  const { flush_ms: flushMs, ...nodes } = JSON.parse(configuration.node_settings ?? '{}');
-  const otherNodeSettings = Object.keys(nodes).length > 0 ? JSON.stringify(nodes) : null;
-  const node_settings = flushMs === DEFAULT_FLUSH_MS ? otherNodeSettings : configuration.node_settings;
+  const node_settings = withoutDefaultFlush(configuration.node_settings);
   if (!configuration.client_settings) return { ...configuration, node_settings };
   const { final_reads: _, fresh_keys: __, ...settings } = JSON.parse(configuration.client_settings);
   if (configuration.source === 'measured') delete settings.padding;

@@ -11,6 +11,9 @@ import { systemOf } from '../../../collect/model/system.js';
 import { disksOf } from '../../../collect/planning/disks.js';
 import { valueTexts } from '../../../collect/stacks/agent/values.js';
 import { settingsOf } from '../../../collect/study/configurations.js';
+import { repeats2022 } from '../../results/core/run-filters.js';
+import { baselineOf } from '../../results/derived/baseline.js';
+import type { Configuration } from '../../results/derived/configurations.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { draftCampaign } from '../measure.js';
@@ -71,6 +74,40 @@ test('0.8.0 cannot continue a new campaign, but can continue one that it began',
   await writeCampaign(await readCampaign(folder), folder);
   assert.equal(storedFormat(), 1);
   assert.equal((await readCampaign(folder)).keepsEarlierMethod, true);
+});
+
+test('trials that --after adds to a campaign of 0.8.0 keep its method', async () => {
+  const path = join(folder, 'mine.yml');
+  writeFileSync(path, scenario('value_bytes: 100'));
+  const plan = { name: 'test', seed: 1, scenarios: [path], trials: 1, durationS: 10 };
+  const current = await draftCampaign(plan, {});
+  const methodAfter = async (earlier: object) => {
+    writeFileSync(campaignPaths(folder).plan, JSON.stringify(earlier));
+    const [run] = (await draftCampaign({ ...plan, after: [folder] }, {})).runs;
+    return [run?.trial, run?.client?.padding, run?.nodeSettings?.flush_ms];
+  };
+  assert.deepEqual(await methodAfter({ ...current, format: 5 }), [2, 'random', 1]);
+  const runs = current.runs.map((run) => ({
+    ...run,
+    client: { ...run.client, padding: undefined },
+    nodeSettings: undefined,
+  }));
+  assert.deepEqual(await methodAfter({ ...current, runs, format: 1 }), [2, undefined, undefined]);
+});
+
+test('the default flush time keeps a run comparable with 2022, and with a baseline on other disks', () => {
+  const study = { workload: 'slices', database: 'dqlite' } as const;
+  assert.equal(repeats2022({ ...study, node_settings: '{"flush_ms":1}' }), true);
+  assert.equal(repeats2022({ ...study, node_settings: '{"flush_ms":10}' }), false);
+  const baseline = { fault: 'none', node_settings: null } as Configuration;
+  assert.equal(
+    baselineOf({ ...baseline, fault: 'disk-delay', node_settings: '{"flush_ms":1}' }, [baseline]),
+    baseline,
+  );
+  assert.equal(
+    baselineOf({ ...baseline, fault: 'disk-delay', node_settings: '{"flush_ms":10}' }, [baseline]),
+    undefined,
+  );
 });
 
 test('the values that a driver writes do not compress to the size of one', () => {

@@ -1,10 +1,8 @@
 import { dirname, join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { type Campaign, readCampaign } from '../../../collect/campaign/campaign.js';
 import { requireEnoughHosts } from '../../../collect/campaign/machines.js';
 import { describeCampaign, requireMemory } from '../../../collect/campaign/study-preview.js';
 import { localResources } from '../../../collect/observe/resources.js';
-import { withCurrentMethod } from '../../../collect/planning/method.js';
 import { findCapacity } from '../../../collect/runtimes/capacity.js';
 import { contendedCores } from '../../../collect/study/cpu-faults.js';
 import { UserError } from '../../common/errors.js';
@@ -180,12 +178,7 @@ async function findCampaignToResume(
   return { study: stored.study, folder: folders.campaign, blocks: stored.runs.at(-1)?.block };
 }
 
-export function warnAboutBias({ study, runs, keepsEarlierMethod }: Campaign): void {
-  const isAffected = study || runs.some((run) => !isDeepStrictEqual(withCurrentMethod(run), run));
-  if (keepsEarlierMethod && isAffected)
-    say(
-      'NOTE: this campaign was begun with 0.8.0 or earlier, so its writes keep constant padding, and the volumes of disk-delay share one disk. For the present method, add --fresh',
-    );
+export function warnAboutBias({ study }: Campaign): void {
   if (!study) return;
   if (!study.unbroken.includes('write'))
     say(

@@ -98,9 +98,7 @@ describe.for([
   ] as const)('warns of the bias that %s had', async ([version, warning]) => {
     pretendEightCpus();
     const { stderr } = await recording(async () => warnAboutBias(await read(version)));
-    const [method = '', ...others] = stderr.split('\n');
-    assert.match(method, /^NOTE: .*constant padding.*--fresh$/);
-    assert.match(others.join('\n'), warning);
+    assert.match(stderr, warning);
   });
 
   test('keeps the constant padding that it began with', async () => {
