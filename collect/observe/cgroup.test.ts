@@ -48,6 +48,17 @@ test('cgroup v1 gives the same usage from a folder for each controller', () => {
   assert.deepEqual(usage, EXPECTED);
 });
 
+test.for(['Total 0\n', '8:0 Read 0\n8:0 Write 0\nTotal 0\n'])(
+  'cgroup v1 has not counted the disk if it lists %j',
+  (listing) => {
+    const usage = usageFrom(1, '3:cpu,cpuacct:/c\n2:blkio:/b\n', {
+      'cpuacct/c/cpuacct.usage': '5000000\n',
+      'blkio/b/blkio.throttle.io_service_bytes': listing,
+    });
+    assert.deepEqual([usage?.read_bytes, usage?.written_bytes], [null, null]);
+  },
+);
+
 test('a cgroup that is gone has no usage', () => {
   for (const version of [1, 2] as const) assert.equal(usageFrom(version, '0::/node\n', {}), undefined);
 });

@@ -40,7 +40,9 @@ function usageV1(folders: CgroupFolders, read: ReadFile) {
   const cpu = read(`${folders('cpuacct')}/cpuacct.usage`);
   if (cpu === undefined) return undefined;
   const memory = read(`${folders('memory')}/memory.stat`);
-  const io = read(`${folders('blkio')}/blkio.throttle.io_service_bytes`);
+  const listing = read(`${folders('blkio')}/blkio.throttle.io_service_bytes`);
+  // since Linux 6.10, cgroup v1 counts nothing on a disk until it has had a limit
+  const io = / Write [1-9]/.test(listing ?? '') ? listing : undefined;
   return {
     cpu_ns: BigInt(cpu.trim()),
     cpu_throttled_ns: bigintField(read(`${folders('cpu')}/cpu.stat`), 'throttled_time'),
