@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { test } from 'vitest';
-import { assertConfirmedAndEnded, runFault, TEST_CAMPAIGN } from '../../src/tools/testing/fault-trial.js';
+import {
+  assertConfirmedAndEnded,
+  runFault,
+  runFaults,
+  TEST_CAMPAIGN,
+} from '../../src/tools/testing/fault-trial.js';
 import { loopDevicesOf, mountsBelow, volumesFolder } from '../disks/host-disks.js';
 
 for (const runtime of ['process', 'compose'] as const) {
@@ -22,6 +27,13 @@ for (const runtime of ['process', 'compose'] as const) {
   test(`${runtime}: a power cut ends all nodes, and loses what was not on their disks`, async () => {
     const result = await runFault(runtime, 'power-cut', 'all');
     assertConfirmedAndEnded(result, 'unsynced_bytes', 'synced_bytes');
+  });
+
+  test(`${runtime}: with a fixed flush time, a power cut loses exactly what was not flushed`, async () => {
+    const load = { workload: 'registers', client: { rate: 60 }, nodes: { flush_ms: 1 } };
+    const [result] = await runFaults(runtime, [['power-cut', 'all']], load);
+    assertConfirmedAndEnded(result, 'unsynced_bytes');
+    assertConfirmedAndEnded(result, 'synced_bytes');
   });
 
   test(`${runtime}: nothing is left of the file systems`, () => {
