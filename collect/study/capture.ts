@@ -92,6 +92,9 @@ async function completeCapture(
   await writeFile(join(temporaryFolder, CAPTURE.slices), csv(SLICE_COLUMNS, slices));
   await writeFile(join(temporaryFolder, CAPTURE.events), toCsv('events', eventRows(run, slices)));
   await writeFile(join(temporaryFolder, CAPTURE.evidence), toCsv('evidence', evidence));
+  // other runs may use the same nodes between two slices
+  const samples = run.slices.at(-1)?.report.use.samples ?? [];
+  await writeFile(join(temporaryFolder, CAPTURE.samples), toCsv('samples', samples));
 
   const row = { ...columns, ...measuredColumns(run, slices[0]) };
   await sealCapture(temporaryFolder, join(folder, row.run_id), row);

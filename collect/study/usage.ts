@@ -9,6 +9,8 @@ export interface Use {
   majorFaultsOf(node: Node | undefined): number | null;
   /** Of all that runs in the cluster, except the load. */
   readonly serverCores: number;
+  /** The two readings of each node. */
+  readonly samples: readonly NodeUsage[];
 }
 
 export interface MeasuredSlice extends SliceReport {
@@ -37,6 +39,7 @@ export async function withUse(cluster: Cluster, slice: () => Promise<SliceReport
     memoryOf: (node) => find(after, node)?.memory_bytes ?? null,
     majorFaultsOf: (node) => growth('major_faults', node),
     serverCores: servers.reduce((sum, { node: name }) => sum + (coresOf({ name }) ?? 0), 0),
+    samples: [...before, ...after],
   };
   return { ...report, use };
 }

@@ -11,6 +11,7 @@ import { contentWidth, paragraphs, type Strip, stackSpec } from './parts/layout/
 import { warningLines } from './parts/layout/warning-lines.js';
 import { levelGrid } from './parts/levels/grid.js';
 import { singleLoadBars } from './parts/load/bars.js';
+import { nodePanels } from './parts/load/node-panels.js';
 import { loadNumbers } from './parts/load/numbers.js';
 import { errorBarScope } from './parts/load/panels.js';
 import {
@@ -38,12 +39,18 @@ import { type CaptionParts, captionsFrom, failedRequests, methodSentences } from
 import { NO_FAULT_NAMES, systemNames } from './parts/text/names.js';
 import { kindsIn } from './parts/text/operation-types.js';
 
+const NO_NODE_MEASURE = 'These runs did not record that measure of their nodes.';
+
 export default figure<LoadPlot>({
   name: 'baseline',
   order: 2,
   title: 'Throughput and latency without a fault',
   question: 'What are the throughput and latency at each load, without a fault?',
-  query: (data, options) => loadPlot(data, choicesIn(options)),
+  async query(data, options) {
+    const plot = await loadPlot(data, choicesIn(options));
+    const { nodeMeasure } = options;
+    return nodeMeasure ? { ...plot, nodePanels: await nodePanels(data, plot, nodeMeasure) } : plot;
+  },
   namesDatabase: true,
   spec: baselineSpec,
   numbers: loadNumbers,
@@ -77,6 +84,8 @@ function baselineStrips(plot: LoadPlot, width: number): Strip[] {
     ...curveStrips,
     ...sweepStrips,
     ...barStrips,
+    ...(plot.nodePanels ?? []).map((panel) => curvePanel({ ...panel, marginPx: 30 }, width)),
+    ...paragraphs(plot.nodePanels?.length === 0 ? [NO_NODE_MEASURE] : [], width),
     ...paragraphs(quotedPoints(plot), width),
     ...warnings,
   ];

@@ -1,12 +1,14 @@
 import { systemLabels } from '../format/labels.js';
 import { faultOnRole, formatEvidence, formatRoleAndFault, round } from '../format/phrases.js';
 import { keepOneDatabase } from '../results/core/run-filters.js';
-import { type Evidence, evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidence.js';
+import { type Evidence, evidenceByRun } from '../results/derived/evidence.js';
 import { trials } from '../results/derived/trials.js';
+import { isRestart, type NodeUse, nodeUse } from '../results/runs/node-use.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
 import { isStack } from '../vocabulary/databases.js';
 import { confirmsFault, EVIDENCE_METRICS } from '../vocabulary/evidence.js';
 import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
+import { MB } from '../vocabulary/node-measures.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/layout/axis.js';
 import { layersWithRows } from './parts/layout/layers.js';
@@ -14,16 +16,10 @@ import { fewestTicks } from './parts/layout/ticks.js';
 import { faultWindowLayer, secondsAxis } from './parts/single-run/run.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
 
-/** Bytes per MB of memory: 2^20, as in the memory limits of the 2022 evaluation. */
-const MB = 2 ** 20;
-
 /** Keeps the highest line clear of the top of its panel. */
 const HEADROOM = 1.15;
 
 const ROLE_COLOURS: Readonly<Record<string, string>> = { leader: '$second', follower: '$strong' };
-
-/** The container that asks the nodes of a stack who leads. It is no part of the system. */
-const WATCHER = 'watcher';
 
 interface RunUse {
   run: RunDetails;
@@ -40,7 +36,8 @@ export default figure<RunUse>({
   query: async (data, { run: name }) => {
     const run = name ? await runByName(data, name) : await chooseRun(data);
     const evidence = (await evidenceByRun(data)).get(run.run_id) ?? [];
-    const use = (await nodeUse(data, run)).filter(({ node }) => node !== WATCHER);
+    const use = await nodeUse(data, run);
+    if (use.length === 0) throw new MissingData(`no measurements of CPU and memory in run ${run.run_id}`);
     if (use.every((one) => one.cpu_cores === null))
       throw new MissingData(`too few samples of run ${run.run_id} to tell how much CPU its nodes used`);
     return { run, use, evidence };
@@ -92,7 +89,7 @@ async function chooseRun(data: Queryable): Promise<RunDetails> {
   const best = candidates.find(({ target_role }) => target_role === 'leader') ?? candidates[0];
   if (!best) return typical;
   const run = await runByName(data, best.run_id);
-  return (await orEmpty(nodeUse(data, run))).length > 0 ? run : typical;
+  return (await nodeUse(data, run)).length > 0 ? run : typical;
 }
 
 /** Prefers a CPU limit or a memory limit, and then a fault on a follower. */
@@ -124,15 +121,13 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
   const groups = nodeStyles(run);
   const targets = run.target_node?.split(';') ?? [];
   const groupOf = (node: string) => (targets.includes(node) ? 'target' : node === 'client' ? node : 'others');
-  // the first sample after a restart has no rate of CPU. The line of memory breaks there too, or it would bridge the time without a process
-  const isRestart = (i: number) => use[i]!.cpu_cores === null && use[i - 1]?.node === use[i]!.node;
   const values = use.map(({ node, ...one }, i) => ({
     node,
     time: round(one.time_s),
     who: groups[groupOf(node)].name,
     cpu: round(one.cpu_cores),
     throttled: round(one.throttled),
-    memory: one.memory_bytes === null || isRestart(i) ? null : round(one.memory_bytes / MB),
+    memory: one.memory_bytes === null || isRestart(use, i) ? null : round(one.memory_bytes / MB),
   }));
   const styles = Object.values(groups).filter(({ name }) => values.some(({ who }) => who === name));
   const widths = styleEncoding('who', styles, 'width');

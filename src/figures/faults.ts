@@ -8,7 +8,7 @@ import { bySystem } from '../results/derived/systems.js';
 import { ROLES, type Role, roleOf } from '../results/performance/order.js';
 import { isMeasured } from '../results/performance/summaries.js';
 import { formatFormerFault, typedName } from '../vocabulary/fault-labels.js';
-import { CHOICE_NAMES, type Offer, relabel } from './parts/choices.js';
+import { FAULT_PLOT_CHOICES, type Offer, relabel } from './parts/choices.js';
 import { everyFault, type Faults, faultsOf } from './parts/faults/choice.js';
 import { faultOffer } from './parts/faults/labels.js';
 import { faultCurves } from './parts/faults/load-curves.js';
@@ -89,7 +89,7 @@ function roleOffer(plot: RolePlot, role: Role): Offer {
   const curveLabels = curves?.names ?? [];
   const hasOnlyBars = !curves && faultCurves(plot).length === 0;
 
-  const options = new Set(CHOICE_NAMES);
+  const options = new Set(FAULT_PLOT_CHOICES);
   if (plot.statistic === THROUGHPUT) options.delete('statistic');
   if (hasOnlyBars) options.delete('yRange');
   return { options: [...options], faults, labels: [...labels, ...curveLabels, roleHeadings(plot, role)] };

@@ -9,7 +9,7 @@ import { systemKey } from '../results/derived/systems.js';
 import { loadCurves } from '../results/performance/load-curve.js';
 import { ROLES, roleOf } from '../results/performance/order.js';
 import { baselineOffer } from './baseline.js';
-import { CHOICE_NAMES, choicesIn, type Names, type Offer, relabel } from './parts/choices.js';
+import { choicesIn, FAULT_PLOT_CHOICES, type Names, type Offer, relabel } from './parts/choices.js';
 import { faultCaption, ownLoadWords } from './parts/faults/caption.js';
 import {
   type ChosenFaults,
@@ -129,7 +129,7 @@ function offer({ faults, allStatistics, formerLabels }: Overview): Offer {
     kindsIn(chosen.means).map((kind): Names => [capitalize(formatMetric(statistic, kind))]),
   );
   return {
-    options: CHOICE_NAMES.filter((name) => name !== 'xRange' && name !== 'yRange'),
+    options: FAULT_PLOT_CHOICES.filter((name) => name !== 'xRange' && name !== 'yRange'),
     faults: ofFaults.faults,
     labels: [...ofFaults.labels, overviewHeading(faults), ...titles, formerLabels, ['', ...headings]],
   };

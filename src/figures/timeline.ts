@@ -80,7 +80,7 @@ export default figure<TimelinePlot>({
 });
 
 async function query(data: Queryable, options: FigureOptions): Promise<TimelinePlot> {
-  const { run, faults = [], xRange, kind, statistic } = options;
+  const { run, faults = [], xRange, kind, statistic, nodeMeasure } = options;
   const available = run
     ? await singleRuns(data, await splitRunNames(data, run))
     : await configurationsOverTime(data);
@@ -90,10 +90,9 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
   const usual = run ? available : [...typicalConfigurations(others), ...series];
   // faults or a range that match nothing here may be meant for another figure. `offer` refuses them if not
   const chosen = named.length > 0 ? named : usual;
-  const seriesChoice = { kind, statistic: statistic && latencyColumn(statistic) };
-  const inRange = await timelineOf(data, chosen, xRange, seriesChoice);
-  const timeline =
-    inRange.rows.length > 0 ? inRange : await timelineOf(data, chosen, undefined, seriesChoice);
+  const shown = { kind, statistic: statistic && latencyColumn(statistic), nodeMeasure };
+  const inRange = await timelineOf(data, chosen, xRange, shown);
+  const timeline = inRange.rows.length > 0 ? inRange : await timelineOf(data, chosen, undefined, shown);
   const drawn = configurationsOf(timeline);
   if (drawn.length === 0) throw new MissingData('neither requests nor a time series of these runs');
   return {
@@ -144,7 +143,7 @@ function offer(plot: TimelinePlot): Offer {
   const drawn = configurationsOf(plot);
   const { xRange, kind, statistic } = plot.choices;
   const series = plot.rows.flatMap((row) => row.series ?? []);
-  const options: (keyof Choices)[] = ['faults', 'labels', 'withoutTitle', 'withoutNotes'];
+  const options: (keyof Choices)[] = ['faults', 'labels', 'nodeMeasure', 'withoutTitle', 'withoutNotes'];
   if (plot.range === xRange) options.push('xRange');
   if (series.some((shown) => shown.kind === kind)) options.push('kind');
   if (statistic && series.some((shown) => shown.statistic === latencyColumn(statistic)))

@@ -2,7 +2,7 @@ import { counted } from '../common/counted.js';
 import { countExcluded } from '../results/performance/excluded-runs.js';
 import { failedFraction, MAX_UNREPORTED_FAILURES } from '../results/performance/harm.js';
 import type { ConfigurationSummary } from '../results/performance/summaries.js';
-import { NOTES } from '../vocabulary/notes.js';
+import { ADVICE_ON_GAIN, NOTES } from '../vocabulary/notes.js';
 import { joinWithCommas } from './phrases.js';
 
 /** `rows` has an entry for each run that counts. */
@@ -51,7 +51,7 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
     replaced > 0 && `new leader in ${replaced} of ${trials}`,
     runs.notes.includes(NOTES.injector) && 'includes injector',
     countWith(NOTES.cpusShared) > 0 && 'CPUs full: set nodes.cpus',
-    runs.notes.includes(NOTES.machineShared) && 'nodes share a machine',
+    runs.notes.some((note) => ADVICE_ON_GAIN.has(note)) && 'nodes share a machine',
     noFlush > 0 && `no flush${noFlush < trials ? ` in ${noFlush} of ${trials}` : ''}`,
     belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,
   );

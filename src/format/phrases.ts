@@ -217,7 +217,7 @@ export function waitWords({ waits, humps: similarWaits }: Waits, unit = ' s'): s
 }
 
 /** Returns `5.2 to 15.6 s`, or `5.2 s` if the shortest and the longest time round to the same number. */
-function secondsRange(values: readonly number[], unit = ' s'): string {
+export function secondsRange(values: readonly number[], unit = ' s'): string {
   const [min, max] = [Math.min(...values).toFixed(1), Math.max(...values).toFixed(1)];
   return min === max ? `${min}${unit}` : `${min} to ${max}${unit}`;
 }

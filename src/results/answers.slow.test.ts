@@ -9,11 +9,11 @@ import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthet
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetup } from './core/run-filters.js';
 import { mainConfigurations } from './derived/configurations.js';
-import { nodeUse } from './derived/evidence.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { trials } from './derived/trials.js';
 import { CURVE_SHARES } from './latencies.js';
 import { percentileFinder } from './performance/latency-distributions.js';
+import { nodeUse } from './runs/node-use.js';
 import { heatCells } from './runs/request-points.js';
 import { runByName, typicalRun } from './runs/run.js';
 

@@ -343,6 +343,8 @@ export const NO_FAULT = 'none';
 /** The value of the column `fault` for a healthy cluster that a study treats like a faulty one. */
 export const CONTROL_FAULT = 'healthy-control';
 
+export const isFault = (fault: string): boolean => fault !== NO_FAULT && fault !== CONTROL_FAULT;
+
 /**
  * Returns the description of a value in the column `fault`. Undefined for `none`, for several faults (joined by +), and for unknown faults
  * of imported datasets.

@@ -27,10 +27,13 @@ export const NOTES = {
   cpusShared:
     'the baseline used over 90% of the CPUs: limit each node with nodes.cpus, so that slowing one does not speed up the others',
   machineShared: 'the gain may be an artefact, because the nodes share one machine’s CPUs and disk',
+  onlyCpusShared: 'the gain may be an artefact, because the nodes share one machine’s CPUs',
 } as const;
 
-/** Follows `machineShared` where it is printed. Stored files have that note without it. */
-export const SHARED_MACHINE_ADVICE =
-  'nodes.flush_ms gives each node a disk of its own, and nodes.cpus a CPU budget';
+/** The notes on a gain, each with the advice that follows it where it is printed. Stored files have the notes alone. */
+export const ADVICE_ON_GAIN: ReadonlyMap<string, string> = new Map([
+  [NOTES.machineShared, 'nodes.flush_ms gives each node a disk of its own, and nodes.cpus a CPU budget'],
+  [NOTES.onlyCpusShared, 'nodes.cpus gives each node a CPU budget'],
+]);
 
 export const NOTE_SEPARATOR = '; ';

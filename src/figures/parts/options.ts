@@ -2,6 +2,7 @@
 
 import { inspect } from 'node:util';
 import { UserError, unknownName } from '../../common/errors.js';
+import { NODE_MEASURES, type NodeMeasure } from '../../vocabulary/node-measures.js';
 import { PERCENTILES } from '../../vocabulary/percentiles.js';
 import { COLOUR_NAMES, type Palette, THEMES } from '../render/theme.js';
 import { parseFontSize, parseWidth, type Width } from '../render/width.js';
@@ -37,6 +38,11 @@ export const CHOICE_OPTIONS = {
     help: 'the axis of the bars, or the y axis of curves; on a log axis, dots replace the bars',
     values: ['linear', 'log'],
     example: 'log',
+  }),
+  nodeMeasure: oneOf({
+    help: 'add a panel to timeline and baseline, with a line for each node: its CPU use, memory or bytes written',
+    values: Object.keys(NODE_MEASURES) as NodeMeasure[],
+    example: 'memory',
   }),
   xRange: range('the ends of the x axis, in its units; not for overview'),
   yRange: range('the ends of the y axis of curves; not for overview'),

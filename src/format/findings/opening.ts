@@ -7,6 +7,7 @@ import { findingsOf } from '../../results/findings/findings.js';
 import { roleResults } from '../../results/findings/slowdowns.js';
 import { subjectByRun } from '../../results/findings/subjects.js';
 import { listAll } from '../setup/values.js';
+import { remarksOnLeader, remarksOnSteps } from './course.js';
 import {
   caveatsOn,
   remarksOnOutage,
@@ -40,8 +41,11 @@ export async function openingOf(data: Dataset, relabel = (text: string) => text)
   const shown = findings.slice(0, MAX_FINDINGS).map((finding) => statementOf(finding, words));
 
   const roles = await roleResults(data);
+  const subjects = findings.slice(0, MAX_FINDINGS).map(({ configuration }) => configuration);
   const remarks = [
     ...new Set(findings.slice(0, MAX_FINDINGS).flatMap((finding) => caveatsOn(finding, words))),
+    ...(await remarksOnSteps(data, subjects, words)),
+    ...(await remarksOnLeader(data, subjects, words)),
     ...roles.flatMap((role) => remarksOnUnhealthy(role, words)),
   ];
   const others = findings.slice(MAX_FINDINGS).map((finding) => briefly(finding, words));

@@ -12,8 +12,8 @@ import {
   isMeasured,
   measuredSummaries,
 } from '../../results/performance/summaries.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
-import { NOTES } from '../../vocabulary/notes.js';
+import { isFault, NO_FAULT } from '../../vocabulary/faults.js';
+import { ADVICE_ON_GAIN, NOTES } from '../../vocabulary/notes.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatMeanOutcome, formatTrials } from '../impact.js';
 import { withThreshold } from '../outage.js';
@@ -26,7 +26,7 @@ export function caveatsOn(finding: Finding, words: SubjectWords): string[] {
   if (finding.type !== 'slowdown') return [];
   const shown = [finding.worst, ...finding.peers].map(({ configuration }) => configuration);
   const replaced = shown.filter(({ rows }) => rows.some(({ note }) => note?.includes(NOTES.leaderReplaced)));
-  const hasGain = shown.some(({ notes }) => notes.includes(NOTES.machineShared));
+  const hasGain = shown.some(({ notes }) => notes.some((note) => ADVICE_ON_GAIN.has(note)));
   const systems = replaced.map(words.inSystem).join(' and');
   return [
     ...(replaced.length > 0 ? [`The leader was replaced${systems}.`] : []),
@@ -90,7 +90,7 @@ export async function remarksOnOutage(
 ): Promise<string[]> {
   const observed = (await orEmpty(impacts(data))).filter(hasOutage);
   const expected = observed.filter(
-    (impact) => losesLeaderOrPeer(impact) || (isOnlyResult && impact.fault !== NO_FAULT),
+    (impact) => losesLeaderOrPeer(impact) || (isOnlyResult && isFault(impact.fault)),
   );
   const [worst] = expected.toSorted(worstFirst);
   const outcome = worst && withThreshold(formatMeanOutcome(worst));
@@ -101,10 +101,10 @@ export async function remarksOnOutage(
 /** For a dataset that has no other result. */
 export async function remarksOnThroughput(data: Queryable, words: SubjectWords): Promise<string[]> {
   const all = await measuredSummaries(data);
-  if (all.some(({ fault }) => fault !== NO_FAULT))
+  if (all.some(({ fault }) => isFault(fault)))
     return [...(await largestDrop(data, words)), 'No fault has a ratio to runs without a fault.'];
   // the throughput of an open loop only repeats its rate
-  const closedLoops = all.filter(({ arrivals }) => arrivals !== 'open');
+  const closedLoops = all.filter(({ arrivals, fault }) => arrivals !== 'open' && fault === NO_FAULT);
   const rateOf = ({ means }: ConfigurationSummary): number => means.throughput_per_s?.value ?? 0;
   const [peak] = closedLoops.toSorted((a, b) => rateOf(b) - rateOf(a));
   if (!peak || rateOf(peak) === 0) return [];

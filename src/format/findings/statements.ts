@@ -5,7 +5,7 @@ import type { FailedRequests, Finding, HarmedRuns, Subject, Tally } from '../../
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatSomeLost } from '../impact.js';
 import { formatDepth } from '../outage.js';
-import { capitalize, onRole } from '../phrases.js';
+import { capitalize, onRole, targetOf } from '../phrases.js';
 import { outageMeasureOf, runReading, valueText } from '../readings.js';
 import { countText } from '../units.js';
 import { outageStatement } from './outage.js';
@@ -33,7 +33,8 @@ export function statementOf(finding: Finding, words: SubjectWords): Statement {
 export function briefly(finding: Finding, words: SubjectWords): string {
   const { value } = statementOf(finding, words);
   if (finding.type === 'outage') return `an outage of ${value}`;
-  return `${finding.type === 'slowdown' ? `a slowdown ${onRole(finding.role)}` : LABELS[finding.type]} (${value})`;
+  if (finding.type === 'slowdown') return `a slowdown ${onRole(targetOf(finding.configuration))} (${value})`;
+  return `${LABELS[finding.type]} (${value})`;
 }
 
 function failedRequests({ summary, among }: FailedRequests, words: SubjectWords): Omit<Tile, 'label'> {

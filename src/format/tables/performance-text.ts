@@ -16,7 +16,7 @@ import type { LatencyStatistic, Metric } from '../../results/performance/table.j
 import { totalsOf } from '../../results/performance/totals.js';
 import { allRuns } from '../../results/runs/run.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
-import { NOTES, SHARED_MACHINE_ADVICE } from '../../vocabulary/notes.js';
+import { ADVICE_ON_GAIN } from '../../vocabulary/notes.js';
 import { PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { formatFailedRequests, formatNoTrials } from '../failed-runs.js';
@@ -26,6 +26,7 @@ import { outageTable, unmeasuredNotes } from '../outage-table.js';
 import { joinWithCommas } from '../phrases.js';
 import { formatRatio, ratioUnitOf } from '../ratio.js';
 import { type CaptionedTable, TABLE_FORMATS, type TableFormat } from './formats.js';
+import { leaderTable } from './leaders.js';
 import { byRoleAndFault, formatFailed, shownLatencies } from './performance.js';
 import { phaseTable } from './phases.js';
 import { MAX_LISTED_RUNS, seriesTables } from './series.js';
@@ -43,6 +44,7 @@ export async function performanceText(data: Queryable, format: TableFormat = 'ta
     await statedOutagesSummary(data),
     ...(await seriesTables(data, isBrief)),
     await phaseTable(data),
+    await leaderTable(data),
     throughputTable(all),
     totalTable(all),
     latencyTable(all),
@@ -156,7 +158,7 @@ function footnotes(all: readonly Pick<ConfigurationSummary, 'notes'>[]) {
   return {
     marksOf: ({ notes }: Pick<ConfigurationSummary, 'notes'>) => notes.map(markOf).join(' '),
     lines: distinct.map(
-      (note) => `${markOf(note)} ${note}${note === NOTES.machineShared ? `: ${SHARED_MACHINE_ADVICE}` : ''}`,
+      (note) => `${markOf(note)} ${note}${ADVICE_ON_GAIN.has(note) ? `: ${ADVICE_ON_GAIN.get(note)}` : ''}`,
     ),
   };
 }

@@ -9,13 +9,13 @@ import {
 } from '../../results/runs/phase-rates.js';
 import { faultAndRoleLabel, faultLabels } from '../labels.js';
 import { plusMinus } from '../mean.js';
-import { stepLabels } from '../phase-rates.js';
+import { stepRows } from '../phase-rates.js';
 import type { CaptionedTable } from './formats.js';
 
 const MISSING_TRIALS =
   'Trials are left out if their timeline is not stored, or if they have no whole second before or during the fault.';
 
-/** The throughput before, during and after each fault, for `summary`. A fault in steps has a further row for each step. */
+/** The throughput before, during and after each fault, for `summary`. A run with several faults has a further row for each step. */
 export async function phaseTable(data: Queryable): Promise<CaptionedTable> {
   const byRun = await phaseRatesByRun(data);
   const all = await orEmpty(impacts(data));
@@ -26,13 +26,12 @@ export async function phaseTable(data: Queryable): Promise<CaptionedTable> {
       const mean = meanRate(trials, rateOf);
       return mean ? plusMinus(mean) : null;
     };
-    const [first] = trials;
-    if (!first) return [];
+    if (trials.length === 0) return [];
     const phases = Object.fromEntries(PHASES.map((phase) => [phase, cell((rates) => rates[phase])]));
-    const steps = stepLabels(first.steps).map((label, i) => ({
-      configuration: `step ${i + 1}: ${label}`,
+    const steps = stepRows(trials).map(({ label, rateOf }) => ({
+      configuration: label,
       n: trials.length,
-      during: cell((rates) => rates.steps[i]?.perS),
+      during: cell(rateOf),
     }));
     return [{ configuration: labelOf(configuration), n: trials.length, ...phases }, ...steps];
   });

@@ -96,5 +96,7 @@ export function notesOnGain(summary: WithRatios, all: readonly WithRatios[]): st
   );
   const controlRatio = control?.ratios.throughput_per_s?.value ?? 1;
   const lowerBound = ratios.throughput_per_s?.low ?? 0;
-  return lowerBound > Math.max(1, controlRatio) ? [NOTES.machineShared] : [];
+  if (lowerBound <= Math.max(1, controlRatio)) return [];
+  const hasOwnDisks = JSON.parse(summary.node_settings ?? '{}').flush_ms !== undefined;
+  return [hasOwnDisks ? NOTES.onlyCpusShared : NOTES.machineShared];
 }

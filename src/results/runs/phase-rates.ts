@@ -5,43 +5,38 @@ import type { Row } from '../../dataset/schema.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Estimate, meanEstimate, sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
-import { faultPeriods, marksByRun } from './milestones.js';
-import { allRuns } from './run.js';
+import { faultPeriods, marksByRun, plannedFaults, type Step, stepsOf } from './milestones.js';
+import { allRuns, type Mark } from './run.js';
 import type { TimeRange } from './time-series.js';
 
 export const PHASES = ['before', 'during', 'after'] as const;
 
 /** Successes per second, reads and writes together. A phase that is too short for a bin of `timelines` has none. */
 export interface PhaseRates extends Partial<Record<(typeof PHASES)[number], number>> {
-  /** Empty unless different faults or levels follow each other. */
-  steps: (PlannedStep & { perS: number | undefined })[];
+  /** Empty unless the run has several faults. */
+  steps: (Step & { perS: number | undefined })[];
 }
 
-/** An entry of the column `faults`. */
-export interface PlannedStep {
-  kind: string;
-  target: string;
-  node?: string | undefined;
-  severity: number | null;
-  severity_unit: string | null;
-  inject_at_s: number;
-  lift_at_s: number | null;
-}
-
+type PhaseColumn = 'source' | 'workload' | 'duration_s' | 'inject_at_s' | 'lift_at_s' | 'faults';
 type StoredBin = Record<'time_s' | 'width_s' | 'ok', number>;
 
 /** An injection takes a moment, so a phase has the bins that lie within it but for this part of their width. */
 const TOLERANCE = 0.1;
 
-/** Whether the fault began under load. The workload of 2022 is left out, because it changes by itself. */
-export function hasPhases(run: Pick<Row<'runs'>, 'source' | 'inject_at_s' | 'workload'>): boolean {
-  return run.source === 'measured' && (run.inject_at_s ?? 0) > 0 && run.workload !== FILLING_WORKLOAD;
+/** Whether a fault began or ended under load. The workload of 2022 is left out, because it changes by itself. */
+export function hasPhases(run: Pick<Row<'runs'>, PhaseColumn>): boolean {
+  const timesS = [run, ...plannedFaults(run)].flatMap(({ inject_at_s, lift_at_s }) => [
+    inject_at_s,
+    lift_at_s,
+  ]);
+  const changes = timesS.some((timeS) => timeS !== null && timeS > 0 && timeS < run.duration_s);
+  return changes && run.source === 'measured' && run.workload !== FILLING_WORKLOAD;
 }
 
 export const phaseRatesByRun = cached(async (data): Promise<ReadonlyMap<string, PhaseRates>> => {
   const bins = await data.query<StoredBin & { run_id: string }>(
     `SELECT run_id, time_s, width_s, ok::DOUBLE AS ok FROM timelines
-     WHERE run_id IN (SELECT run_id FROM runs WHERE source = 'measured' AND inject_at_s > 0)`,
+     WHERE run_id IN (SELECT run_id FROM runs WHERE source = 'measured' AND inject_at_s IS NOT NULL)`,
   );
   const binsByRun = groupBy(bins, ({ run_id }) => run_id);
   const marks = await marksByRun(data);
@@ -49,13 +44,14 @@ export const phaseRatesByRun = cached(async (data): Promise<ReadonlyMap<string, 
   for (const run of await allRuns(data)) {
     const ownBins = binsByRun.get(run.run_id);
     if (!ownBins || !hasPhases(run)) continue;
-    const ofRun = ratesOf(run, ownBins, faultPeriods(run, marks.get(run.run_id) ?? []));
-    if (ofRun.before !== undefined && ofRun.during !== undefined) rates.set(run.run_id, ofRun);
+    const ofRun = ratesOf(run, ownBins, marks.get(run.run_id) ?? []);
+    const lacksBefore = ofRun.before === undefined && run.inject_at_s !== 0;
+    if (!lacksBefore && ofRun.during !== undefined) rates.set(run.run_id, ofRun);
   }
   return rates;
 });
 
-function ratesOf(run: Row<'runs'>, bins: readonly StoredBin[], periods: readonly TimeRange[]): PhaseRates {
+function ratesOf(run: Row<'runs'>, bins: readonly StoredBin[], marks: readonly Mark[]): PhaseRates {
   const rateIn = (...ranges: readonly TimeRange[]): number | undefined => {
     const inside = bins.filter(({ time_s, width_s }) =>
       ranges.some(
@@ -65,29 +61,13 @@ function ratesOf(run: Row<'runs'>, bins: readonly StoredBin[], periods: readonly
     if (inside.length === 0) return undefined;
     return sumOf(inside.map(({ ok }) => ok)) / sumOf(inside.map(({ width_s }) => width_s));
   };
-  const steps = stepsOf(run);
+  const periods = faultPeriods(run, marks);
   return {
     before: rateIn([0, periods[0]?.[0] ?? 0]),
     during: rateIn(...periods),
     after: rateIn([Math.max(...periods.map(([, toS]) => toS)), run.duration_s]),
-    steps: steps.map((step, index) => ({ ...step, perS: rateIn(...periods.slice(index, index + 1)) })),
+    steps: stepsOf(run, marks).map((step) => ({ ...step, perS: rateIn(step.period) })),
   };
-}
-
-/** The faults of a run in their order, if they differ and each ends before the next begins. Otherwise empty. */
-export function stepsOf({ faults }: Pick<Row<'runs'>, 'faults'>): PlannedStep[] {
-  const planned: PlannedStep[] = JSON.parse(faults ?? '[]');
-  for (const [index, step] of planned.entries()) {
-    const previous = planned[index - 1];
-    if (previous && step.target === 'same')
-      planned[index] = { ...step, target: previous.target, node: previous.node };
-  }
-  const steps = planned.toSorted((a, b) => a.inject_at_s - b.inject_at_s);
-  const differ = new Set(steps.map(({ kind, severity }) => `${kind} ${severity}`)).size > 1;
-  const overlap = steps
-    .slice(1)
-    .some(({ inject_at_s }, i) => inject_at_s < (steps[i]?.lift_at_s ?? Infinity));
-  return differ && !overlap ? steps : [];
 }
 
 /** The mean over the trials that have the rate. */

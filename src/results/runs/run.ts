@@ -20,6 +20,7 @@ export interface Mark {
   time_s: number;
   event: string;
   node: string | null;
+  fault_no?: number | null;
 }
 
 export const allRuns = cached((data) => data.query<Row<'runs'>>('SELECT * FROM runs ORDER BY run_id'));
@@ -85,7 +86,7 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
   );
   if (!start) throw new MissingData(`neither requests nor a start time of run ${run.run_id}`);
   const marks = await data.query<Mark>(
-    `SELECT (time_ns - $start::BIGINT)::DOUBLE / 1e9 AS time_s, event, node FROM events
+    `SELECT (time_ns - $start::BIGINT)::DOUBLE / 1e9 AS time_s, event, node, fault_no FROM events
      WHERE run_id = $run ORDER BY time_ns, event, node`,
     { run: run.run_id, start: start.start_ns },
   );

@@ -13,6 +13,7 @@ import { losesLeaderOrPeer } from '../derived/leader-losses.js';
 import { bySystem, systemKey } from '../derived/systems.js';
 import { runsAsTrials } from '../derived/trials.js';
 import { exampleRuns } from './examples.js';
+import { hasPhases } from './phase-rates.js';
 import { runByName } from './run.js';
 import { storedSeries } from './time-series.js';
 import { seriesContents } from './timeline-series.js';
@@ -63,7 +64,7 @@ export async function singleRuns(data: Queryable, names: readonly string[]): Pro
     });
 }
 
-/** All of a few request logs. Otherwise, one fault on several systems, or the worst faults of one system. */
+/** All of a few request logs, or of a small scenario. Otherwise, one fault on several systems, or the worst faults of one system. */
 export function typicalConfigurations(all: readonly Impact[]): Impact[] {
   if (all.length <= MAX_IMPORTED && all.every(isOwnLoad)) return bySystem(all).flat();
   const faults = prefer(all, (candidate) => candidate.fault !== NO_FAULT && !isZeroLevel(candidate));
@@ -72,6 +73,8 @@ export function typicalConfigurations(all: readonly Impact[]): Impact[] {
     (a, b) => worstFirst(a, b) || severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity),
   );
   if (bySystem(ranked).length > 1) return commonFault(ranked);
+  const scenarios = new Set(ranked.map(({ scenario }) => scenario));
+  if (scenarios.size === 1 && ranked.length <= MAX_FAULTS && ranked.every(hasPhases)) return ranked;
   const byFault = groupBy(ranked, (candidate) =>
     [faultKey(candidate), isOwnLoad(candidate) && candidate.scenario].join(),
   );

@@ -1,12 +1,15 @@
 // The trials of some configurations on one time axis.
 
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { NodeMeasure } from '../../vocabulary/node-measures.js';
 import type { Queryable } from '../core/query.js';
 import { faultWindows } from '../derived/fault-windows.js';
 import { type Impact, impactByRun, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
 import { outageIntervals } from '../derived/outage-intervals.js';
 import { type Bin, usualWidthS } from './bins.js';
-import { faultPeriods, marksByRun } from './milestones.js';
+import { faultPeriods, marksByRun, type Step, stepsOf } from './milestones.js';
+import { newLeadersByRun } from './new-leaders.js';
+import { firstLeader, type NodeLine, nodeLines } from './node-use.js';
 import { type PhaseRates, phaseRatesByRun } from './phase-rates.js';
 import { allRuns } from './run.js';
 import { type SentBin, sentRequests } from './sent-requests.js';
@@ -25,6 +28,8 @@ export interface Timeline {
   range: TimeRange;
   /** Whether time 0 is the first fault of each run, and not the start of its workload. */
   startsAtFault: boolean;
+  /** What the lines of the nodes show, if the rows have them. */
+  nodeMeasure?: NodeMeasure | undefined;
 }
 
 /** The trial with the median outage. */
@@ -39,9 +44,13 @@ export interface TimelineRow {
   silence?: TimeRange;
   /** The result of each fault, if the run has one for each, and when the fault came. */
   outages: (Partial<RunImpact> & { faultS: number })[];
-  /** When each outage was: for a series, and for a run without a fault from which to count. */
+  /** When each outage was: for a series, and for a run without a single fault from which to count. */
   outagePeriods: TimeRange[];
   faultPeriods: TimeRange[];
+  steps: Step[];
+  newLeaders: { node: string; timeS: number }[];
+  /** With the leader at the start, and the nodes that got a fault. */
+  nodes?: { lines: NodeLine[]; leader: string | undefined; target: string | undefined } | undefined;
   /** Of all trials of the configuration, by run. Empty for a series. */
   phaseRates: ReadonlyMap<string, PhaseRates>;
   /** Only for an imported time series, which has a row for each operation type. */
@@ -56,7 +65,7 @@ export async function timelineOf(
   data: Queryable,
   configurations: readonly Impact[],
   chosenRange?: TimeRange,
-  seriesChoice: SeriesChoice = {},
+  { nodeMeasure, ...seriesChoice }: SeriesChoice & Pick<Timeline, 'nodeMeasure'> = {},
 ): Promise<Timeline> {
   const runs = await alignRuns(data, configurations);
   const whole: TimeRange = [
@@ -88,7 +97,15 @@ export async function timelineOf(
     if (median && bins.length > 0) {
       const sent = await sentRequests(data, median, range, usualWidthS(bins));
       const silence = drawn.find(({ run }) => run === median.run)?.silence;
-      rows.push({ configuration, bins, sent, silence, ...(await resultsOf(data, median, configuration)) });
+      const nodes = await nodesOf(data, median, nodeMeasure);
+      rows.push({
+        configuration,
+        bins,
+        sent,
+        silence,
+        nodes,
+        ...(await resultsOf(data, median, configuration)),
+      });
     }
     for (const { trials, series } of await seriesCurves(data, rankings[index] ?? [], range, seriesChoice)) {
       const trial = middleOf(trials.filter((candidate) => candidate.bins.length > 0));
@@ -107,7 +124,22 @@ export async function timelineOf(
     rows,
     range: chosenRange ?? drawnPart(whole, rows),
     startsAtFault: runs.some(({ zeroS }) => zeroS > 0),
+    nodeMeasure,
   };
+}
+
+async function nodesOf(
+  data: Queryable,
+  { run, zeroS }: AlignedRun,
+  measure: NodeMeasure | undefined,
+): Promise<TimelineRow['nodes']> {
+  if (!measure) return undefined;
+  const lines = (await nodeLines(data, run.run_id, measure)).map(({ node, points }) => ({
+    node,
+    points: points.map(({ timeS, value }) => ({ timeS: timeS - zeroS, value })),
+  }));
+  const leader = await firstLeader(data, run.run_id);
+  return { lines, leader, target: run.target_node?.replaceAll(';', ', ') };
 }
 
 async function withSilences(data: Queryable, runs: readonly AlignedRun[]): Promise<RunToBin[]> {
@@ -166,17 +198,18 @@ async function resultsOf(
   data: Queryable,
   { run, zeroS }: AlignedRun,
   configuration: Impact,
-): Promise<
-  Pick<TimelineRow, 'runId' | 'impact' | 'outages' | 'outagePeriods' | 'faultPeriods' | 'phaseRates'>
-> {
+): Promise<Omit<TimelineRow, 'configuration' | 'bins' | 'sent'>> {
   const marks = (await marksByRun(data)).get(run.run_id) ?? [];
   const windows = run.faults ? (await faultWindows(data)).get(run.run_id) : undefined;
   const impact = configuration.runs.find(({ run_id }) => run_id === run.run_id);
   const periods = faultPeriods(run, marks);
   const outages = windows ?? [{ ...impact, inject_at_s: periods[0]?.[0] ?? 0 }];
-  const hasOutageWithoutFault = periods.length === 0 && impact?.disruption_s;
-  const intervals = hasOutageWithoutFault ? (await outageIntervals(data)).get(run.run_id) : undefined;
+  const countsFromFault = periods.length === 1 || windows !== undefined;
+  const needsIntervals = !countsFromFault && impact?.disruption_s;
+  const intervals = needsIntervals ? (await outageIntervals(data)).get(run.run_id) : undefined;
   const rates = [...(await phaseRatesByRun(data))];
+  const newLeaders = (await newLeadersByRun(data)).get(run.run_id) ?? [];
+  const shifted = ([fromS, toS]: TimeRange): TimeRange => [fromS - zeroS, toS - zeroS];
   return {
     phaseRates: new Map(
       rates.filter(([runId]) => configuration.trials.some(({ run_id }) => run_id === runId)),
@@ -185,6 +218,8 @@ async function resultsOf(
     impact,
     outages: outages.map((outage) => ({ ...outage, faultS: outage.inject_at_s - zeroS })),
     outagePeriods: (intervals ?? []).map(({ from_s, to_s }) => [from_s - zeroS, to_s - zeroS]),
-    faultPeriods: periods.map(([fromS, toS]) => [fromS - zeroS, toS - zeroS]),
+    faultPeriods: periods.map(shifted),
+    steps: stepsOf(run, marks).map(({ faults, period }) => ({ faults, period: shifted(period) })),
+    newLeaders: newLeaders.map(({ node, time_s }) => ({ node, timeS: (time_s ?? 0) - zeroS })),
   };
 }

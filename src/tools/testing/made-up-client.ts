@@ -4,7 +4,8 @@ import { type MadeUpCapture, START_NS, toNs } from './made-up-runs.js';
 
 export interface MadeUpLoad {
   /** Further events. */
-  events?: readonly { atS: number; event: string; detail?: string }[];
+  events?: readonly { atS: number; event: string; detail?: string; node?: string; fault_no?: number }[];
+  samples?: MadeUpCapture['samples'];
   durationS?: number;
   perS?: number;
   arrivals?: 'open' | 'closed';
@@ -57,7 +58,7 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
   const rows = load.verify ? withVerifyingReads(loadRows, durationS, load.verify) : loadRows;
   const counts = { offered: rows.length, ok: 0, fail: 0, unknown: 0, dropped: 0 };
   for (const { outcome } of rows) counts[outcome] += 1;
-  const events = [{ time_ns: START_NS, event: 'workload_started', node: 'client', detail: '' }];
+  const events: object[] = [{ time_ns: START_NS, event: 'workload_started', node: 'client', detail: '' }];
   const addEvent = (atS: number, event: string, node: string, detail = '') =>
     events.push({ time_ns: START_NS + toNs(atS), event, node, detail });
   if (outage) {
@@ -68,8 +69,10 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
     }
     if (run?.lift_at_s) addEvent(run.lift_at_s, 'fault_lifted', target, 'as planned');
   }
-  for (const { atS, event, detail } of load.events ?? []) addEvent(atS, event, target, detail);
+  for (const { atS, ...event } of load.events ?? [])
+    events.push({ time_ns: START_NS + toNs(atS), node: target, ...event });
   addEvent(durationS, 'workload_ended', 'client');
+  const hasNumbers = load.events?.some(({ fault_no }) => fault_no);
   return {
     run: {
       workload: 'registers',
@@ -93,7 +96,8 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
       'attempts.csv': attemptsCsv(rows, stack ? stack.recordedNode : 'a:1', load.stale),
       'client.json': clientJson(counts, durationS, stack),
     },
-    events: csv(['time_ns', 'event', 'node', 'detail'], events),
+    events: csv(['time_ns', 'event', ...(hasNumbers ? ['fault_no'] : []), 'node', 'detail'], events),
+    ...(load.samples && { samples: load.samples }),
   };
 }
 

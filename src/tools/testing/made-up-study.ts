@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { writeCaptures } from '../../../collect/study/capture.js';
 import type { OperationType, StudyConfiguration } from '../../../collect/study/configurations.js';
 import type { MeasuredRun } from '../../../collect/study/measure-clusters.js';
+import type { Use } from '../../../collect/study/usage.js';
 import { packagePath } from '../../common/paths.js';
 import { CONTROL_FAULT, FAULTS, NO_FAULT } from '../../vocabulary/faults.js';
 
@@ -24,6 +25,8 @@ export interface MadeUpSetting {
   readonly only?: OperationType;
   /** In place of slices of one type, every fourth request of a worker is a write. */
   readonly isMixed?: boolean;
+  /** Those of every slice. */
+  readonly samples?: Use['samples'];
   readonly replacesLeader?: boolean;
   readonly lacksEvidence?: boolean;
   readonly failure?: MeasuredRun['failure'];
@@ -79,6 +82,7 @@ export async function writeStudyTrial(
           memoryOf: () => 1e6,
           majorFaultsOf: () => 0,
           serverCores: all[i]?.serverCores ?? 0.3,
+          samples: all[i]?.samples ?? [],
         };
         const times = { start_ns: nowMs * 1e6, end_ns: (nowMs + endMs) * 1e6 };
         slices[i]?.push({

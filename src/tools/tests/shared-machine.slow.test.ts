@@ -76,6 +76,13 @@ test.for<[string, MadeUpStudy, boolean]>([
   assert.deepEqual(faultsWith(NOTES.machineShared), isNoted ? ['crash'] : []);
 });
 
+test('with a fixed flush time, the note on a gain blames only the CPUs', async (t) => {
+  const { data } = await studyOf(t, { faultMs: GAIN, columns: { node_settings: '{"flush_ms":1}' } });
+  const text = (await summarise(data)).replace(/\s/g, ' ');
+  assert.match(text, /share one machine’s CPUs: nodes.cpus gives/);
+  assert.doesNotMatch(text, /flush_ms/);
+});
+
 test.for<[string, MadeUpStudy, RegExp, RegExp]>([
   ['busy CPUs', { serverCores: 1.55 }, /over 90% of the CPUs.*nodes\.cpus/, /set\snodes\.cpus/],
   ['a shared machine', { faultMs: GAIN }, /artefact.*share one machine/, /share\sa\smachine/],

@@ -28,8 +28,6 @@ export interface ReproductionPlan extends Selection {
   /** Undefined if any runtime will do. */
   readonly runtime: StartingRuntime | undefined;
   readonly notes: readonly string[];
-  /** The figure to look at first. Undefined leaves the choice to the data. */
-  readonly mainFigure?: string | undefined;
   /**
    * Plans the campaign, once the machines are set up.
    * @param possible what the machines can run

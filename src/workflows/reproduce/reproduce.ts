@@ -88,7 +88,7 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
   const figures = await drawDataset(folders.dataset, folders.figures);
   const summary = await withDataset(folders.dataset, summarise);
   const notices = [setup.notice, swapNotice].filter((notice) => notice !== '');
-  const candidates = [plan.mainFigure, ...(await withDataset(folders.dataset, mainFigureNames))];
+  const candidates = await withDataset(folders.dataset, mainFigureNames);
   const mainFigure = candidates.find((candidate) =>
     figures.some(({ figure, missing }) => figure.name === candidate && missing === undefined),
   );

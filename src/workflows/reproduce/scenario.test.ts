@@ -227,18 +227,6 @@ test.for([2, 5])('a study that was begun with 3 trials continues with %i', async
   assert.deepEqual(begun, asked);
 });
 
-test.for([
-  [SLOW_PERIOD, 'timeline'],
-  [`${CLOSED}fault: { kind: crash, target: leader, inject_at: 5 }`, 'timeline'],
-  [
-    'workload: reads\nworkers: 8\nclient: { rate: [1, 2] }\nfault: { kind: crash, target: follower, inject_at: 0 }',
-    'follower-latency',
-  ],
-  [`${CLOSED}fault: { kind: crash, target: follower, inject_at: 5 }`, undefined],
-] as const)('the main figure of %s is %s', async ([text, name]) => {
-  assert.equal((await planOf(text)).mainFigure, name);
-});
-
 test('the options of one type of file are refused for the other, and collect names reproduce', async () => {
   await assert.rejects(planOf(SLOW_PERIOD, { kind: 'read' }), /is a scenario.*leave out --faults, --kind/);
   await assert.rejects(planOf('kind: read', { duration: 5 }), /--duration is for a scenario/);

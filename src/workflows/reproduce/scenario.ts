@@ -2,10 +2,7 @@
 
 import { dirname } from 'node:path';
 import { stringify } from 'yaml';
-import { faultColumns } from '../../../collect/planning/fault-columns.js';
-import { isLeaderLoss, planFaults } from '../../../collect/planning/plan-faults.js';
 import { loadScenario, parseStatedFields } from '../../../collect/reading/read-scenario.js';
-import type { Scenario } from '../../../collect/reading/scenario.js';
 import { sharedDefaults, sharedSchema } from '../../../collect/reading/shared-fields.js';
 import { UserError } from '../../common/errors.js';
 import { readText } from '../../common/read-text.js';
@@ -41,7 +38,6 @@ export async function planScenario(
     scenarios: [],
     faults,
     notes: [],
-    mainFigure: mainFigureOf(scenario, durationS),
     campaign(possible, existing) {
       const impossible = faults.filter((kind) => !possible.faults.includes(kind));
       if (impossible.length > 0)
@@ -63,14 +59,4 @@ export async function planScenario(
       };
     },
   };
-}
-
-/** A fault that ends, or that causes an outage, is best seen over time. Several request rates ask for latency by load. */
-function mainFigureOf(scenario: Scenario, durationS: number): string | undefined {
-  const plans = planFaults(scenario, durationS);
-  const faults = plans.flatMap((plan) => plan.faults);
-  if (faults.some((fault) => fault.liftAtS !== null || isLeaderLoss(fault))) return 'timeline';
-  const [role, otherRole] = new Set(plans.map((plan) => faultColumns(plan.faults).target_role));
-  const hasLoads = scenario.workers.length > 1 || [scenario.client?.rate].flat().length > 1;
-  return hasLoads && !otherRole ? `${role}-latency` : undefined;
 }

@@ -6,6 +6,7 @@ import { outageTable } from '../../format/outage-table.js';
 import { joinWithCommas, levelLabel, number } from '../../format/phrases.js';
 import { formatRatio } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
+import { leaderTable } from '../../format/tables/leaders.js';
 import { byRoleAndFault } from '../../format/tables/performance.js';
 import { failureTable, throughputTable, totalTable } from '../../format/tables/performance-text.js';
 import { phaseTable } from '../../format/tables/phases.js';
@@ -36,6 +37,7 @@ export async function summarise(data: Dataset): Promise<string> {
   const tables = [
     await outageTable(data, (impact) => hasOutage(impact) || impact.runs.some((run) => run.disruption_s)),
     ...phases,
+    await leaderTable(data),
     throughput,
     totalTable(shown),
     failureTable(all),

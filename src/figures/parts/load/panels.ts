@@ -31,6 +31,9 @@ const MAX_MARKED_POINTS = 8;
 export const loadText = (mean: ConfigurationSummary): string =>
   mean.arrivals === 'open' ? `${number(loadOf(mean))}/s` : counted(loadOf(mean), 'worker');
 
+export const loadTitle = (summary: ConfigurationSummary | undefined): string =>
+  summary?.arrivals === 'open' ? 'Offered load (requests/s)' : 'Workers';
+
 export const variantOf = ({ variant }: ConfigurationSummary): string =>
   variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
 
@@ -78,7 +81,6 @@ export function loadPanels(
       y,
       choices,
     );
-    const loadTitle = first.arrivals === 'open' ? 'Offered load (requests/s)' : 'Workers';
     const axes = {
       x: {
         ...scaleFor(
@@ -86,7 +88,7 @@ export function loadPanels(
           false,
           choices.xRange,
         ),
-        title: x === 'load' ? loadTitle : relabel(choices, ...axisNames(x, first.kind)),
+        title: x === 'load' ? loadTitle(first) : relabel(choices, ...axisNames(x, first.kind)),
       },
       y: {
         ...yScale,

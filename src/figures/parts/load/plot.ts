@@ -49,6 +49,8 @@ export interface LoadPlot {
   failed?: ConfigurationSummary[];
   /** Whether all runs are a user's, and none has a fault. */
   statesNoFault?: boolean;
+  /** For the option `nodeMeasure`. */
+  nodePanels?: CurvePanel[];
 }
 
 /** Takes the latency that most loads have: one at which over 1 % of the requests fail has no p99, but a mean. */

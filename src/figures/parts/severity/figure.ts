@@ -3,7 +3,7 @@ import { capitalize, joinWithCommas, onRole, targetOf } from '../../../format/ph
 import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { roleOf } from '../../../results/performance/order.js';
-import { CHOICE_NAMES, choicesIn, labelFor, relabel, UnmetChoice } from '../choices.js';
+import { choicesIn, FAULT_PLOT_CHOICES, labelFor, relabel, UnmetChoice } from '../choices.js';
 import { faultCaption } from '../faults/caption.js';
 import {
   type ChosenFaults,
@@ -40,7 +40,7 @@ export const severityLevels = figure<Severities>({
   },
   offer: (plot) => {
     const { faults, labels } = faultOffer(plot, [plot.statistic]);
-    const options = CHOICE_NAMES.filter((name) => name !== 'shares' && name !== 'xRange');
+    const options = FAULT_PLOT_CHOICES.filter((name) => name !== 'shares' && name !== 'xRange');
     return { options, faults, labels: [...labels, [heading(plot)]] };
   },
   numbers: (plot) => faultNumbers(plot, [plot.statistic]),

@@ -74,6 +74,7 @@ const INVALIDATING = [
   NOTES.controlDiffers,
   NOTES.cpusShared,
   NOTES.machineShared,
+  NOTES.onlyCpusShared,
 ].map(formatCaveat);
 
 export function invalidatesValue(sentence: string): boolean {

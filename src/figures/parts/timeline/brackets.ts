@@ -56,12 +56,13 @@ function outageBracket({ outages, outagePeriods, impact, bins }: TimelineRow): B
     // requests that were sent just before the fault count from their start
     const fromS = outage.faultS + (delayS < -MAX_DELAY_S ? delayS : 0);
     const isDashed = !outage.back_s || delayS > MAX_DELAY_S;
-    return { fromS, toS, isDashed, length: valueText(length) };
+    const isLonger = toS - fromS - length.value > MAX_DELAY_S;
+    return { fromS, toS, isDashed, isLonger, length: valueText(length) };
   });
   if (parts.length === 0) return undefined;
   // the heading has the length of a single outage
   const lengths = outages.length > 1 ? ` ${parts.map(({ length }) => length).join(', ')}` : '';
-  const isInterrupted = parts.some(({ isDashed, toS }) => isDashed && toS !== endS);
+  const isInterrupted = parts.some(({ isLonger }) => isLonger);
   return {
     spans: parts,
     text: `outage${lengths}${isInterrupted ? ' within this time' : ''}`,

@@ -15,7 +15,7 @@ export interface Curves {
   y: Axis;
   layers: Marks[];
   /** Stands at the top of the panel, beside this time. */
-  remark?: { text: string; timeS: number };
+  remark?: { text: string; timeS: number } | undefined;
 }
 
 type Span = Pick<Bin, 'fromS' | 'toS'>;
@@ -97,7 +97,7 @@ export function latencyCurves(row: TimelineRow, timeline: Timeline, height: numb
 }
 
 /** A panel needs a mark to have axes. */
-function notMeasured(y: Axis, { range: [x, x2] }: Timeline): Curves {
+export function notMeasured(y: Axis, { range: [x, x2] }: Timeline): Curves {
   const floor = marks('rule', [{ x, x2, y: y.domain[0] }], { color: '$line' });
   return { y, layers: [floor], remark: { text: 'Not measured', timeS: x } };
 }
@@ -162,10 +162,13 @@ function rateAxis(row: TimelineRow, { rows }: Timeline, height: number): Axis {
   return { ...axis, ticks: verticalTicks(axis, height) };
 }
 
-function axisEndOf({ bins, faultPeriods }: TimelineRow): number {
+function axisEndOf(row: TimelineRow): number {
+  const { bins, faultPeriods } = row;
   const faultS = faultPeriods[0]?.[0] ?? -Infinity;
   const usualIn = (some: readonly Bin[]) => quantileOf(some.map(throughputOf).filter(Boolean), 0.8);
   const usual = Math.max(usualIn(bins), usualIn(bins.filter(({ toS }) => toS <= faultS)));
   const peak = quantileOf([...bins.map(throughputOf), ...bins.map(failureRateOf)], 1);
-  return round(Math.min(1.1 * peak, MAX_PEAK_RATIO * (usual || peak)), 3) || 1;
+  // each step has its text above the curve
+  const headroom = row.steps.length > 1 ? 1.35 : 1.1;
+  return round(Math.min(headroom * peak, MAX_PEAK_RATIO * (usual || peak)), 3) || 1;
 }

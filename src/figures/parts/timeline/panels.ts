@@ -1,18 +1,25 @@
 // The panels of a timeline, for `timeline` and `leader-or-follower`.
 
-import { stepLabels } from '../../../format/phase-rates.js';
 import { capitalize, round } from '../../../format/phrases.js';
-import { stepsOf } from '../../../results/runs/phase-rates.js';
 import type { Timeline, TimelineRow } from '../../../results/runs/timeline.js';
 import { faultDescription } from '../../../vocabulary/faults.js';
+import { NODE_MEASURES } from '../../../vocabulary/node-measures.js';
 import { TooNarrow } from '../../render/render.js';
 import { type Choices, type Names, relabel } from '../choices.js';
 import { beside, FONT_PX, GAP_PX, LINE_PX, linesOf, type Strip, type TextLine } from '../layout/layout.js';
 import type { LegendEntry } from '../layout/legend.js';
-import { type Marks, margin, marks, panel, textAbove } from '../layout/panel.js';
-import { type Axis, clamp, horizontalTicks, placeOn } from '../layout/ticks.js';
+import { margin, panel, textAbove } from '../layout/panel.js';
+import { type Axis, horizontalTicks, placeOn } from '../layout/ticks.js';
 import { textPx } from '../layout/wrap.js';
 import { bracketsOf, drawBrackets } from './brackets.js';
+import {
+  eventRules,
+  faultBrackets,
+  faultLegend,
+  faultShade,
+  leaderBracket,
+  stepTexts,
+} from './cluster-marks.js';
 import {
   type Curves,
   curveLegend,
@@ -21,6 +28,7 @@ import {
   outcomeCurves,
   throughputCurves,
 } from './marks.js';
+import { nodeCurves, nodeLegend } from './node-curves.js';
 import { seriesLegend } from './series-marks.js';
 import { throughputTitle } from './series-numbers.js';
 import { latencyNames } from './text.js';
@@ -54,7 +62,7 @@ export const THROUGHPUT_PANEL: TimelineMetric = {
 };
 const LATENCY: TimelineMetric = { titleOf: latencyTitle, curvesOf: latencyCurves };
 const OUTCOMES: TimelineMetric = { titleOf: () => 'Requests/s, by start time', curvesOf: outcomeCurves };
-const FAULT_SHADE = { color: '$window', opacity: 0.7 };
+const NODES: TimelineMetric = { titleOf: nodeTitle, curvesOf: nodeCurves };
 const HOUR_S = 3600;
 const MAX_AXIS_IN_SECONDS = 3 * HOUR_S;
 const MIN_WIDTH_PX = 40;
@@ -67,7 +75,8 @@ export function timelinePanel(
 ): Strip {
   const { timeline, choices, time, marginPx, width, height } = frame;
   const { y, layers, remark } = metric.curvesOf(row, timeline, height);
-  const brackets = drawBrackets(metric === THROUGHPUT_PANEL ? bracketsOf(row) : [], {
+  const bars = [faultBrackets(row), bracketsOf(row), leaderBracket(row) ?? []].flat();
+  const brackets = drawBrackets(metric === THROUGHPUT_PANEL ? bars : [], {
     time,
     y,
     width,
@@ -79,7 +88,7 @@ export function timelinePanel(
         width,
       )
     : [];
-  const steps = metric === THROUGHPUT_PANEL ? stepTexts(row, frame) : [];
+  const steps = metric === THROUGHPUT_PANEL ? stepTexts(row, time, width) : [];
   const above = [...shown.heading, ...title].reverse();
   const texts = [
     ...brackets.texts,
@@ -89,7 +98,12 @@ export function timelinePanel(
     ...steps,
   ];
   const x = shown.hasTimeLabels ? time : { ...time, title: '', hidesLabels: true };
-  const all = [faultMarks(row, frame, y), ...layers, ...brackets.layers];
+  const all = [
+    faultShade(row, timeline, time, y),
+    ...layers,
+    ...eventRules(row, time, y, width),
+    ...brackets.layers,
+  ];
   return beside(margin(marginPx), panel({ x, y, width, height, layers: all, texts }));
 }
 
@@ -124,8 +138,13 @@ function latencyTitle(row: TimelineRow, timeline: Timeline): string {
   return /^p\d/.test(name) ? name : capitalize(name);
 }
 
+function nodeTitle(_: TimelineRow, { nodeMeasure = 'cpu' }: Timeline): string {
+  const { name, unit } = NODE_MEASURES[nodeMeasure];
+  return `${capitalize(name)} (${unit})`;
+}
+
 /** If a node was lost and requests were late or failed, these say more than the latency of the others. */
-export function metricsOf({ rows }: Timeline): TimelineMetric[] {
+export function metricsOf({ rows, nodeMeasure }: Timeline): TimelineMetric[] {
   const hasTrouble = ({ sent }: TimelineRow) => sent.some(({ late, failed }) => late + failed > 0);
   const needsLatency = (row: TimelineRow) =>
     latenciesOf(row).length > 0 &&
@@ -134,15 +153,16 @@ export function metricsOf({ rows }: Timeline): TimelineMetric[] {
     THROUGHPUT_PANEL,
     ...(rows.some(hasTrouble) ? [OUTCOMES] : []),
     ...(rows.some(needsLatency) ? [LATENCY] : []),
+    ...(nodeMeasure ? [NODES] : []),
   ];
 }
 
 export function timelineLegend(timeline: Timeline): LegendEntry[] {
-  const shade = { label: 'Fault', style: { ...FAULT_SHADE, shape: 'square', size: 60 } };
   return [
     ...curveLegend(timeline),
     ...seriesLegend(timeline),
-    ...(timeline.rows.some(needsShade(timeline)) ? [shade] : []),
+    ...faultLegend(timeline),
+    ...nodeLegend(timeline),
   ];
 }
 
@@ -153,6 +173,7 @@ export function panelNames(timeline: Timeline): string[] {
     'throughput',
     ...(metrics.includes(OUTCOMES) ? ['request outcomes'] : []),
     ...(metrics.includes(LATENCY) ? [`${latencyNames(timeline).join(' or ')} (log scale)`] : []),
+    ...(timeline.nodeMeasure ? [`each node’s ${NODE_MEASURES[timeline.nodeMeasure].name}`] : []),
   ];
 }
 
@@ -183,35 +204,10 @@ function remarkText(remark: Curves['remark'], { time, width }: Frame, downPx: nu
   return [{ text, ...place, dy: downPx + LINE_PX / 2 + 3, colour: '$muted' }];
 }
 
-/** Each step of a fault gets its level, if there is room. */
-function stepTexts({ configuration, faultPeriods }: TimelineRow, { time, width }: Frame): TextLine[] {
-  return stepLabels(stepsOf(configuration)).flatMap((text, i) => {
-    const [fromPx = 0, toPx = 0] =
-      faultPeriods[i]?.map((timeS) => width * placeOn(time, clamp(time, timeS))) ?? [];
-    const sparePx = toPx - fromPx - textPx(text, FONT_PX);
-    return sparePx > 0 ? { text, dx: fromPx + sparePx / 2, dy: LINE_PX / 2 + 1, colour: '$muted' } : [];
-  });
-}
-
 /** Without it, the end of a shorter run could be taken for an outage. */
 function endLabel(row: TimelineRow, { time, width, height }: Frame): TextLine[] {
   const endS = row.bins.at(-1)?.toS ?? Infinity;
   const dx = width * placeOn(time, endS) + 4;
   const text = ['end of run', 'end'].find((words) => dx + textPx(words, FONT_PX) <= width);
   return text ? [{ text, dx, dy: height - LINE_PX / 2, colour: '$muted' }] : [];
-}
-
-/** A single fault that stays begins at 0 on an axis that says so. */
-function needsShade({ startsAtFault }: Timeline): (row: TimelineRow) => boolean {
-  return ({ faultPeriods, configuration }) =>
-    faultPeriods.length > 1 || configuration.lifted || (!startsAtFault && (faultPeriods[0]?.[0] ?? 0) > 0);
-}
-
-function faultMarks(row: TimelineRow, { timeline, time, width }: Frame, { domain: [y, y2] }: Axis): Marks {
-  // steps that follow each other at once would look like one
-  const gapS = stepsOf(row.configuration).length > 0 ? (time.domain[1] - time.domain[0]) / width : 0;
-  const positions = (needsShade(timeline)(row) ? row.faultPeriods : [])
-    .map(([fromS, toS]) => ({ x: round(clamp(time, fromS)), x2: round(clamp(time, toS - gapS)), y, y2 }))
-    .filter(({ x, x2 }) => x < x2);
-  return marks('rect', positions, FAULT_SHADE);
 }

@@ -1,7 +1,7 @@
 // What a paper can quote of the runs with requests in `timeline`.
 
-import { stepLabels } from '../../../format/phase-rates.js';
-import { number } from '../../../format/phrases.js';
+import { stepRows } from '../../../format/phase-rates.js';
+import { capitalize, number } from '../../../format/phrases.js';
 import type { ExcludedTrials } from '../../../results/performance/excluded-trials.js';
 import { meanRate, PHASES, type PhaseRates } from '../../../results/runs/phase-rates.js';
 import type { TimelineRow } from '../../../results/runs/timeline.js';
@@ -32,9 +32,9 @@ export function withPhaseNumbers(
       return number(mean.value);
     };
     const cells = PHASES.map((phase) => quote(phase, (rates) => rates[phase]));
-    const steps = stepLabels(trials[0]?.steps ?? []).map((label, i) => ({
-      label: `Step ${i + 1}: ${label}`,
-      cells: [String(trials.length), '–', quote(`step-${i + 1}`, (rates) => rates.steps[i]?.perS), '–'],
+    const steps = stepRows(trials).map(({ key, label, rateOf }) => ({
+      label: capitalize(label),
+      cells: [String(trials.length), '–', quote(key, rateOf), '–'],
     }));
     return [{ label: nameOf(row), cells: [String(trials.length), ...cells] }, ...steps];
   });

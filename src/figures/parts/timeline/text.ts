@@ -176,6 +176,7 @@ export function timelineDetails({ rows }: Timeline): string[] {
       '“During” is from the fault to the end of the run.',
     rows.some(({ silence }) => silence) &&
       '“No response” is the longest time without a success after the fault.',
+    rows.some(({ newLeaders }) => newLeaders.length > 0) && 'A dashed vertical line marks a new leader.',
     !rows.every(isSeries) && 'Throughput counts successes when they end.',
     rows.some(({ sent }) => sent.some(({ late, failed }) => late + failed > 0)) &&
       'Requests start when they are due, even if they have to queue in the client.',
