@@ -174,7 +174,8 @@ test('short captions say where reads never reach a follower, and that a token de
 
 test('a timeline of steady faults is a diagnostic, and its control has no target', () =>
   withDataset(packagePath('data/shipped/disks'), async (data) => {
-    const drawing = await drawFigure(timeline, timeline.query(data, {}), { skipPictures: true });
+    const run = 'two-slow-disks-10ms-10ms-registers-w09-t1,healthy-control-registers-w09-t1';
+    const drawing = await drawFigure(timeline, timeline.query(data, { run }), { skipPictures: true });
     assert.equal(drawing.isDiagnostic, true);
     assert.match(String(drawing.files['timeline.vl.json']), /Control \(no fault\):/);
     assert.doesNotMatch(String(drawing.files['timeline.vl.json']), /on a node/);
@@ -191,10 +192,16 @@ test('overview takes no gain for the most harmful level, and keeps a fault of on
     const faults = dqlite.filter((cell) => cell.startsWith('Disk delay'));
     assert.deepEqual(
       faults.map((cell) => cell.split('%')[0]),
-      ['Disk delay, 100 ms: 93', 'Disk delay, 100 ms: 119', 'Disk delay, 10 ms: 22'],
+      [
+        'Disk delay, 100 ms: 101',
+        'Disk delay, 1 ms: 98',
+        'Disk delay, 100 ms: 104',
+        'Disk delay and crash: 87',
+        'Disk delay, 10 ms: 15.5',
+      ],
     );
     assert.deepEqual(
       etcd.filter((cell) => cell.includes('not measured')),
-      ['Disk delay, 10 ms: not measured'],
+      ['Disk delay and crash: not measured', 'Disk delay, 10 ms: not measured'],
     );
   }));

@@ -240,7 +240,12 @@ test('runs are counted exactly', async () => {
 
 test('a replaced leader and a gain on a shared machine are noted', async () => {
   assert.match(await opening(packagePath('data/shipped/severity')), /111% .* The leader was replaced in /);
-  assert.match(await opening(packagePath('data/shipped/disks')), /149% .* A gain may be an artefact/);
+  assert.match(await opening(packagePath('data/shipped/disks')), /104% .* A gain may be an artefact/);
+});
+
+test('a finding that has no room for its sentence keeps its target', async () => {
+  const text = await opening(packagePath('data/shipped/disks'));
+  assert.match(text, /Also found: a slowdown on several nodes \(15\.5%\)/);
 });
 
 test('a lost write is never left out', async (context) => {

@@ -158,12 +158,7 @@ const PHRASES: Readonly<Record<string, (name: string) => Promise<string[]>>> = {
   },
   async 'shipped/disks'(name) {
     const seconds = await queryNumber(name, 'SELECT mode(round(seconds)) FROM performance');
-    const p99 = await queryNumber(
-      name,
-      `SELECT ratio FROM performance_summary
-       WHERE database = 'dqlite' AND target_role = 'leader' AND severity = 100 AND metric = 'p99_ms'`,
-    );
-    return [`mostly of ${seconds} s`, `100 ms there raised p99 latency ${p99.toFixed(1)}×`];
+    return [`mostly of ${seconds} s`];
   },
 };
 

@@ -13,6 +13,7 @@ import {
   studyMean,
 } from '../../testing/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
+import { SLOW_DISK_NUMBERS } from './readme.js';
 
 export const HAS_COUNTED_ROWS = 'rows_found IS NOT NULL AND acknowledged_writes > 0';
 const LOST_LEADER_DURING_WRITES = `workload = 'kvreadwrite' AND target_role = 'leader' AND fault IN (${UNAVAILABILITY_FAULTS.map((fault) => `'${fault}'`)})`;
@@ -33,6 +34,7 @@ export const NUMBERS_BY_DATASET: Readonly<Record<string, PageNumbers>> = {
     'page-faults-mild': () => pageFaults('memory-leader-75pct'),
     'page-faults-tight': () => pageFaults('memory-leader-50pct'),
   },
+  'shipped/disks': SLOW_DISK_NUMBERS,
   'leader-lost': {
     'handover-fast': () => leaderLosses('handed-over', 'first_write_s < 0.3'),
     'handover-runs': () => leaderLosses('handed-over'),

@@ -1,6 +1,7 @@
 import { ratioText } from '../../../format/quote.js';
 import { USABLE } from '../../../results/core/run-filters.js';
 import type { PerformanceSummaryRow } from '../../../results/performance/summary-table.js';
+import { meanRate, phaseRatesByRun } from '../../../results/runs/phase-rates.js';
 import { openCommitted, queryNumber, recoveryRange } from '../../testing/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
 
@@ -12,7 +13,14 @@ const WITHOUT_DEADLINE = "scenario IN ('silent-loss-leader-long', 'cut-off-long'
 export const STUDY_CRASHES = `FROM impact JOIN runs USING (run_id) WHERE ${USABLE} AND scenario = 'leader-killed'`;
 export const DQLITE_FAILOVERS = `FROM impact JOIN runs USING (run_id) WHERE ${USABLE} AND database = 'dqlite'`;
 
+export const SLOW_DISK_NUMBERS: PageNumbers = {
+  p99: async () => ratioText(await withSlowDisk('dqlite', 'leader', FLUSH_MS, 'p99_ms')),
+  masked: async () => Math.round(await rateOfStep(0)),
+  exposed: async () => (await rateOfStep(1)).toFixed(1),
+};
+
 export const README_NUMBERS: PageNumbers = {
+  ...SLOW_DISK_NUMBERS,
   studied: () => versions(STUDY, IS_DQLITE),
   compared: () => versions('shipped/failover', IS_DQLITE),
   postgres: () => versions('shipped/three-systems', "database = 'postgres-sync'"),
@@ -47,20 +55,33 @@ export function underCpuLimit(dataset: string, column: string, where: string): P
   );
 }
 
-/** Returns the row of `performance_summary` for write throughput with a delay of each flush. */
+/** Returns the row of `performance_summary` for writes with a delay of each flush. */
 export async function withSlowDisk(
   database: string,
   role: string,
   ms: number,
+  metric = 'throughput_per_s',
 ): Promise<PerformanceSummaryRow> {
   const data = await openCommitted('shipped/disks');
   const [row] = await data.query<PerformanceSummaryRow>(
     `FROM performance_summary
-     WHERE database = $database AND target_role = $role AND severity = $ms AND metric = 'throughput_per_s'`,
-    { database, role, ms },
+     WHERE database = $database AND target_role = $role AND severity = $ms AND metric = $metric`,
+    { database, role, ms, metric },
   );
   if (!row) throw new Error(`shipped/disks has no delay of ${ms} ms on ${role} of ${database}`);
   return row;
+}
+
+/** Returns the mean write rate in a step of the runs with a slow disk and then a crash. */
+async function rateOfStep(index: number): Promise<number> {
+  const byRun = await phaseRatesByRun(await openCommitted('shipped/disks'));
+  const trials = [...byRun].filter(([runId]) => runId.startsWith('slow-disk-then-crash'));
+  const mean = meanRate(
+    trials.map(([, rates]) => rates),
+    ({ steps }) => steps[index]?.perS,
+  );
+  if (!mean) throw new Error(`shipped/disks has no rate in step ${index + 1} of slow-disk-then-crash`);
+  return mean.value;
 }
 
 async function studyPercent(column: string, role: string, kind: string, decimals = 0): Promise<string> {
