@@ -126,6 +126,28 @@ test('with faults that overlap, the outage is drawn when it was, and not from th
   assert.deepEqual(periods, [[5, 10]]);
 });
 
+test('a step begins when its lift was recorded, and equal faults are counted', async () => {
+  const faults = [fault('crash', 'follower', null, 2, 8), fault('crash', 'another-follower', null, 4, 19)];
+  const load = runWith(faults);
+  const events = load.events?.map((event) => (event.atS === 8 ? { ...event, atS: 15 } : event));
+  assert.deepEqual(await stepRates(await open({ late: { ...load, events } })), [
+    'step 1: crash on a follower: 100',
+    'step 2: crash on 2 followers: 77.3',
+    'step 3: crash on a follower: 100',
+  ]);
+});
+
+test('a rate that only some trials have says so, and the opening has none after the last step', async () => {
+  const load = runWith([SLOW_LEADER, fault('crash', 'follower', null, 10, 15)]);
+  const early = {
+    ...load,
+    events: load.events?.map((event) => (event.atS === 15 ? { ...event, atS: 17.9 } : event)),
+  };
+  const data = await open({ load, early, HEALTHY });
+  assert.match(plain(String((await phaseTable(data)).rows[3]?.['during'])), /^100 \(n = 1\)$/);
+  assert.match(plain((await openingOf(data)).text), /100\/s with [^,]* \(in 1 of 2 trials\)\./);
+});
+
 test('a fault from the start is cut by a later one', async () => {
   const data = await open({
     both: runWith([fault('disk-delay', 'leader', 100, 0), fault('disk-delay', 'follower', 10, 10)]),
@@ -185,6 +207,21 @@ test('the summary, the opening and the timeline name a new leader, and when it c
   );
   assert.match(await textOf(data), /new leader raft3 at 1\.5 s/);
   assert.deepEqual(await linesIn(data, true), [1.5]);
+});
+
+test('an election before the fault is not blamed on it', async () => {
+  const data = await open({ slow: runWith([SLOW_LEADER], { events: leaders([2, 'raft3']) }), HEALTHY });
+  assert.equal((await leaderTable(data)).rows[0]?.['first after'], 'before the fault');
+  assert.doesNotMatch((await openingOf(data)).text, /replaced/);
+});
+
+test.for([
+  [[fault('transfer', 'leader', null, 5)], false],
+  [[fault('crash', 'leader', null, 5, 18), fault('crash', 'another', null, 5, 18)], false],
+  [[SLOW_LEADER, fault('crash', 'follower', null, 10, 15)], true],
+] as const)('the opening has a new leader only if no fault implies it: %j', async ([faults, isNews]) => {
+  const data = await open({ faulty: runWith(faults, { events: leaders([6, 'raft3']) }), HEALTHY });
+  assert.equal(/replaced/.test((await openingOf(data)).text), isNews);
 });
 
 test('a leader that returns after another is a second change, also without a fault', async () => {
@@ -253,6 +290,13 @@ test.for([
 ] as const)('the main figure of a fault that %s', async ([, faults, isTimeline]) => {
   const data = await open({ faulty: runWith(faults, { failing: undefined, writeMs: 50 }), HEALTHY });
   assert.equal((await mainFigureNames(data))[0] === 'timeline', isTimeline);
+});
+
+test('a timeline that lacks room for some faults is not the main figure', async () => {
+  const atLevel = (ms: number) =>
+    runWith([fault('disk-delay', 'leader', ms, 5, 18)], { failing: undefined, writeMs: 50 });
+  const loads = Object.fromEntries([1, 2, 3, 4, 5, 6].map((ms) => [`level-${ms}`, atLevel(ms)]));
+  assert.notEqual((await mainFigureNames(await open({ ...loads, HEALTHY })))[0], 'timeline');
 });
 
 test('the timeline of a scenario has each of its loads', async () => {

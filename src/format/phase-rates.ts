@@ -1,5 +1,6 @@
 // How outputs word the throughput before, during and after a fault.
 
+import { groupBy } from '../common/group.js';
 import { number } from '../common/quantities.js';
 import type { PlannedFault, Step } from '../results/runs/milestones.js';
 import { meanRate, type PhaseRates } from '../results/runs/phase-rates.js';
@@ -41,7 +42,12 @@ export function faultNames(steps: Steps): (fault: PlannedFault) => string {
 /** Names the faults of each step. Empty for a step between two faults. */
 export function stepLabels(steps: Steps): string[] {
   const nameOf = faultNames(steps);
-  return steps.map(({ faults }) => faults.map(nameOf).join(' + '));
+  return steps.map(({ faults }) => {
+    const counts = [...groupBy(faults, nameOf)].map(([name, { length }]) =>
+      length > 1 ? name.replace(/on a ([\w ]+)$/, `on ${length} $1s`) : name,
+    );
+    return counts.join(' + ');
+  });
 }
 
 /** Whether the steps are more than repetitions of the same faults. */
@@ -72,10 +78,11 @@ export function stepRows(trials: readonly PhaseRates[]): StepRow[] {
 }
 
 /** Returns `101/s before, 27/s during, 158/s after`, with the means of the trials. Steps that differ stand in place of `during`. */
-export function formatPhaseRates(trials: readonly PhaseRates[]): string {
+export function formatPhaseRates(trials: readonly PhaseRates[], allTrials = trials.length): string {
   const rate = (rateOf: (rates: PhaseRates) => number | undefined, when: string) => {
     const mean = meanRate(trials, rateOf);
-    return mean && `${number(mean.value)}/s ${when}`;
+    const scope = mean && mean.trials < allTrials ? ` (in ${mean.trials} of ${allTrials} trials)` : '';
+    return mean && `${number(mean.value)}/s ${when}${scope}`;
   };
   const steps = trials[0]?.steps ?? [];
   const link = areLevels(steps) ? 'at' : 'with';

@@ -2,12 +2,11 @@
 
 import { counted } from '../../common/counted.js';
 import type { Queryable } from '../../results/core/query.js';
-import { causesLeaderLoss } from '../../results/derived/leader-losses.js';
 import type { Subject } from '../../results/findings/finding.js';
-import { leaderChanges } from '../../results/findings/leader-changes.js';
+import { impliesNewLeader, leaderChanges } from '../../results/findings/leader-changes.js';
 import { phaseRatesByRun } from '../../results/runs/phase-rates.js';
 import { formatPhaseRates, stepsDiffer } from '../phase-rates.js';
-import { formatFirstChanges } from '../tables/leaders.js';
+import { secondsRange } from '../phrases.js';
 import type { SubjectWords } from './subjects.js';
 
 /** Gives the rates of the first of the subjects whose faults change during a run. */
@@ -19,8 +18,12 @@ export async function remarksOnSteps(
   const byRun = await phaseRatesByRun(data);
   for (const subject of subjects) {
     const trials = subject.trials.flatMap(({ run_id }) => byRun.get(run_id) ?? []);
-    if (stepsDiffer(trials[0]?.steps ?? []))
-      return [`Throughput${words.where(subject)} is ${formatPhaseRates(trials)}.`];
+    if (!stepsDiffer(trials[0]?.steps ?? [])) continue;
+    // a backlog may drain after the last step, which would read like a recovery
+    const untilLastStep = trials.map(({ after: _, ...rates }) => rates);
+    return [
+      `Throughput${words.where(subject)} is ${formatPhaseRates(untilLastStep, subject.trials.length)}.`,
+    ];
   }
   return [];
 }
@@ -32,12 +35,12 @@ export async function remarksOnLeader(
   words: SubjectWords,
 ): Promise<string[]> {
   const all = (await leaderChanges(data)).filter(
-    (changes) => formatFirstChanges(changes) && !causesLeaderLoss(changes.configuration),
+    (changes) => changes.afterS.length > 0 && !impliesNewLeader(changes.configuration),
   );
   const first = all.find((changes) => subjects.includes(changes.configuration)) ?? all[0];
   if (!first) return [];
-  const { configuration, replaced, runs } = first;
-  const when = `after ${formatFirstChanges(first)}${runs > 1 ? `, in ${replaced.length} of ${runs} runs` : ''}`;
+  const { configuration, afterS, runs } = first;
+  const when = `after ${secondsRange(afterS)}${runs > 1 ? `, in ${afterS.length} of ${runs} runs` : ''}`;
   const others = all.length > 1 ? `; also in ${counted(all.length - 1, 'other configuration')}` : '';
   return [`The leader was replaced${words.where(configuration)} ${when}${others}.`];
 }

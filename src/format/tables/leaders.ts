@@ -7,10 +7,9 @@ import { secondsRange } from '../phrases.js';
 import type { CaptionedTable } from './formats.js';
 import type { FindingsRow } from './table.js';
 
-/** Returns `5.2 to 7.9 s`: when each run had its first new leader. Undefined for a study. */
-export function formatFirstChanges({ replaced }: LeaderChanges): string | undefined {
-  const timesS = replaced.flatMap(([first]) => first?.after_s ?? []);
-  return timesS.length > 0 ? secondsRange(timesS) : undefined;
+function formatFirstChanges({ replaced, afterS }: LeaderChanges): string {
+  if (afterS.length > 0) return secondsRange(afterS);
+  return replaced.flat().some(({ time_s }) => time_s !== null) ? 'before the fault' : 'not timed';
 }
 
 /** A row for each configuration whose leader was replaced, and one for all others. */
@@ -27,7 +26,7 @@ export async function leaderTable(data: Queryable): Promise<CaptionedTable> {
       configuration: labelOf(changes.configuration),
       runs: `${changes.replaced.length} of ${changes.runs}`,
       changes: newLeaders.length,
-      'first after': formatFirstChanges(changes) ?? 'not timed',
+      'first after': formatFirstChanges(changes),
       'new leader': [...new Set(newLeaders.map(({ node }) => node))].sort(naturalOrder).join(', '),
     };
   });

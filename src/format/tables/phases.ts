@@ -24,7 +24,8 @@ export async function phaseTable(data: Queryable): Promise<CaptionedTable> {
     const trials = configuration.trials.flatMap(({ run_id }) => byRun.get(run_id) ?? []);
     const cell = (rateOf: (rates: PhaseRates) => number | undefined) => {
       const mean = meanRate(trials, rateOf);
-      return mean ? plusMinus(mean) : null;
+      if (!mean) return null;
+      return mean.trials < trials.length ? `${plusMinus(mean)} (n = ${mean.trials})` : plusMinus(mean);
     };
     if (trials.length === 0) return [];
     const phases = Object.fromEntries(PHASES.map((phase) => [phase, cell((rates) => rates[phase])]));

@@ -9,7 +9,7 @@ export interface NewLeader {
   node: string;
   /** From the start of the workload. */
   time_s: number | null;
-  /** From the first fault, or from the start of a run that has none. */
+  /** From the first fault, or from the start of a run that has none. Null before the fault. A handover, which is recorded when it is done, has 0. */
   after_s: number | null;
 }
 
@@ -23,7 +23,8 @@ export const newLeadersByRun = cached(async (data): Promise<ReadonlyMap<string, 
        SELECT run_id, node, time_ns, lag(node) OVER (PARTITION BY run_id ORDER BY time_ns) AS seen_before
        FROM events WHERE event = 'leader_changed' AND node IS NOT NULL
      )
-     SELECT run_id, node, (time_ns - start_ns) / 1e9 AS time_s, (time_ns - coalesce(fault_ns, start_ns)) / 1e9 AS after_s,
+     SELECT run_id, node, (time_ns - start_ns) / 1e9 AS time_s,
+       if(time_ns > fault_ns OR time_s >= coalesce(inject_at_s, 0), greatest(0, time_ns - coalesce(fault_ns, start_ns)) / 1e9, NULL) AS after_s,
        node <> coalesce(seen_before, if(time_ns > fault_ns, hit_leader, NULL))
          AND (workload = '${SLICED_WORKLOAD}' OR time_ns BETWEEN start_ns AND end_ns) AS is_new
      FROM sightings JOIN runs USING (run_id) LEFT JOIN hit USING (run_id) LEFT JOIN load_times USING (run_id)

@@ -41,7 +41,13 @@ function zeroBracket({ series, runId, outagePeriods }: TimelineRow): Bracket | u
 }
 
 /** A span is dashed if the outage only lies somewhere within it, or has no known end. */
-function outageBracket({ outages, outagePeriods, impact, bins }: TimelineRow): Bracket | undefined {
+function outageBracket({
+  outages,
+  outagePeriods,
+  faultPeriods,
+  impact,
+  bins,
+}: TimelineRow): Bracket | undefined {
   if (outagePeriods.length > 0) {
     const isOpen = (index: number): boolean => !impact?.back_s && index === outagePeriods.length - 1;
     const spans = outagePeriods.map(([fromS, toS], index) => ({ fromS, toS, isDashed: isOpen(index) }));
@@ -63,6 +69,8 @@ function outageBracket({ outages, outagePeriods, impact, bins }: TimelineRow): B
   // the heading has the length of a single outage
   const lengths = outages.length > 1 ? ` ${parts.map(({ length }) => length).join(', ')}` : '';
   const isInterrupted = parts.some(({ isLonger }) => isLonger);
+  // a span from the first of several faults would blame that one
+  if (isInterrupted && faultPeriods.length > outages.length) return undefined;
   return {
     spans: parts,
     text: `outage${lengths}${isInterrupted ? ' within this time' : ''}`,
@@ -116,12 +124,12 @@ function joinedSpans(spans: Bracket['spans'], time: Axis, width: number): Bracke
   return joined;
 }
 
-/** Stacks the brackets above the panel. A text follows its bracket, or stands above it if there is no room. */
-export function drawBrackets(brackets: readonly Bracket[], { time, y, width, height }: Frame) {
+/** Stacks the brackets above the panel, and above `takenPx` of other text. A text follows its bracket, or stands above it if there is no room. */
+export function drawBrackets(brackets: readonly Bracket[], { time, y, width, height }: Frame, takenPx = 0) {
   const layers: Marks[] = [];
   const texts: TextLine[] = [];
   // leaves room for the marker of a peak
-  let abovePx = brackets.length > 0 ? 4 : 0;
+  let abovePx = takenPx + (brackets.length > 0 ? 4 : 0);
   for (const { spans, text, colour } of brackets.toReversed()) {
     const visible = spans.filter(({ fromS, toS }) => clamp(time, fromS) < clamp(time, toS));
     if (visible.length === 0) continue;

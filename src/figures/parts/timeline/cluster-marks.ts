@@ -91,7 +91,7 @@ export function faultBrackets({ steps }: TimelineRow): Bracket[] {
   }));
 }
 
-/** Each step gets its level, or its rate if bars name the faults, where there is room. */
+/** Above each step stands its level, or its rate if bars name the faults, where there is room. */
 export function stepTexts({ steps, phaseRates, runId }: TimelineRow, time: Axis, width: number): TextLine[] {
   if (steps.length === 0) return [];
   const rates = (phaseRates.get(runId)?.steps ?? []).map(({ perS }) =>
@@ -102,7 +102,7 @@ export function stepTexts({ steps, phaseRates, runId }: TimelineRow, time: Axis,
     const [fromPx = 0, toPx = 0] = steps[index]?.period.map((timeS) => width * placeOn(time, timeS)) ?? [];
     const sparePx = toPx - fromPx - textPx(text, FONT_PX);
     return text && sparePx > 0
-      ? { text, dx: fromPx + sparePx / 2, dy: LINE_PX / 2 + 1, colour: '$muted' }
+      ? { text, dx: fromPx + sparePx / 2, dy: -LINE_PX / 2 - 2, colour: '$muted' }
       : [];
   });
 }

@@ -162,13 +162,10 @@ function rateAxis(row: TimelineRow, { rows }: Timeline, height: number): Axis {
   return { ...axis, ticks: verticalTicks(axis, height) };
 }
 
-function axisEndOf(row: TimelineRow): number {
-  const { bins, faultPeriods } = row;
+function axisEndOf({ bins, faultPeriods }: TimelineRow): number {
   const faultS = faultPeriods[0]?.[0] ?? -Infinity;
   const usualIn = (some: readonly Bin[]) => quantileOf(some.map(throughputOf).filter(Boolean), 0.8);
   const usual = Math.max(usualIn(bins), usualIn(bins.filter(({ toS }) => toS <= faultS)));
   const peak = quantileOf([...bins.map(throughputOf), ...bins.map(failureRateOf)], 1);
-  // each step has its text above the curve
-  const headroom = row.steps.length > 1 ? 1.35 : 1.1;
-  return round(Math.min(headroom * peak, MAX_PEAK_RATIO * (usual || peak)), 3) || 1;
+  return round(Math.min(1.1 * peak, MAX_PEAK_RATIO * (usual || peak)), 3) || 1;
 }

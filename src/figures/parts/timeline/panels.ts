@@ -76,24 +76,23 @@ export function timelinePanel(
   const { timeline, choices, time, marginPx, width, height } = frame;
   const { y, layers, remark } = metric.curvesOf(row, timeline, height);
   const bars = [faultBrackets(row), bracketsOf(row), leaderBracket(row) ?? []].flat();
-  const brackets = drawBrackets(metric === THROUGHPUT_PANEL ? bars : [], {
-    time,
-    y,
-    width,
-    height,
-  });
+  const steps = metric === THROUGHPUT_PANEL ? stepTexts(row, time, width) : [];
+  const brackets = drawBrackets(
+    metric === THROUGHPUT_PANEL ? bars : [],
+    { time, y, width, height },
+    steps.length > 0 ? LINE_PX : 0,
+  );
   const title = shown.hasTitle
     ? linesOf(
         relabel(choices, metric.titleOf(row, timeline), metric === LATENCY ? 'Maximum latency' : ''),
         width,
       )
     : [];
-  const steps = metric === THROUGHPUT_PANEL ? stepTexts(row, time, width) : [];
   const above = [...shown.heading, ...title].reverse();
   const texts = [
     ...brackets.texts,
     ...above.map((text, i) => textAbove(text, brackets.abovePx / LINE_PX + i, i >= title.length)),
-    ...remarkText(remark, frame, steps.length > 0 ? LINE_PX : 0),
+    ...remarkText(remark, frame),
     ...endLabel(row, frame),
     ...steps,
   ];
@@ -193,7 +192,7 @@ function timeTitles(timeline: Timeline): [full: string, short: string] {
   return [`Time${timeline.startsAtFault ? since : ''} (${unit})`, `Time (${unit})`];
 }
 
-function remarkText(remark: Curves['remark'], { time, width }: Frame, downPx: number): TextLine[] {
+function remarkText(remark: Curves['remark'], { time, width }: Frame): TextLine[] {
   if (!remark) return [];
   const { text, timeS } = remark;
   const dx = width * placeOn(time, timeS) + 5;
@@ -201,7 +200,7 @@ function remarkText(remark: Curves['remark'], { time, width }: Frame, downPx: nu
     dx + textPx(text, FONT_PX) <= width
       ? { dx }
       : { dx: Math.max(dx - 14, textPx(text, FONT_PX)), align: 'right' as const };
-  return [{ text, ...place, dy: downPx + LINE_PX / 2 + 3, colour: '$muted' }];
+  return [{ text, ...place, dy: LINE_PX / 2 + 3, colour: '$muted' }];
 }
 
 /** Without it, the end of a shorter run could be taken for an outage. */
