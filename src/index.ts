@@ -14,10 +14,12 @@ export { OPS, OUTCOMES } from './vocabulary/outcomes.js';
 
 export type { AnyDrawing as Drawing, PendingDrawing } from './notebook/display/drawing.js';
 export { say, show, span } from './notebook/display/show.js';
+export { toLatex } from './notebook/display/to-latex.js';
 export { vegaLite } from './notebook/display/vega-lite.js';
 export type { Channel, PlotOptions } from './notebook/plot/options.js';
 export { panels } from './notebook/plot/panels.js';
 export { plot } from './notebook/plot/plot.js';
+export { type SummarizeOptions, summarize } from './notebook/plot/summarize.js';
 
 // The built-in figures, and defining your own
 

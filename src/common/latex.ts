@@ -1,3 +1,4 @@
+import { capitalize } from './capitalize.js';
 import { withNoBreakSpaces } from './no-break-spaces.js';
 
 const ESCAPES: Record<string, string> = {
@@ -46,6 +47,20 @@ function lettersOf(index: number): string {
   const alphabet = 'abcdefghijklmnopqrstuvwxyz';
   const rounds = Math.floor(index / alphabet.length);
   return (rounds > 0 ? lettersOf(rounds - 1) : '') + alphabet.charAt(index % alphabet.length);
+}
+
+/** In the order of Unicode, from α. */
+const GREEK_NAMES =
+  'alpha beta gamma delta epsilon zeta eta theta iota kappa lambda mu nu xi o pi rho varsigma sigma tau upsilon phi chi psi omega'.split(
+    ' ',
+  );
+
+/** Writes the Greek letters for which LaTeX has a command as mathematics, which pdflatex can set. */
+export function withGreekAsMath(latex: string): string {
+  return latex.replace(/[α-ξπ-ωΓΔΘΛΞΠΣΥΦΨΩ]/g, (letter) => {
+    const name = GREEK_NAMES[letter.toLowerCase().charCodeAt(0) - 'α'.charCodeAt(0)] ?? '';
+    return `\\ensuremath{\\${letter === letter.toLowerCase() ? name : capitalize(name)}}`;
+  });
 }
 
 /** Escapes a text for LaTeX, and keeps each number on one line with its unit. */

@@ -10,7 +10,6 @@ import {
   AGGREGATES,
   AXES,
   channelOptions,
-  facetsOf,
   hasIntervalColumns,
   INDEPENDENT,
   LEGENDS,
@@ -19,6 +18,7 @@ import {
   referenceAt,
   SCALES,
   SORTS,
+  splitsOf,
 } from './options.js';
 
 /** The names that an option may have, or a test of its value. */
@@ -46,9 +46,11 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
   y: CHANNEL,
   color: CHANNEL,
   palette: {
-    expected: "a list of colours, such as ['gray', '#0b5c94']",
-    accepts: (value) => isListOf(value, isText),
+    expected:
+      "a list of colours, such as ['gray', '#0b5c94'], or colours by name, such as { Ours: 'crimson' }",
+    accepts: (value) => isListOf(isObject(value) ? Object.values(Object(value)) : value, isText),
   },
+  dash: COLUMN,
   interval: {
     expected: "true, 'bars' or 'band'",
     accepts: (value) => typeof value === 'boolean' || value === 'bars' || value === 'band',
@@ -136,7 +138,8 @@ const MARKS_OF_MEANS = ['bar', 'point', 'line', 'area', 'tick', 'rule'];
 /** The options that only some marks have. */
 const MARKS_WITH = {
   interval: MARKS_OF_MEANS,
-  baseline: MARKS_OF_MEANS,
+  baseline: [...MARKS_OF_MEANS, 'rect'],
+  dash: ['line', 'ecdf'],
   points: [...MARKS_OF_MEANS, 'boxplot'],
   labels: [...MARKS_OF_MEANS, 'rect'],
   connect: ['line', 'area'],
@@ -232,7 +235,7 @@ export function checkColumns(options: PlotOptions<DataRow>, columns: Columns): v
     else if (aggregate !== 'count')
       throw new UserError(`${name} has no column\nThere are: ${names.join(', ')}`);
   }
-  for (const field of [...facetsOf(options), labels, shade?.from, shade?.to])
+  for (const field of [...splitsOf(options), labels, shade?.from, shade?.to])
     if (typeof field === 'string') checkName(field);
   if (order !== undefined && order !== 'rows') checkName(order);
 }

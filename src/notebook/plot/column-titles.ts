@@ -1,5 +1,7 @@
 import { capitalize } from '../../common/capitalize.js';
+import { isMissing } from '../../frames/values.js';
 import { PERCENTILE_LABELS } from '../../vocabulary/percentiles.js';
+import type { Columns } from '../data/rows.js';
 
 /** The default titles of the main columns of a dataset. */
 const TITLES = new Map<string, string>([
@@ -24,6 +26,14 @@ const TITLES = new Map<string, string>([
   ['failover_s', 'Failover time (s)'],
   ['lost_writes', 'Lost writes'],
 ]);
+
+/** Undefined unless the field is `severity`, and the rows that have one share its unit. */
+export function severityTitle(field: string | undefined, columns: Columns): string | undefined {
+  if (field !== 'severity') return undefined;
+  const units = new Set(columns.get('severity_unit')?.filter((_, row) => columns.get(field)?.[row]));
+  const [unit] = units;
+  return units.size === 1 && !isMissing(unit) ? `Severity (${unit})` : undefined;
+}
 
 /** Undefined for other columns, and for other aggregates than the mean, which is what the figures draw under these titles. */
 export function columnTitle(field = '', aggregate = 'mean'): string | undefined {

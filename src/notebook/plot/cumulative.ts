@@ -3,7 +3,7 @@ import { groupEqualRows, isMissing } from '../../frames/values.js';
 import { type Columns, type DataRow, toVegaRow } from '../data/rows.js';
 import { columnTitle } from './column-titles.js';
 import type { DrawnRows } from './drawn-rows.js';
-import { channelOptions, facetsOf, type PlotOptions } from './options.js';
+import { channelOptions, type PlotOptions, splitsOf } from './options.js';
 
 /** A column of the saved CSV file. */
 const SHARE = 'Cumulative share';
@@ -25,7 +25,7 @@ export function cumulativeRows(columns: Columns, options: PlotOptions<DataRow>):
     );
   if (column.some((value) => !isMissing(value) && typeof value !== 'number'))
     throw new UserError(`an ecdf needs numbers, but ${field} has other values`);
-  const keys = [...columns].filter(([name]) => name === color.field || facetsOf(options).includes(name));
+  const keys = [...columns].filter(([name]) => name === color.field || splitsOf(options).includes(name));
   const curves = keys.length > 0 ? groupEqualRows(keys.map(([, values]) => values)) : [[...column.keys()]];
   const steps = curves.flatMap((rows) => {
     const ascending = rows

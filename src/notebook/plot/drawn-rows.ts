@@ -5,9 +5,9 @@ import { valuesAt } from '../../frames/positions.js';
 import { groupEqualRows, isMissing } from '../../frames/values.js';
 import { type Columns, type DataRow, toVegaRow } from '../data/rows.js';
 import { type Bins, binsOf, edgeFields } from './bins.js';
-import { columnTitle } from './column-titles.js';
+import { columnTitle, severityTitle } from './column-titles.js';
 import type { PlotChannel } from './encoding.js';
-import { type Channel, channelOptions, facetsOf, type PlotOptions } from './options.js';
+import { type Channel, channelOptions, type PlotOptions, splitsOf } from './options.js';
 
 /** Maps names of Vega-Lite aggregates to the names that `groupOperation` knows. Names that are equal are left out. */
 const OPERATION_NAMES: Readonly<Record<string, string>> = { q1: 'p25', q3: 'p75', stdev: 'std' };
@@ -30,7 +30,7 @@ const hasTimesAsText = (field = '', column: readonly unknown[]) =>
 export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>): Promise<DrawnRows> {
   const [first = []] = columns.values();
   /** The columns by which rows are grouped. */
-  const keys = new Map(facetsOf(options).map((field) => [field, columns.get(field)!]));
+  const keys = new Map(splitsOf(options).map((field) => [field, columns.get(field)!]));
   const aggregates = new Map<string, (rows: readonly number[]) => unknown>();
   const binsByField = new Map<string, Bins>();
 
@@ -43,7 +43,11 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     const prefix = aggregate ? `${aggregate} of ` : '';
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
     const usualTitle =
-      field === 'label' && !aggregate ? null : (columnTitle(field, aggregate) ?? defaultTitle);
+      field === 'label' && !aggregate
+        ? null
+        : (severityTitle(aggregate ? undefined : field, columns) ??
+          columnTitle(field, aggregate) ??
+          defaultTitle);
     const settings = {
       title: title === undefined ? usualTitle : title,
       scale,

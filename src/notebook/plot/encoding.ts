@@ -1,9 +1,11 @@
+import { UserError } from '../../common/errors.js';
 import { isInstant, toUnixMs } from '../../common/instants.js';
 import { logTicks, powersOfTen } from '../../figures/parts/layout/axis.js';
 import { SERIES_COLOURS } from '../../figures/render/theme.js';
 import type { RatioUnit } from '../../format/ratio.js';
 import type { DataRow } from '../data/rows.js';
 import { type Bins, edgeFields } from './bins.js';
+import { columnTitle } from './column-titles.js';
 import { axisOfNames } from './name-axis.js';
 import { type Channel, referenceAt } from './options.js';
 
@@ -158,18 +160,44 @@ export function encodeLength(channel: PlotChannel, values: DataRow[], isStacked:
   return { ...encoded, ...logAxis(numbers.flatMap((value) => [value / MIN_LOG_BAR, value])) };
 }
 
+const DASHES = ['1 0', '6 2', '2 2', '8 2 2 2'].map((dash) => dash.split(' ').map(Number));
+const DASH_LEGEND = { symbolType: 'stroke', symbolSize: 300 };
+
 /** Tells apart categories that share a colour, or are printed in grey: points also differ in shape, and lines in dashes. Other marks have only colour. */
 const SECOND_CHANNEL: Record<string, { channel: string; range: readonly unknown[]; legend?: object }> = {
   point: { channel: 'shape', range: ['circle', 'square', 'triangle-up', 'diamond', 'cross'] },
-  line: {
-    channel: 'strokeDash',
-    range: ['1 0', '6 2', '2 2', '8 2 2 2'].map((dash) => dash.split(' ').map(Number)),
-    legend: { symbolType: 'stroke', symbolSize: 300 },
-  },
+  line: { channel: 'strokeDash', range: DASHES, legend: DASH_LEGEND },
 };
 
+/** @throws UserError if lines would share a pattern */
+export function encodeDash(field: string, values: readonly DataRow[]): object {
+  const domain = distinctValues(field, values);
+  if (domain.length > DASHES.length)
+    throw new UserError(
+      `${field} has ${domain.length} values, but there are ${DASHES.length} dash patterns: use color or facet`,
+    );
+  const title = columnTitle(field) ?? field;
+  // Vega-Lite would style these symbols like the dots on the line, without a stroke, and warn that the two layers differ
+  const symbols = {
+    stroke: { value: '$ink' },
+    fill: { value: 'transparent' },
+    fillOpacity: { value: 1 },
+    opacity: { value: 1 },
+  };
+  const legend = { ...DASH_LEGEND, encoding: { symbols } };
+  return {
+    strokeDash: { field: vegaName(field), type: 'nominal', title, scale: { domain, range: DASHES }, legend },
+  };
+}
+
 /** Returns the Vega-Lite encoding of colours. Names get distinct colours. Numbers get shades of one colour. */
-export function encodeColour(color: PlotChannel, mark: string, values: DataRow[], isGrey: boolean): object {
+export function encodeColour(
+  color: PlotChannel,
+  mark: string,
+  values: DataRow[],
+  isGrey: boolean,
+  hasDash = false,
+): object {
   const base = encodeChannel(color, values);
   if (base['type'] !== 'nominal') {
     const { type } = (base['scale'] ?? {}) as { type?: string };
@@ -178,8 +206,8 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
   }
   const categories = distinctValues(color.field, values);
   if (mark === 'boxplot') return { color: { ...base, ...namesInOrder(color, values) } };
-  const second = SECOND_CHANNEL[mark];
-  const perStyle = isGrey ? 1 : SERIES_COLOURS.length;
+  const second = SECOND_CHANNEL[hasDash ? 'point' : mark];
+  const perStyle = isGrey || hasDash ? 1 : SERIES_COLOURS.length;
   if (!second || categories.length <= perStyle) return { color: base };
   const { channel, range, legend = {} } = second;
   const styles = categories.map((_, i) => range[Math.floor(i / perStyle) % range.length]);

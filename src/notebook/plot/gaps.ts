@@ -3,7 +3,7 @@ import { namesTime } from '../interactive/zoom.js';
 import type { DrawnRows } from './drawn-rows.js';
 import { numberOf, typeOf } from './encoding.js';
 import { equalIn } from './notes.js';
-import { facetsOf, type PlotOptions } from './options.js';
+import { type PlotOptions, splitsOf } from './options.js';
 
 /** Points are evenly spaced if this share of their distances is about the usual one. */
 const MIN_EVEN = 0.75;
@@ -17,7 +17,7 @@ export function withGaps(options: PlotOptions<DataRow>, rows: DrawnRows, placeAx
   // other numbers, such as those of workers, were chosen, so none is missing
   const isTime = typeOf(place, values) === 'temporal' || namesTime(place.field, place.title);
   if (options.connect || !runsAlongAxis || !isLinear || !isTime) return values;
-  const keys = [...facetsOf(options), ...(color ? [color.field] : [])];
+  const keys = [...splitsOf(options), ...(color ? [color.field] : [])];
   const valueField = rows[placeAxis === 'x' ? 'y' : 'x'].field;
   const bin = place.bins?.at(0);
   const gaps = equalIn(values, keys).flatMap((line) => {

@@ -145,7 +145,7 @@ test('a wrong use is refused with what there is', async () => {
   await fails({ baseline: 'none' }, /no mean of rate above 0/, trials('none', 'read', [0]));
   await fails({ y: { field: 'fault', sort: ['cpu'] } }, /y\.sort: cpu.*\nThere are: none, hog/);
   await fails({ y: { field: 'fault', rename: { cpu: 'CPU' } } }, /y\.rename: cpu.*\nThere are: none, hog/);
-  await fails({ x: { field: 'rate', aggregate: 'median' }, interval: true }, /not a median/);
+  await fails({ x: { field: 'rate', aggregate: 'max' }, interval: true }, /not a max/);
   await fails({ mark: 'boxplot', interval: true }, /Marks with this option: bar, point, line/);
   await fails({ interval: 'band' }, /only a line/);
   await fails({ interval: true, stack: true }, /a stack has no/);

@@ -1,4 +1,5 @@
 /** What a plot draws behind and over its marks: a shaded range, intervals, single values, reference lines and labels. */
+
 import { UserError } from '../../common/errors.js';
 import type { DataRow } from '../data/rows.js';
 import type { Encoding } from './axes.js';
@@ -6,6 +7,7 @@ import type { DrawnRows } from './drawn-rows.js';
 import { logEnds, numbersOn, spreadFields, vegaName } from './encoding.js';
 import { labelled } from './labels.js';
 import { AXES, type Axis, type PlotOptions, referenceAt } from './options.js';
+import { singleColour } from './palette.js';
 import { shadeLayers } from './shade.js';
 import { MIDDLE } from './side-by-side.js';
 
@@ -24,8 +26,9 @@ export function withLayers(main: Layer, options: Options, rows: DrawnRows, value
   const isFilled = options.mark === 'bar' || options.mark === 'boxplot';
   const color = isFilled
     ? { value: '$ink' }
-    : (main.encoding['color'] ?? { value: options.palette?.[0] ?? '$strong' });
-  const coloured = { ...centre, color };
+    : (main.encoding['color'] ?? { value: singleColour(options) ?? '$strong' });
+  const ofDash = options.dash !== undefined && { detail: { field: vegaName(options.dash), type: 'nominal' } };
+  const coloured = { ...centre, color, ...ofDash };
   const hasInterval = (axis: Axis) =>
     rows.values.some((row) => row[spreadFields(rows[axis].field).low] != null);
   const intervals = AXES.filter(hasInterval).map((axis) =>

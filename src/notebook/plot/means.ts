@@ -1,22 +1,27 @@
-/** The numbers behind the options `interval`, `points` and `baseline` of a plot. They are computed as those of the figures are. */
+/** The options `interval`, `points` and `baseline` of a plot. */
 
 import { UserError, unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { isMissing } from '../../frames/values.js';
-import { type Estimate, meanEstimate, meanOf, sumOf, unclippedMean } from '../../results/core/interval.js';
 import { fewRequestsNote, hasFewRequests } from '../../results/performance/percentile-notes.js';
-import { type BlockValue, pairedBlocks, ratioOfMeans } from '../../results/performance/ratio.js';
-import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
+import { eachStatistic } from '../../results/performance/summaries.js';
 import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns, DataRow } from '../data/rows.js';
-import { blockKey, mayPair } from './blocks.js';
 import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
-import { distinctValues, numberOf, spreadFields } from './encoding.js';
+import { distinctValues, numberOf, type PlotChannel, spreadFields } from './encoding.js';
+import {
+  CENTERS,
+  type Grouping,
+  type GroupSummary,
+  isUnbounded,
+  summarizeGroups,
+} from './group-summaries.js';
 import { mixedNotes, repeatedRunNotes } from './mixed-means.js';
 import { outOf } from './notes.js';
-import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions } from './options.js';
+import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions, splitsOf } from './options.js';
 import { valueAxisOf } from './panel.js';
+import { gapNotes, pairingNotes } from './summary-notes.js';
 
 type Options = PlotOptions<DataRow>;
 
@@ -25,21 +30,22 @@ const needsMean = (options: Options) =>
 const needsAggregate = (options: Options) =>
   needsMean(options) || (options.points && options.mark !== 'boxplot');
 
-/** Whether a mark stands for the typical value of several rows. */
-function averagesRows(options: Options): boolean {
-  const aggregates = AXES.map((axis) => channelOptions(options[axis]).aggregate);
-  return aggregates.includes('mean') || aggregates.includes('median');
-}
-
 /** Gives the axis of values the aggregate `mean`, if an option needs one and no axis has any. */
 export async function impliedMean(columns: Columns, options: Options): Promise<Options> {
   if (!needsAggregate(options)) return options;
-  const aggregates = AXES.flatMap((axis) => channelOptions(options[axis]).aggregate ?? []);
-  const other = aggregates.find((one) => one !== 'mean');
+  const aggregates = valueChannels(options).flatMap((name) => channelOptions(options[name]).aggregate ?? []);
+  const other = aggregates.find((one) => one !== 'mean' && one !== 'median');
   if (other && needsMean(options))
-    throw new UserError(`"interval" and "baseline" are for a mean, not a ${other}: use aggregate: 'mean'`);
+    throw new UserError(
+      `"interval" and "baseline" are for a mean or a median, not a ${other}: use aggregate: 'mean'`,
+    );
   if (aggregates.includes('count')) throw new UserError('a count has no single values: leave out "points"');
   if (aggregates.length > 0) return options;
+  if (options.mark === 'rect') {
+    if (!options.color)
+      throw new UserError('a heat map with "baseline" needs the column of numbers in color');
+    return { ...options, color: { ...channelOptions(options.color), aggregate: 'mean' } };
+  }
   const axis = valueAxisOf(await drawnRows(columns, options));
   if (axis) return { ...options, [axis]: { ...channelOptions(options[axis]), aggregate: 'mean' } };
   // a column without values has no type, and gives an empty plot
@@ -51,120 +57,85 @@ export async function impliedMean(columns: Columns, options: Options): Promise<O
   );
 }
 
+/** The axes, and the colour of a heat map. */
+function valueChannels({ mark }: Options): ('x' | 'y' | 'color')[] {
+  return mark === 'rect' ? ['color'] : [...AXES];
+}
+
 /** Adds the interval and the single values of each aggregate, and divides all by the baseline. */
-export function withSpread(rows: DrawnRows, columns: Columns, options: Options): DrawnRows {
+export function withSummaries(rows: DrawnRows, columns: Columns, options: Options): DrawnRows {
   if (!needsAggregate(options)) return rows;
   const result = { ...rows, values: rows.values.map((row) => ({ ...row })) };
-  const baselines = options.baseline === undefined ? [] : baselinesOf(rows, options);
-  for (const axis of AXES.filter((one) => rows[one].aggregate)) {
-    const { field: source = '', title, reference = 1 } = channelOptions(options[axis]);
-    const { field } = rows[axis];
-    const fields = spreadFields(field);
-    const samples = rows.groups.map((group) => valuesWithBlocks(columns, source, group));
-    const estimateOf = samples.flat().some(({ value }) => value < 0) ? unclippedMean : meanEstimate;
-    for (const [i, row] of result.values.entries()) {
-      const own = samples[i] ?? [];
-      const baseline = samples[baselines[i] ?? -1];
-      const divisor = baseline ? meanOf(numbersOf(baseline)) : 1;
-      if (!(divisor > 0))
-        throw new UserError(
-          `the baseline ${options.baseline} has no ${field} above 0, so there are no ratios`,
-        );
-      if (options.points)
-        row[fields.singles] = own.map(({ value }) => (Number.isFinite(value) ? value / divisor : null));
-      if ([i, baselines[i] ?? i].some((mark) => isUnbounded(columns, source, rows.groups[mark] ?? []))) {
-        row[field] = null;
-        continue;
-      }
-      if (numbersOf(own).length === 0) continue;
-      const canPair = mayPair(columns, rows.groups[i] ?? [], rows.groups[baselines[i] ?? i] ?? []);
-      const { value, low, high } = baseline ? shareOf(own, baseline, canPair) : estimateOf(numbersOf(own));
-      if (baseline) row[field] = value;
-      if (options.interval) Object.assign(row, { [fields.low]: low, [fields.high]: high });
-    }
-    if (options.baseline === undefined) continue;
-    const withoutUnit = columnTitle(source)?.replace(/ \(.*/, '') ?? source;
-    const shareTitle = title === undefined ? `${withoutUnit}, relative to ${options.baseline}` : title;
-    result[axis] = {
-      ...rows[axis],
-      title: shareTitle,
-      reference,
-      ratioUnit: source.endsWith('_ms') ? '×' : '%',
-    };
+  for (const name of valueChannels(options)) {
+    const channel = rows[name];
+    if (!channel?.aggregate) continue;
+    const grouping = groupingOf(rows, columns, options, name);
+    const summaries = summarizeGroups(grouping, channel.aggregate === 'median' ? 'median' : 'mean');
+    for (const [index, row] of result.values.entries())
+      Object.assign(row, cellsOf(channel.field, index, grouping, summaries, options));
+    if (options.baseline !== undefined) result[name] = asRatio(channel, name, options);
   }
   return result;
 }
 
-function valuesWithBlocks(columns: Columns, field: string, rows: readonly number[]): BlockValue[] {
-  const values = columns.get(field) ?? [];
-  return rows.map((row) => ({ value: numberOf(values[row]), block: blockKey(columns, row) }));
+function groupingOf(
+  rows: DrawnRows,
+  columns: Columns,
+  options: Options,
+  name: 'x' | 'y' | 'color',
+): Grouping {
+  const baselines = options.baseline === undefined ? [] : baselinesOf(rows, options);
+  return { columns, field: channelOptions(options[name]).field ?? '', groups: rows.groups, baselines };
 }
 
-/** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */
-function isUnbounded(columns: Columns, field: string, group: readonly number[]): boolean {
-  if (!isPercentile(field)) return false;
-  const rows = group.map((row) =>
-    eachStatistic((name) => {
-      const value = numberOf(columns.get(name)?.[row]);
-      return Number.isFinite(value) ? value : null;
-    }),
-  );
-  return countUnbounded({ rows }, field) > 0;
+/** What the summary of one group adds to its row, or changes in it. */
+function cellsOf(
+  drawnField: string,
+  index: number,
+  grouping: Grouping,
+  summaries: GroupSummary[],
+  options: Options,
+): DataRow {
+  const { columns, field, groups, baselines } = grouping;
+  const [group = [], baseline] = [groups[index], groups[baselines[index] ?? -1]];
+  const isKnown = ![group, baseline ?? []].some((rows) => isUnbounded(columns, field, rows));
+  const divisor = baseline ? summaries[baselines[index] ?? -1]?.estimate?.value : 1;
+  if (isKnown && !(Number(divisor) > 0))
+    throw new UserError(
+      `the baseline ${options.baseline} has no ${drawnField} above 0, so there are no ratios`,
+    );
+
+  const { low, high, singles } = spreadFields(drawnField);
+  const cells: DataRow = {};
+  if (options.points) {
+    const ratios = group.map((row) => numberOf(columns.get(field)?.[row]) / Number(divisor));
+    cells[singles] = ratios.map((value) => (Number.isFinite(value) ? value : null));
+  }
+  if (!isKnown) return { ...cells, [drawnField]: null };
+  const shown = baseline ? summaries[index]?.ratio : summaries[index]?.estimate;
+  if (shown && baseline) cells[drawnField] = shown.value;
+  if (shown && options.interval) Object.assign(cells, { [low]: shown.low, [high]: shown.high });
+  return cells;
 }
 
-/** Reports the rows that an aggregate leaves out because they have no value. */
-function gapNotes(groups: DrawnRows['groups'], columns: Columns, options: Options): string[] {
-  return AXES.map((axis) => channelOptions(options[axis])).flatMap(({ field, aggregate }) => {
-    if (!field || !aggregate || aggregate === 'count') return [];
-    const unbounded = needsAggregate(options)
-      ? groups.filter((rows) => isUnbounded(columns, field, rows))
-      : [];
-    const gaps = groups.map((rows) => {
-      const known = numbersOf(valuesWithBlocks(columns, field, rows)).length;
-      return known > 0 && !unbounded.includes(rows) ? rows.length - known : 0;
-    });
-    return [
-      unbounded.length > 0 && `No ${aggregate} where ${field} falls on failed requests in a trial.`,
-      sumOf(gaps) > 0 &&
-        `Left out of the ${aggregate}: ${outOf(sumOf(gaps), groups.flat().length)} rows without ${field}.`,
-    ].filter((note) => note !== false);
-  });
-}
-
-const present = (sample: readonly BlockValue[]) => sample.filter(({ value }) => Number.isFinite(value));
-const numbersOf = (sample: readonly BlockValue[]) => present(sample).map(({ value }) => value);
-
-function shareOf(own: BlockValue[], baseline: BlockValue[], canPair: boolean): Omit<Estimate, 'trials'> {
-  if (own === baseline) return { value: 1, low: null, high: null };
-  const divisors = canPair ? baseline : baseline.map(({ value }) => ({ value, block: 'baseline' }));
-  return ratioOfMeans(present(own), present(divisors));
-}
-
-/** Says why rows of `performance` are not paired with their baseline, or that pairing leaves some out. */
-function pairingNotes(rows: DrawnRows, columns: Columns, options: Options): string[] {
-  if (options.baseline === undefined) return [];
-  const blocksOf = (group: readonly number[]) =>
-    group.map((row) => ({ block: blockKey(columns, row), value: 0 }));
-  const isOfPerformance = ['setting', 'fault', 'fault_label', 'label'].some((name) => columns.has(name));
-  const notes = baselinesOf(rows, options).flatMap((baselineMark, mark) => {
-    const [own = [], baseline = []] = [rows.groups[mark], rows.groups[baselineMark]];
-    if (mark === baselineMark || own.length < 2) return [];
-    if (!columns.has('block_id'))
-      return isOfPerformance && !columns.has('block') ? 'Not paired with the baseline: select block_id.' : [];
-    if (!mayPair(columns, own, baseline))
-      return 'Not paired: these rows may be of two datasets. If not, use block in place of block_id.';
-    const common = pairedBlocks(blocksOf(own), blocksOf(baseline));
-    const usesAll =
-      common.length === 0 || blocksOf([...own, ...baseline]).every(({ block }) => common.includes(block));
-    return usesAll ? [] : 'Ratios use only the common blocks. For rows of two datasets, leave out block_id.';
-  });
-  return [...new Set(notes)];
+function asRatio(channel: PlotChannel, name: 'x' | 'y' | 'color', options: Options): PlotChannel {
+  const { field = '', title, reference = 1 } = channelOptions(options[name]);
+  const withoutUnit = columnTitle(field)?.replace(/ \(.*/, '') ?? field;
+  const quantity = channel.aggregate === 'median' ? `${withoutUnit} (median)` : withoutUnit;
+  const ratioUnit = field.endsWith('_ms') ? '×' : '%';
+  const ofColour = { format: channel.format ?? (ratioUnit === '%' ? '.0%' : '.2f') };
+  return {
+    ...channel,
+    title: title === undefined ? `${quantity}, relative to ${options.baseline}` : title,
+    ratioUnit,
+    ...(name === 'color' ? ofColour : { reference }),
+  };
 }
 
 /** The columns whose values tell the marks apart. */
 function groupingColumns({ values, x, y, color }: DrawnRows, options: Options): string[] {
   const shown = [x, y, color].flatMap((channel) => (channel && !channel.aggregate ? channel.field : []));
-  const keys = [...shown, ...facetsOf(options), options.order ?? ''];
+  const keys = [...shown, ...splitsOf(options), options.order ?? ''];
   return keys.filter((key) => values.some((row) => key in row));
 }
 
@@ -202,19 +173,31 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   const shown = groupingColumns(rows, options);
   if (options.mark === 'boxplot') return mixedNotes('boxes', rowsOfBoxes(rows, options), columns, shown);
   const { groups } = rows;
-  const gaps = gapNotes(groups, columns, options);
-  if (!averagesRows(options)) return gaps;
+  const aggregated = valueChannels(options).flatMap((name) => {
+    const { field, aggregate } = channelOptions(options[name]);
+    if (!field || !aggregate || aggregate === 'count') return [];
+    return { aggregate, grouping: groupingOf(rows, columns, options, name) };
+  });
+  const omitsUnbounded = Boolean(needsAggregate(options));
+  const gaps = aggregated.flatMap(({ aggregate, grouping }) => gapNotes(grouping, aggregate, omitsUnbounded));
+  const averaged = aggregated.filter(({ aggregate }) => CENTERS.some((center) => center === aggregate));
+  if (averaged.length === 0) return gaps;
+
   const mixed = mixedNotes(needsMean(options) ? 'means' : 'marks', groups, columns, shown);
-  const averaged = AXES.map((axis) => channelOptions(options[axis])).filter(({ aggregate }) => aggregate);
-  const isSingle = (group: readonly number[]) =>
-    averaged.some(({ field = '' }) => numbersOf(valuesWithBlocks(columns, field, group)).length === 1);
-  const single = options.interval && needsMean(options) ? groups.filter(isSingle).length : 0;
-  return [
-    ...gaps,
-    ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)),
-    ...pairingNotes(rows, columns, options),
-    ...(single > 0 ? [`No interval: ${single} of ${groups.length} means are of one value.`] : []),
-  ];
+  const notes = averaged.flatMap(({ aggregate, grouping }) => [
+    ...(aggregate === 'mean' ? pairingNotes(grouping) : []),
+    ...(options.interval && needsMean(options) ? noIntervalNotes(grouping, aggregate) : []),
+  ]);
+  return [...gaps, ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)), ...new Set(notes)];
+}
+
+function noIntervalNotes(grouping: Grouping, aggregate: string): string[] {
+  const isMedian = aggregate === 'median';
+  if (isMedian && grouping.baselines.length > 0) return ['Ratios of medians have no interval.'];
+  const summaries = summarizeGroups({ ...grouping, baselines: [] }, isMedian ? 'median' : 'mean');
+  const count = summaries.filter(({ estimate }) => estimate?.low === null).length;
+  const reason = isMedian ? 'medians are of fewer than six values' : 'means are of one value';
+  return count > 0 ? [`No interval: ${count} of ${summaries.length} ${reason}.`] : [];
 }
 
 /** Reports percentiles of `performance` that rest on few requests. */

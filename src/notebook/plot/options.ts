@@ -68,13 +68,15 @@ export interface PlotOptions<R> {
   /** Only `ecdf` needs none. */
   readonly y?: Channel<R>;
   readonly color?: Channel<R>;
-  /** The colours of the names in `color`, in their order, as CSS writes them. */
-  readonly palette?: readonly string[];
+  /** For lines: a column whose values each get a line with a dash pattern of its own. */
+  readonly dash?: Column<R>;
+  /** The colours of the names in `color`, as CSS writes them: in their order, or by name, such as `{ Ours: 'crimson' }`. */
+  readonly palette?: readonly string[] | Readonly<Record<string, string>>;
   /** The place of the legend. Corners are inside the plot. Default: `bottom`. */
   readonly legend?: (typeof LEGENDS)[number];
   /** Leaves out the notes below the plot. */
   readonly withoutNotes?: boolean;
-  /** Draws means with their 95 % intervals (Student's t). `true` is a band for a line along an axis, and otherwise error bars. */
+  /** Draws means, or medians, with their 95 % intervals. `true` is a band for a line along an axis, and otherwise error bars. */
   readonly interval?: boolean | 'bars' | 'band';
   /** Draws each row as a dot over its mean, or over another aggregate. */
   readonly points?: boolean;
@@ -131,6 +133,11 @@ export function facetsOf({ facet }: PlotOptions<DataRow>): string[] {
     : facet
       ? [facet]
       : [];
+}
+
+/** The columns that tell marks apart, beside the axes and the colour. */
+export function splitsOf(options: PlotOptions<DataRow>): string[] {
+  return [...facetsOf(options), ...(options.dash === undefined ? [] : [options.dash])];
 }
 
 export function hasIntervalColumns(options: PlotOptions<DataRow>): boolean {

@@ -5,6 +5,7 @@ import { withAxis, withLegend } from './axes.js';
 import type { DrawnRows } from './drawn-rows.js';
 import {
   encodeColour,
+  encodeDash,
   encodeLength,
   encodePosition,
   type PlotChannel,
@@ -15,7 +16,8 @@ import { withoutSharedDomains } from './facets.js';
 import { withGaps } from './gaps.js';
 import { withLayers } from './layers.js';
 import { coveredNote, coveredRows, equalIn } from './notes.js';
-import { facetsOf, type PlotOptions } from './options.js';
+import { type PlotOptions, splitsOf } from './options.js';
+import { singleColour } from './palette.js';
 import { hasLightColours } from './roles.js';
 import { type Arrangement, sideBySide } from './side-by-side.js';
 
@@ -37,7 +39,7 @@ export function panelOf(
   rows: DrawnRows,
   isGrey: boolean,
 ): { panel: object; values: DataRow[]; notes: string[] } {
-  const { height, palette } = options;
+  const { height, palette, dash } = options;
   const mark = options.mark === 'ecdf' ? 'line' : options.mark;
   const { x, y, color } = rows;
   const valueAxis = valueAxisOf(rows);
@@ -52,7 +54,7 @@ export function panelOf(
     ? sideBySide(options, rows, placeAxis, isStacked)
     : inOrder(options, rows);
   const colours: { color?: { legend?: object; scale?: object } } = color
-    ? withLegend(encodeColour(color, mark, rows.values, isGrey), options, rows)
+    ? withLegend(encodeColour(color, mark, rows.values, isGrey, dash !== undefined), options, rows)
     : {};
   if (palette && colours.color)
     colours.color = { ...colours.color, scale: { ...colours.color.scale, range: palette } };
@@ -67,7 +69,7 @@ export function panelOf(
       // with numbers on both axes, Vega-Lite cannot infer the direction
       ...(isOriented ? { orient: valueAxis === 'x' ? 'horizontal' : 'vertical' } : {}),
       ...style,
-      ...(palette && !color ? { color: palette[0] } : {}),
+      ...(palette && !color ? { color: singleColour(options) } : {}),
       ...arranged.mark,
     },
     encoding: {
@@ -75,6 +77,8 @@ export function panelOf(
       ...encodePosition('y', y, mark, rows.values),
       ...(grows ? { [valueAxis]: encodeLength(rows[valueAxis], rows.values, isStacked) } : {}),
       ...colours,
+      ...(dash !== undefined &&
+        withLegend(encodeDash(dash, rows.values), options, { ...rows, color: undefined })),
       ...(mark === 'bar' && color ? { stroke: colours.color } : {}),
       ...arranged.encoding,
     },
@@ -134,7 +138,7 @@ function isStackedOn(
 }
 
 function styleOf(options: Options, { values, color }: DrawnRows, isStacked: boolean): object {
-  const series = () => equalIn(values, [...facetsOf(options), ...(color ? [color.field] : [])]);
+  const series = () => equalIn(values, [...splitsOf(options), ...(color ? [color.field] : [])]);
   switch (options.mark) {
     case 'line':
       return { point: series().some((rows) => rows.length > MAX_LARGE_DOTS) ? { size: 7 } : true };
@@ -146,7 +150,7 @@ function styleOf(options: Options, { values, color }: DrawnRows, isStacked: bool
       return {
         strokeWidth: OUTLINE_PX,
         binSpacing: 1 + OUTLINE_PX,
-        ...(color ? {} : { stroke: options.palette?.[0] ?? '$strong' }),
+        ...(color ? {} : { stroke: singleColour(options) ?? '$strong' }),
         // dots and error bars must be seen on the bar
         ...((options.interval || options.points) && !hasLightColours(options) ? { fillOpacity: 0.5 } : {}),
       };
@@ -189,7 +193,7 @@ function overlapNotes(
 ): string[] {
   const { mark, order } = options;
   if (mark === 'ecdf') return [];
-  const facets = facetsOf(options);
+  const facets = splitsOf(options);
   const notes: string[] = [];
   if (place && ['bar', 'rule', 'line', 'area'].includes(mark) && order === undefined) {
     const placed = values.filter((row) => row[place.field] !== null);

@@ -61,8 +61,8 @@ function layoutOf(drawing: Drawing, index: number): Layout {
 }
 
 function gridSpec(sources: readonly PlotSource[], columns: number, theme?: Theme): Spec {
-  const legends = sources.flatMap(({ options: { color, palette, legend } }) =>
-    color ? JSON.stringify([channelOptions(color), palette, legend]) : [],
+  const legends = sources.flatMap(({ options: { color, dash, palette, legend } }) =>
+    color || dash ? JSON.stringify([channelOptions(color), dash, palette, legend]) : [],
   );
   const ownScales = ['x', 'y', 'xOffset', 'yOffset'];
   if (new Set(legends).size > 1) ownScales.push('color', 'stroke', 'strokeDash', 'shape');

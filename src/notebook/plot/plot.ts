@@ -25,10 +25,11 @@ import { withFacets, withIndependentAxes } from './facets.js';
 import { impliedIntervals, intervalNotes, withIntervalColumns } from './intervals.js';
 import { widthForCellLabels } from './labels.js';
 import { requireLogAggregates, requireLogValues } from './log-scale.js';
-import { fewRequestsNotes, impliedMean, meanNotes, withSpread } from './means.js';
+import { fewRequestsNotes, impliedMean, meanNotes, withSummaries } from './means.js';
 import { renamed, sorted } from './names.js';
 import { caveatNotes, cutOffNotes, missingNotes, notesTitle } from './notes.js';
 import { channelOptions, type PlotOptions, plotWidth } from './options.js';
+import { withPaletteInOrder } from './palette.js';
 import { panelOf, valueAxisOf } from './panel.js';
 import { withRoleColours } from './roles.js';
 import { withShadeEnds } from './shade.js';
@@ -80,8 +81,8 @@ async function drawPlot(table: TableLike | Promise<TableLike>, userOptions: Opti
   const { emptyField } = checkValues(input);
   if (emptyField !== undefined) return emptyPlot(title, `no value in ${emptyField}`);
 
-  const uncolouredRows = await rowsToDraw(input);
-  const { rows, options } = withRoleColours(uncolouredRows, input.options);
+  const coloured = withPaletteInOrder(await rowsToDraw(input), input.options);
+  const { rows, options } = withRoleColours(coloured.rows, coloured.options);
   const source = buildSource(rows, { ...input, options });
   const drawing = await render(source, rows, title);
   plotSources.set(drawing, source);
@@ -128,7 +129,7 @@ function checkValues({ columns, options }: PlotInput): { emptyField?: string } {
 async function rowsToDraw({ columns, options }: PlotInput): Promise<DrawnRows> {
   let rows: DrawnRows =
     options.mark === 'ecdf' ? cumulativeRows(columns, options) : await drawnRows(columns, options);
-  rows = withSpread(rows, columns, options);
+  rows = withSummaries(rows, columns, options);
   rows = withIntervalColumns(rows, columns, options);
   rows = sorted(rows, options);
   requireLogAggregates(rows);

@@ -28,7 +28,7 @@ export function withRoleColours(rows: DrawnRows, options: Options): { rows: Draw
 /** Whether bars have the colours of roles, on which dots and error bars can be seen. */
 export function hasLightColours({ palette }: Options): boolean {
   const lightColours = [...ROLE_COLOURS.values(), OTHER_COLOURS].map(({ light }) => light);
-  return palette?.every((colour) => lightColours.includes(colour)) ?? false;
+  return Array.isArray(palette) && palette.every((colour) => lightColours.includes(colour));
 }
 
 function roleOf(name: unknown, options: Options): string {

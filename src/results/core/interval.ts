@@ -55,6 +55,18 @@ export function unclippedMean(values: readonly number[]): Estimate {
   return { value: mean, low: mean - halfWidth, high: mean + halfWidth, trials };
 }
 
+/** The median, with an interval between two of the values that has at least 95% confidence for any distribution. It needs six values. */
+export function medianEstimate(values: readonly number[]): Estimate {
+  const sorted = values.toSorted((a, b) => a - b);
+  const trials = sorted.length;
+  // the chance that at most `count` values lie below the median, by the binomial distribution
+  const tailOf = (count: number): number => jstat.ibeta(0.5, trials - count, count + 1);
+  let rank = Math.floor((trials - 1) / 2);
+  while (rank >= 0 && tailOf(rank) > 0.025) rank -= 1;
+  const value = meanOf(sorted.slice(Math.floor((trials - 1) / 2), Math.floor(trials / 2) + 1));
+  return { value, low: sorted[rank] ?? null, high: sorted[trials - 1 - rank] ?? null, trials };
+}
+
 const criticalValues = new Map<number, number>();
 
 /** For a 95% interval. jStat finds it by iteration, and a CDF needs it for thousands of points. */

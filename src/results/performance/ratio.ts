@@ -138,6 +138,13 @@ export function pValue(
   return 2 * jstat.studentt.cdf(-Math.abs(t), degreesOfFreedom);
 }
 
+/** A two-sided t-test of whether the ratio is 1. It is below 0.05 exactly if the ratio's own interval excludes 1. */
+export function pValueOfInterval({ value, standardError, degreesOfFreedom }: Uncertain): number | null {
+  if (Number.isNaN(standardError)) return null;
+  if (standardError === 0) return value === 1 ? 1 : 0;
+  return 2 * jstat.studentt.cdf(-Math.abs(value - 1) / standardError, degreesOfFreedom);
+}
+
 function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {
   const byBlock = groupBy(values, ({ block }) => block);
   return blocks.map((block) => meanOf(valuesOf(byBlock.get(block) ?? [])));

@@ -1,0 +1,77 @@
+// The statistics of groups of rows, for `summarize` and `plot`. They are computed as those of the figures are.
+
+import { type Estimate, meanEstimate, medianEstimate, unclippedMean } from '../../results/core/interval.js';
+import { type BlockValue, pValueOfInterval, ratioOfMeans } from '../../results/performance/ratio.js';
+import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
+import { isPercentile } from '../../vocabulary/percentiles.js';
+import type { Columns } from '../data/rows.js';
+import { blockKey, mayPair } from './blocks.js';
+import { numberOf } from './encoding.js';
+
+export const CENTERS = ['mean', 'median'] as const;
+
+/** The numbers of the rows in a group. */
+type Group = readonly number[];
+
+export interface Grouping {
+  columns: Columns;
+  /** The column to summarize. */
+  field: string;
+  groups: readonly Group[];
+  /** For each group, the position of its baseline among the groups, if it has one. */
+  baselines: readonly (number | undefined)[];
+}
+
+export interface GroupSummary {
+  /** Null without values, and if a percentile fell on failed requests. */
+  estimate: Estimate | null;
+  /** Null unless the baseline's estimate is above 0. */
+  ratio: (Omit<Estimate, 'trials'> & { p: number | null }) | null;
+}
+
+export function summarizeGroups(grouping: Grouping, center: (typeof CENTERS)[number]): GroupSummary[] {
+  const { columns, field, groups, baselines } = grouping;
+  const samples = groups.map((group) => sampleOf(columns, field, group));
+  const hasNegatives = samples.flat().some(({ value }) => value < 0);
+  const meanOf = hasNegatives ? unclippedMean : meanEstimate;
+  const estimates = groups.map((group, index) => {
+    const values = samples[index]?.map(({ value }) => value) ?? [];
+    if (values.length === 0 || isUnbounded(columns, field, group)) return null;
+    return center === 'mean' ? meanOf(values) : medianEstimate(values);
+  });
+
+  return estimates.map((estimate, index) => {
+    const baseline = baselines[index] ?? -1;
+    const divisor = estimates[baseline]?.value ?? 0;
+    if (!estimate || divisor <= 0) return { estimate, ratio: null };
+    if (baseline === index || center === 'median')
+      return { estimate, ratio: { value: estimate.value / divisor, low: null, high: null, p: null } };
+
+    const canPair = mayPair(columns, groups[index] ?? [], groups[baseline] ?? []);
+    const divisors = (samples[baseline] ?? []).map((row) => (canPair ? row : { ...row, block: 'baseline' }));
+    const ratio = ratioOfMeans(samples[index] ?? [], divisors);
+    const { value, high } = ratio;
+    // the interval is clipped at 0
+    const low = hasNegatives && high !== null ? 2 * value - high : ratio.low;
+    return { estimate, ratio: { value, low, high, p: pValueOfInterval(ratio) } };
+  });
+}
+
+/** The values that a group has, each with its block. */
+export function sampleOf(columns: Columns, field: string, group: Group): BlockValue[] {
+  const values = columns.get(field) ?? [];
+  const all = group.map((row) => ({ value: numberOf(values[row]), block: blockKey(columns, row) }));
+  return all.filter(({ value }) => Number.isFinite(value));
+}
+
+/** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */
+export function isUnbounded(columns: Columns, field: string, group: Group): boolean {
+  if (!isPercentile(field)) return false;
+  const rows = group.map((row) =>
+    eachStatistic((name) => {
+      const value = numberOf(columns.get(name)?.[row]);
+      return Number.isFinite(value) ? value : null;
+    }),
+  );
+  return countUnbounded({ rows }, field) > 0;
+}

@@ -1,0 +1,140 @@
+// The statistics behind a plot, as a table.
+
+import { inspect } from 'node:util';
+import { counted } from '../../common/counted.js';
+import { UserError, unknownName } from '../../common/errors.js';
+import { say } from '../../common/say.js';
+import { frameFromColumns } from '../../frames/danfo.js';
+import { groupEqualRows, isMissing } from '../../frames/values.js';
+import type { Frame } from '../data/frame.js';
+import { nearestColumn } from '../data/nearest-column.js';
+import { type Columns, columnsByAnyName, type DataRow, type TableLike } from '../data/rows.js';
+import { CENTERS, type Grouping, type GroupSummary, sampleOf, summarizeGroups } from './group-summaries.js';
+import { mixedNotes, repeatedRunNotes } from './mixed-means.js';
+import { outOf } from './notes.js';
+import { gapNotes, pairingNotes } from './summary-notes.js';
+
+export interface SummarizeOptions {
+  /** The column of numbers to summarize. */
+  readonly value: string;
+  /** The columns whose values make a group. Default: all rows are one group. */
+  readonly by?: string | readonly string[];
+  /** The values that make a group a baseline, such as `{ fault: 'none' }`. It serves the groups that equal it in the other columns of `by`. */
+  readonly baseline?: Readonly<Record<string, string | number | boolean | null>>;
+  /** Default: `mean`. */
+  readonly center?: (typeof CENTERS)[number];
+}
+
+const OPTION_NAMES = ['value', 'by', 'baseline', 'center'];
+
+/**
+ * Returns a frame with a row for each group: its mean or median, its ratio to a baseline, their 95% confidence intervals, and a p-value.
+ * @throws UserError if a column or an option does not exist
+ * @example summarize(writes, { value: 'p99_ms', by: ['database', 'fault'], baseline: { fault: 'none' } })
+ */
+export function summarize(table: TableLike, options: SummarizeOptions): Frame {
+  const columns = columnsByAnyName(table);
+  const { value: field, center = 'mean', baseline } = options ?? {};
+  const by = [options?.by ?? []].flat();
+  const resultNames = ['trials', center, 'ci_low', 'ci_high', 'ratio', 'ratio_ci_low', 'ratio_ci_high', 'p'];
+  checkOptions(options, by, columns);
+  const clash = by.find((name) => resultNames.includes(name));
+  if (clash) throw new UserError(`"by" has ${clash}, which is also a column of the result: rename it first`);
+
+  const keyColumns = by.map((name) => columns.get(name) ?? []);
+  const groups = by.length > 0 ? groupEqualRows(keyColumns) : [[...(columns.get(field) ?? []).keys()]];
+  const keys = groups.map(
+    ([row = 0]): DataRow => Object.fromEntries(by.map((name, i) => [name, keyColumns[i]?.[row]])),
+  );
+  const grouping = { columns, field, groups, baselines: baseline ? baselinesOf(keys, by, baseline) : [] };
+  const summaries = summarizeGroups(grouping, center);
+  const rows = summaries.map(({ estimate, ratio }, index) => {
+    const trials = sampleOf(columns, field, groups[index] ?? []).length;
+    const numbers = [
+      estimate?.value,
+      estimate?.low,
+      estimate?.high,
+      ratio?.value,
+      ratio?.low,
+      ratio?.high,
+      ratio?.p,
+    ];
+    return [
+      ...by.map((name) => keys[index]?.[name]),
+      trials,
+      ...numbers.map((number) => number ?? Number.NaN),
+    ];
+  });
+
+  for (const note of notesOn(grouping, summaries, by, center)) say(`note: ${note}`);
+  const names = [...by, ...resultNames];
+  const cells = names.map((_, column) => rows.map((row) => row[column]));
+  return frameFromColumns(names, cells) as unknown as Frame;
+}
+
+function checkOptions(options: SummarizeOptions, by: readonly string[], columns: Columns): void {
+  const unknown = Object.keys(options ?? {}).find((name) => !OPTION_NAMES.includes(name));
+  if (unknown) throw unknownName('option', unknown, OPTION_NAMES);
+  if (typeof options?.value !== 'string')
+    throw new UserError(`value is ${inspect(options?.value)}\nExpected: the name of a column of numbers`);
+  const { value, center = 'mean', baseline } = options;
+  if (!CENTERS.includes(center)) throw unknownName('center', String(center), CENTERS);
+  if (baseline !== undefined && (typeof baseline !== 'object' || Object.keys(baseline ?? {}).length === 0))
+    throw new UserError(
+      `baseline is ${inspect(baseline)}\nExpected: columns and values, such as { fault: 'none' }`,
+    );
+  // rows that are empty have no columns
+  if (columns.size === 0) return;
+
+  const names = [...columns.keys()];
+  for (const name of [value, ...by])
+    if (!columns.has(name)) throw unknownName('column', name, names, nearestColumn(name, names));
+  const text = columns
+    .get(value)
+    ?.find((cell) => !isMissing(cell) && !['number', 'boolean'].includes(typeof cell));
+  if (text !== undefined) throw new UserError(`"value" needs numbers, but ${value} has ${inspect(text)}`);
+  const ungrouped = Object.keys(baseline ?? {}).find((name) => !by.includes(name));
+  if (ungrouped) throw new UserError(`the baseline has ${ungrouped}, which makes no group: add it to "by"`);
+}
+
+function baselinesOf(
+  keys: readonly DataRow[],
+  by: readonly string[],
+  baseline: DataRow,
+): Grouping['baselines'] {
+  const textOf = (key: DataRow) =>
+    JSON.stringify(by.map((name) => (isMissing(key[name]) ? null : String(key[name]))));
+  const positions = new Map(keys.map((key, index) => [textOf(key), index]));
+  const baselines = keys.map((key) => positions.get(textOf({ ...key, ...baseline })));
+  if (keys.length > 0 && baselines.every((index) => index === undefined)) {
+    const known = Object.keys(baseline).map(
+      (name) => `${name}: ${[...new Set(keys.map((key) => key[name]))].join(', ')}`,
+    );
+    throw new UserError(`no row has the baseline ${inspect(baseline)}\nThere are:\n  ${known.join('\n  ')}`);
+  }
+  return baselines;
+}
+
+function notesOn(grouping: Grouping, summaries: GroupSummary[], by: string[], center: string): string[] {
+  const { columns, field, groups, baselines } = grouping;
+  const mixed = mixedNotes(`${center}s`, groups, columns, by);
+  const emptyRows = groups.filter((group) => sampleOf(columns, field, group).length === 0).flat().length;
+  const alone = baselines.filter((index) => index === undefined).length;
+  const atZero = baselines.filter((index) => Number(summaries[index ?? -1]?.estimate?.value) <= 0).length;
+  return [
+    ...gapNotes(grouping, center, true),
+    ...(emptyRows > 0
+      ? [`No ${center} for ${counted(emptyRows, 'row')} in groups without any ${field}.`]
+      : []),
+    ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)),
+    ...(center === 'mean' ? pairingNotes(grouping) : []),
+    ...(atZero > 0
+      ? [`No ratio for ${outOf(atZero, groups.length)} groups, whose baseline is not above 0.`]
+      : []),
+    ...(alone > 0
+      ? [
+          `No baseline for ${outOf(alone, groups.length)} groups. If it differs from them in a column of "by", give that value in "baseline" too.`,
+        ]
+      : []),
+  ];
+}
