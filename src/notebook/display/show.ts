@@ -16,8 +16,11 @@ import { formatValue, tableBundle } from './table.js';
 /** Pictures are made for print, with letters of 9 px. The text of Jupyter has 14 px, and its tables have 12 px. */
 const ZOOM = 1.5;
 
-/** An interactive plot is enlarged less, because it does not shrink to fit a narrow window. */
+/** An interactive plot is enlarged less, because it does not shrink to fit its cell. */
 const INTERACTIVE_ZOOM = 1.25;
+
+/** The width of an output in a window of 1,250 px, with the file browser open. */
+const CELL_PX = 740;
 
 /**
  * Displays a figure, a plot, a dataset or a table below the cell. A table may be the rows of a query, or a danfojs DataFrame or Series. Only its first
@@ -85,10 +88,10 @@ async function showDrawing(drawing: AnyDrawing, display: Display): Promise<void>
   }
   const { title, caption, svg, spec, png, interaction } = drawing;
   const [width, height] = svgSize(svg);
-  // a drawing that is wider than a page is enlarged less, so that it fits into a cell
-  const limited = (factor: number) => Math.max(1, factor * Math.min(1, widthInPx('full') / width));
-  const zoom = limited(ZOOM);
-  const interactive = interaction && (await interactiveSpec(spec, interaction, limited(INTERACTIVE_ZOOM)));
+  // a drawing that is wider than a page is enlarged less
+  const zoom = Math.max(1, ZOOM * Math.min(1, widthInPx('full') / width));
+  const interactiveZoom = Math.max(1, Math.min(INTERACTIVE_ZOOM, CELL_PX / width));
+  const interactive = interaction && (await interactiveSpec(spec, interaction, interactiveZoom));
   display(
     {
       'image/png': Buffer.from(await png(2)).toString('base64'),

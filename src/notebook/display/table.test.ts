@@ -44,3 +44,12 @@ test('a long text is cut, and is whole in its tooltip, or if it has the line to 
   assert.ok(html.includes(`title="&quot;${'x'.repeat(79)}"`));
   assert.deepEqual(cellsOf(htmlOf([{ note }]), 'td'), [`&quot;${'x'.repeat(79)}`]);
 });
+
+test('of many columns, those that vary are shown before those that do not', () => {
+  const constant = Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`a_constant_column_${i}`, 1]));
+  const [before, after] = [Object.entries(constant).slice(0, 20), Object.entries(constant).slice(20)];
+  const rows = Array.from({ length: 60 }, (_, row) =>
+    Object.fromEntries([...before, ['late', Number(row > 55)], ...after]),
+  );
+  assert.ok(cellsOf(htmlOf(rows), 'th').includes('late'));
+});

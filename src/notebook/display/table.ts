@@ -20,6 +20,9 @@ const PADDING = 2;
 const MAIN_COLUMNS =
   /^(label|target_role|kind|trial|metric|throughput_per_s|(mean|p50|p99)_ms|mean|ratio|(ratio_)?ci_(low|high))$/;
 
+/** These tell configurations apart, so they are as important where they vary. */
+const SETUP_COLUMNS = /^(database|source|release|workers|rate|variant)$/;
+
 interface Column {
   name: string;
   texts: string[];
@@ -37,7 +40,8 @@ export function tableBundle(table: TableLike): MimeBundle {
     texts: formatColumn(rows.map((row) => row[name])),
     isNumeric: rows.some((row) => typeof row[name] === 'number'),
   }));
-  const shown = columns.length > MAX_COLUMNS ? columnsThatFit(columns) : columns;
+  const shown =
+    columns.length > MAX_COLUMNS ? columnsThatFit(columns, varyingColumns(table, names)) : columns;
   const hidden = columns.filter((column) => !shown.includes(column)).map(({ name }) => name);
 
   const rowNote = total > MAX_ROWS ? `The first ${MAX_ROWS} of ${total.toLocaleString('en')} rows.` : '';
@@ -49,20 +53,33 @@ export function tableBundle(table: TableLike): MimeBundle {
   };
 }
 
-/** Takes the main columns, and then others from both ends, as pandas does. Empty columns come last. */
-function columnsThatFit(columns: readonly Column[]): Column[] {
+/** Looks at all rows, because the first ones are often of one configuration. */
+function varyingColumns(table: TableLike, names: readonly string[]): Set<string> {
+  const columns = isFrame(table) ? tableColumns(table) : undefined;
+  const varying = names.filter((name) => {
+    const values = columns?.get(name) ?? tableRows(table).map((row) => row[name]);
+    return values.some((value) => !Object.is(value, values[0]));
+  });
+  return new Set(varying);
+}
+
+/** Takes the main columns, and then others from both ends, as pandas does. Constant columns come late, and empty ones last. */
+function columnsThatFit(columns: readonly Column[], varying: ReadonlySet<string>): Column[] {
+  const isMain = ({ name }: Column) =>
+    MAIN_COLUMNS.test(name) || (SETUP_COLUMNS.test(name) && varying.has(name));
   const distanceFromEnd = (index: number) => Math.min(index, columns.length - 1 - index);
   const rankOf = (column: Column) => {
-    if (MAIN_COLUMNS.test(column.name)) return -1;
+    if (isMain(column)) return -1;
     const isEmpty = column.texts.every((text) => text === MISSING || text === 'NaN');
-    return isEmpty ? columns.length : distanceFromEnd(columns.indexOf(column));
+    if (isEmpty) return 2 * columns.length;
+    return distanceFromEnd(columns.indexOf(column)) + (varying.has(column.name) ? 0 : columns.length);
   };
   const chosen = new Set<Column>();
   let length = 0;
   for (const column of columns.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const longestText = Math.min(MAX_TEXT_LENGTH, Math.max(...column.texts.map((text) => text.length)));
     const width = Math.max(column.name.length, longestText) + PADDING;
-    if (chosen.size > 0 && !MAIN_COLUMNS.test(column.name) && length + width > LINE_LENGTH) continue;
+    if (chosen.size > 0 && !isMain(column) && length + width > LINE_LENGTH) continue;
     chosen.add(column);
     length += width;
   }
