@@ -29,12 +29,15 @@ export interface DatasetMetadata extends Partial<Licensing> {
   contributors: readonly Contributor[];
   /** The version of the data. It is raised when the data are corrected or extended. */
   version?: string;
+  /** A line for each version that `ingest` made, such as `1.0.0 to 1.1.0: 1 run removed`. */
+  changes?: readonly string[] | undefined;
   keywords?: readonly string[];
   /** The web address of the publication, such as its DOI. */
   id?: string | undefined;
   provenance?: unknown;
   studies?: readonly StudyEntry[];
   queries?: readonly string[];
+  systems?: readonly string[];
   sources?: readonly Cited[] | undefined;
 }
 
@@ -55,7 +58,13 @@ const studySchema = z.object({
 
 export type StudyEntry = z.infer<typeof studySchema>;
 
-const contributorsSchema = z.array(z.looseObject({ title: z.string(), path: z.string().optional() }));
+const contributorsSchema = z.array(
+  z.looseObject({
+    title: z.string(),
+    path: z.string().optional(),
+    organization: z.string().optional().catch(undefined),
+  }),
+);
 
 /** What it takes to cite a dataset. `path` is the address of its publication. */
 const citedSchema = z.looseObject({
@@ -80,6 +89,7 @@ const packageSchema = z.looseObject({
   licenses: licencesSchema,
   licensedParts: z.array(z.looseObject({ title: z.string(), licenses: licencesSchema })).optional(),
   version: z.string().default(FIRST_VERSION),
+  changes: z.array(z.string().transform(plainLine)).optional().catch(undefined),
   keywords: z.array(z.string()).default(KEYWORDS),
   id: z.string().optional(),
   /** The version of the file format. Datasets of format 1 do not have this field. */
@@ -92,6 +102,8 @@ const packageSchema = z.looseObject({
   studies: z.array(studySchema).optional(),
   /** The SQL with which runs were imported. It is only a record, and is never run. */
   queries: z.array(z.string()).optional(),
+  /** The values of `database`, in the order of the user's file. */
+  systems: z.array(z.string()).optional().catch(undefined),
   /** The datasets that this is a subset of. Other tools may write sources without a title, which are ignored. */
   sources: z.array(citedSchema).optional().catch(undefined),
   resources: z.array(
@@ -164,7 +176,17 @@ export function slugOf(text: string): string {
 }
 
 /** These are left out if they are empty. The standard refuses empty lists. */
-const OPTIONAL = ['summary', 'contributors', 'licenses', 'licensedParts', 'studies', 'queries', 'sources'];
+const OPTIONAL = [
+  'summary',
+  'changes',
+  'contributors',
+  'licenses',
+  'licensedParts',
+  'studies',
+  'queries',
+  'systems',
+  'sources',
+];
 
 export function dataPackageText(content: object): string {
   const entries = Object.entries(content).filter(

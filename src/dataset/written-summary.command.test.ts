@@ -78,14 +78,12 @@ test('an upgrade and a package keep the summary, and the package’s metadata ha
     assert.ok(readFileSync(join(folder, 'sent', name), 'utf8').includes(SUMMARY), name);
 });
 
-test('a subset, a merge and another ingest leave the summary out, and say so', async (context) => {
+test('a subset and a merge leave the summary out, and say so', async (context) => {
   const { folder, data } = await datasetWithSummary(context);
   const [calm, crash, both] = [join(folder, 'calm'), join(folder, 'crash'), join(folder, 'both')];
   assert.match(await run('dataset', 'subset', data, '--run', 'baseline-1', '--out', calm), LEFT_OUT);
   await run('dataset', 'subset', data, '--run', 'crash-1', '--out', crash);
   await run('dataset', 'describe', crash, '--summary', SUMMARY);
   assert.match(await run('dataset', 'merge', calm, crash, '--out', both), LEFT_OUT);
-  assert.match(await run('ingest', join(folder, 'in'), '--out', data), LEFT_OUT);
-  for (const one of [calm, both, data]) assert.equal(await summaryIn(one), undefined);
-  assert.doesNotMatch(await run('ingest', join(folder, 'in'), '--out', data), LEFT_OUT);
+  for (const one of [calm, both]) assert.equal(await summaryIn(one), undefined);
 });

@@ -9,6 +9,7 @@ import { type FoundRuns, filesOf, findRuns, mappingPathsOf, type RunLocation } f
 import { findStudies } from './find-studies.js';
 import { describeImportedRun } from './imported.js';
 import { markIncomplete } from './incomplete-runs.js';
+import { listedSystems } from './listed-systems.js';
 import type { LogOptions } from './logs/index.js';
 import { parseLogOptions } from './logs/options.js';
 import { type Mapping, pathSuffixes, readMapping } from './mapping.js';
@@ -45,6 +46,7 @@ export interface Discovery extends Pick<FoundRuns, 'columns' | 'query'> {
   /** Sorted by name. */
   runs: RunToIngest[];
   studyFiles: StudyFile[];
+  systems: string[];
   /** The paths of all input files. */
   files: string[];
   /** Files that belong to no run. */
@@ -69,6 +71,7 @@ export async function discoverRuns(options: DiscoveryOptions, scratch = ''): Pro
   if (query) tellApart(runsWithRequests, []);
   const totals = describeRunsWithTotals(locations, mapping, stated, options);
   const runs = [...runsWithRequests, ...totals.runs];
+  const inOrderOfFiles = [...runs];
   runs.sort((a, b) => (a.row.run_id < b.row.run_id ? -1 : 1));
   requireUniqueNames(runs);
   markIncomplete(runs, options.partial);
@@ -81,6 +84,7 @@ export async function discoverRuns(options: DiscoveryOptions, scratch = ''): Pro
   const discovery: Discovery = {
     runs,
     studyFiles: [...studies.values()],
+    systems: listedSystems(inOrderOfFiles, [...studies.values()], options.paths),
     files: [...runFiles, ...studies.keys(), ...(query?.files ?? [])],
     ignored: ignored.filter((path) => !studies.has(path)),
     notes,

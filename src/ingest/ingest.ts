@@ -13,7 +13,7 @@ import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
 import { copyUserFiles, createDataset, generatedFiles } from '../dataset/create.js';
 import { toCsv } from '../dataset/csv.js';
-import { readDataPackage, type StudyEntry, writeDataPackage } from '../dataset/datapackage.js';
+import { type StudyEntry, writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns, descriptionWithTotals } from '../dataset/describe-runs.js';
 import { type Duck, openDuck, settingsFor } from '../dataset/duck.js';
 import { parseLicences } from '../dataset/licence.js';
@@ -22,14 +22,14 @@ import { type Row, TABLES, type TableName } from '../dataset/schema.js';
 import { hasStudyFile, writeStudyFiles } from '../dataset/study-files.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
-import { SUMMARY_LEFT_OUT } from '../dataset/written-summary.js';
 import { ALL_TABLES, STORED_TABLES } from '../open/tables.js';
 import { summarizeTrials } from '../open/tidy-tables.js';
+import { setSystemOrders } from '../results/core/system-order.js';
 import { storeResults } from '../results/store/store.js';
 import { type Discovery, type DiscoveryOptions, discoverRuns, type IngestNote } from './discover-runs.js';
 import { numberTrials } from './imported.js';
 import { markIncomplete } from './incomplete-runs.js';
-import { keptLicence } from './kept-licence.js';
+import { keptDescription } from './kept-description.js';
 import { readRequests } from './read-requests.js';
 import { describeReading } from './reading.js';
 import { refusalFor } from './refusal.js';
@@ -48,13 +48,13 @@ export interface IngestOptions extends DiscoveryOptions {
   sampleEvery?: number;
   /** Stores the requests of a study's runs in the table `slice_requests`. Default: only their totals. */
   keepRequests?: boolean;
-  /** The title of the dataset. Default: a title with the names of the systems and campaigns. */
+  /** The title of the dataset. Default: the one that the dataset at `out` was given, or one with the names of the systems and campaigns. */
   title?: string;
   /** The people who made the dataset. A text is "Name" or "Name <ORCID iD or https address>". */
   contributors?: readonly (Contributor | string)[];
   /**
    * The licence of the data: a name such as CC-BY-4.0, a web address, your own terms, or `none`.
-   * Default: none, unless the same data has one at `out`.
+   * Default: that of the dataset at `out`, or none.
    */
   license?: string;
   /** Aborts the ingest. An existing dataset at `out` stays unchanged. */
@@ -205,10 +205,11 @@ async function writeTables(
 
 /** Computes and stores the results of each run, and checks the consistency of its history. */
 async function writeResults(
-  { duck, runs, folder, options }: Ingestion,
+  { duck, runs, systems, folder, options }: Ingestion,
   { quantiles }: Measurements,
 ): Promise<void> {
   options.signal?.throwIfAborted();
+  await setSystemOrders(duck, { ofFile: systems, chosen: [] });
   const writeCounts = await storeResults(duck, folder, summarizeTrials, { quantiles });
   options.signal?.throwIfAborted();
   await judgeRuns(duck, rowsOf(runs), writeCounts);
@@ -221,30 +222,31 @@ async function writeResults(
 /** Writes the study files and `datapackage.json`, and copies the user's files from the previous dataset. */
 async function writeMetadata(
   ingestion: Ingestion,
-  { sources, totals, slices }: Measurements,
+  { totals, slices }: Measurements,
   { title, contributors, licenses }: Metadata,
 ): Promise<void> {
   const { runs, studyFiles, folder, notes, query } = ingestion;
   const { out } = ingestion.options;
-  const previousLicence = licenses ? {} : await keptLicence(out, sources);
-  if (previousLicence.note) notes.push({ about: out, note: previousLicence.note });
-  const previous = await readDataPackage(out).catch(() => undefined);
-  if (previous?.summary) notes.push({ about: out, note: SUMMARY_LEFT_OUT });
+  const { kept, note } = await keptDescription(out, folder);
+  if (note) notes.push({ about: out, note });
 
   const seriesCount = runs.filter((run) => run.series).length;
   const withRequests = new Set(ingestion.options.keepRequests ? slices.map(({ run_id }) => run_id) : []);
   const withOutage = rowsOf(runs.filter((run) => run.outage));
   const description = {
-    ...describeRuns(rowsOf(runs), { title, contributors }),
+    ...describeRuns(rowsOf(runs)),
     ...descriptionWithTotals(rowsOf(runs), [...totals, ...withOutage], seriesCount, withRequests.size),
-    licenses,
-    ...previousLicence.kept,
+    ...kept,
+    ...(title && { title }),
+    ...(contributors && { contributors }),
+    ...(licenses && { licenses, licensedParts: undefined }),
     queries: query && [query.text],
+    systems: ingestion.systems,
     studies: await writeStudyFiles(folder, studyFiles, (study) => wouldReplaceUserFile(ingestion, study)),
   };
   await writeDataPackage(folder, description, STORED_TABLES);
   await copyUserFiles(out, folder, STORED_TABLES);
-  if (!previousLicence.kept) await removeLicenceFromReadme(folder);
+  if (licenses) await removeLicenceFromReadme(folder);
 }
 
 function wouldReplaceUserFile({ options, replaceableFiles }: Ingestion, study: StudyEntry): boolean {

@@ -85,7 +85,7 @@ test('the licence that 0.4.0 gave unasked stays, with a warning, until it is rem
   assert.deepEqual(filesWith('a', CC_BY), []);
 });
 
-test('a licence stays with its data, and does not pass to other data', async (t) => {
+test('a licence stays with its dataset, also if runs are added, until another is given', async (t) => {
   const { run, descriptor, filesWith } = workplace(t);
   await run('ingest a.csv --out a --license CC0-1.0');
   await run('dataset page a');
@@ -95,7 +95,9 @@ test('a licence stays with its data, and does not pass to other data', async (t)
   assert.equal(descriptor('part').licenses[0].name, 'CC0-1.0');
   assert.deepEqual(filesWith('a', /CC0/), ['README.md', 'datapackage.json']);
 
-  assertTells(await run('ingest a.csv b.csv --out a'), 'CC0-1.0', '--license');
+  assertTells(await run('ingest a.csv b.csv --out a'), '1.0.0 to 1.1.0', 'licence');
+  assert.equal(descriptor('a').licenses[0].name, 'CC0-1.0');
+  await run('ingest a.csv b.csv --out a --license none');
   assert.deepEqual(filesWith('a', /CC0/), []);
 });
 

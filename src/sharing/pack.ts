@@ -1,9 +1,11 @@
 import { createReadStream, createWriteStream, existsSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import tar from 'tar-stream';
+import { rethrowBugs } from '../common/environment-error.js';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { move } from '../common/move.js';
@@ -12,6 +14,7 @@ import { writeWithLock } from '../common/write-with-lock.js';
 import { type EarlierRelease, isUpTo } from '../compat/earlier-releases.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { readDataPackage, updateDataPackage } from '../dataset/datapackage.js';
+import { dayOf } from '../dataset/date.js';
 import { type Attachments, PACKAGE_FILE } from '../dataset/files.js';
 import { readStudyFiles } from '../dataset/study-files.js';
 import { copyForSharing } from './copy-for-sharing.js';
@@ -39,6 +42,28 @@ export function checkFolderName(name: string | undefined): void {
 
 function refuseExisting(path: string): void {
   if (existsSync(path)) throw new UserError(`${path} exists already: choose another name`);
+}
+
+/**
+ * Gives a dataset whose runs have no date that of today, once. If it came as a package or cannot be written, a copy in `scratch` gets the day on which it was
+ * last changed. Returns the folder that has the date.
+ */
+async function withDate(folder: string, scratch: string): Promise<string> {
+  if (dayOf((await readDataPackage(folder)).created)) return folder;
+  const startOfDay = (date: Date): string => `${date.toISOString().slice(0, 10)}T00:00:00.000Z`;
+  if (!existsSync(join(folder, 'SHA256SUMS'))) {
+    const refusal = await updateDataPackage(folder, { created: startOfDay(new Date()) }).catch(rethrowBugs);
+    if (!refusal) return folder;
+  }
+
+  const copy = join(scratch, basename(resolve(folder)));
+  await mkdir(copy, { recursive: true });
+  for (const name of await readdir(folder))
+    if (name !== PACKAGE_FILE) await symlink(resolve(folder, name), join(copy, name));
+  const path = join(folder, PACKAGE_FILE);
+  await writeFile(join(copy, PACKAGE_FILE), await readFile(path));
+  await updateDataPackage(copy, { created: startOfDay(statSync(path).mtime) });
+  return copy;
 }
 
 /** Packs a dataset into a tar file. The same dataset gives the same bytes. */
@@ -69,14 +94,15 @@ export async function pack(
   for (const { path } of separateStudies) refuseExisting(path);
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {
+    const dated = await withDate(folder, join(temporary, 'dated'));
     const copy = join(temporary, 'copy');
-    const copied = await copyForSharing(folder, copy);
+    const copied = await copyForSharing(dated, copy);
     const converted = release ? await convertFor(release, copy) : copied;
     const attachments: Attachments = new Map();
     if (separateStudies.length > 0) await updateDataPackage(copy, { studies: [] });
     else for (const { path, content } of studyFiles) attachments.set(path, content);
-    const readme = await makeReadme(folder, takesAttachments ? attachments : undefined);
-    const page = await makePage?.(folder);
+    const readme = await makeReadme(dated, takesAttachments ? attachments : undefined);
+    const page = await makePage?.(dated);
     const dataPackage = await attach(copy, converted, attachments);
     const files = [
       PACKAGE_FILE,

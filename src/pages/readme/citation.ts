@@ -1,12 +1,17 @@
-import { escapeLatex } from '../../common/latex.js';
+import { escapeLatex, withGreekAsMath } from '../../common/latex.js';
+import type { Contributor } from '../../dataset/contributors.js';
 import { type Cited, type DataPackage, slugOf } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { escapeMarkdown } from '../../format/tables/markdown.js';
 
 const START = 'To cite this dataset: ';
 const PARENT_START = 'It has runs from: ';
+const CHANGE_START = 'Changes from version ';
 /** Earlier releases wrote only the first line. */
-const EARLIER = new RegExp(`^${START}.*(\n\n${PARENT_START}.*)*(\n\n\`\`\`bibtex\n[^]*?\n\`\`\`$)?`, 'm');
+const EARLIER = new RegExp(
+  `^${START}.*(\n\n(${PARENT_START}|${CHANGE_START}).*)*(\n\n\`\`\`bibtex\n[^]*?\n\`\`\`$)?`,
+  'm',
+);
 
 /** Adds how to cite a dataset, and those that it is a subset of, to its page, or updates that. A page by hand may have another heading than the title. */
 export function withCitation(page: string, dataPackage: DataPackage): string {
@@ -14,6 +19,7 @@ export function withCitation(page: string, dataPackage: DataPackage): string {
   const citation = [
     `${START}${referenceTo({ ...dataPackage, path: dataPackage.id })}`,
     ...parents.map((parent) => `${PARENT_START}${referenceTo(parent)}`),
+    ...(dataPackage.changes ?? []).map((line) => `${CHANGE_START}${escapeMarkdown(line)}.`),
     `\`\`\`bibtex\n${bibtexOf(dataPackage)}\n\`\`\``,
   ].join('\n\n');
   return EARLIER.test(page) ? page.replace(EARLIER, () => citation) : `${page.trimEnd()}\n\n${citation}\n`;
@@ -35,14 +41,31 @@ function bibtexOf(dataPackage: DataPackage): string {
   return datasets.map((dataset, i) => bibtexEntry(dataset, uniqueKeys[i])).join('\n\n');
 }
 
-/** Double braces keep the capitals of a title, and keep BibTeX from splitting the name of a group. */
+/** BibTeX would find a first and a last name in a text with one of these, but the wrong ones. */
+const SIGN_OF_GROUP =
+  /^the |[&(\d]|,.*,|\b(jr|sr|and|of|for|research|authors|contributors|team|group|labs?|laboratory|project|university|institute|foundation|consortium|inc|ltd|llc|gmbh)\b/i;
+
+/** Braces keep BibTeX from reading the name of a group as a first and a last name. */
+function bibtexName({ title: name, organization }: Contributor): string {
+  return organization === name || SIGN_OF_GROUP.test(name)
+    ? `{${bibtexText(name)}}`
+    : withBracedLetters(bibtexText(name));
+}
+
+/** BibTeX would cut an initial such as É after its first byte. */
+function withBracedLetters(name: string): string {
+  return name.replace(/(?<![\p{L}{])[^\0-\x7f]/gu, '{\\relax $&}');
+}
+
+/** Double braces keep the capitals of a title. */
 function bibtexEntry(dataset: Cited, key = ''): string {
   const { contributors = [], title, version, path } = dataset;
   const fields = {
-    author: contributors.map((person) => `{${bibtexText(person.title)}}`).join(' and ') || 'Anonymous',
+    author: contributors.map(bibtexName).join(' and ') || 'Anonymous',
     title: `{${bibtexText(title)}}`,
     year: yearOf(dataset),
     note: version ? `Dataset, version ${bibtexText(version)}` : 'Dataset',
+    doi: path && /^https:\/\/doi\.org\/(10\.[^{}]+)$/.exec(path)?.[1],
     url: path && encodeURI(path),
   };
   const lines = Object.entries(fields).flatMap(([name, value]) => (value ? `  ${name} = {${value}}` : []));
@@ -51,5 +74,7 @@ function bibtexEntry(dataset: Cited, key = ''): string {
 
 /** BibTeX counts even escaped braces. */
 function bibtexText(text: string): string {
-  return escapeLatex(text).replaceAll('\\{', '\\textbraceleft{}').replaceAll('\\}', '\\textbraceright{}');
+  return withGreekAsMath(escapeLatex(text))
+    .replaceAll('\\{', '\\textbraceleft{}')
+    .replaceAll('\\}', '\\textbraceright{}');
 }

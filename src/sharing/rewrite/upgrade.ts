@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { judgeRuns } from '../../consistency/judge-runs.js';
 import { copyUserFiles } from '../../dataset/create.js';
+import { dayOf } from '../../dataset/date.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import { isGarbledTitle } from '../../dataset/title.js';
@@ -13,7 +14,7 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
     updateVerdicts: judgeRuns,
     replace: overwritesOut || resolve(out) === resolve(folder),
     describe: ([oldPackage], runs) => {
-      const { summary, contributors, version, keywords, id, sources } = oldPackage!;
+      const { summary, contributors, version, created, changes, keywords, id, sources } = oldPackage!;
       // even a derived title stays, because it may have been cited
       const title = isGarbledTitle(oldPackage!.title) ? undefined : oldPackage!.title;
       return {
@@ -21,6 +22,8 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
         ...licensingOf(oldPackage!),
         summary,
         version,
+        ...(dayOf(created) && { created }),
+        changes,
         keywords,
         id,
         sources,

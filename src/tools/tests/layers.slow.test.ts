@@ -45,6 +45,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/dataset/',
     'src/evaluation-2022/',
     'src/results/store/',
+    'src/results/core/system-order.ts',
     'src/results/latencies.ts',
     'src/results/series/phases.ts',
     'src/consistency/',

@@ -1,0 +1,125 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { readDataPackage } from '../dataset/datapackage.js';
+import { changeDescription } from '../sharing/describe.js';
+import { pack } from '../sharing/pack.js';
+import { upgrade } from '../sharing/rewrite/upgrade.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { ingest } from './ingest.js';
+
+const ROWS = ['ours,none,1,1000', 'ours,none,2,1010', 'ours,crash,1,500', 'ours,crash,2,900'];
+const DESCRIPTION = {
+  title: 'Crashes',
+  summary: 'It halves.',
+  by: ['A. Author'],
+  license: 'CC0-1.0',
+  dataVersion: '1.2.3',
+  doi: '10.1234/5',
+};
+
+function workplace(context: TestContext) {
+  const folder = temporaryFolder(context);
+  const [table, out] = [join(folder, 'runs.csv'), join(folder, 'mine')];
+  const ingestRows = async (rows: readonly string[], options = {}) => {
+    writeFileSync(table, ['system,fault,trial,ops_per_sec', ...rows].join('\n'));
+    const { notes } = await ingest({ paths: [table], out, ...options });
+    return { ...(await readDataPackage(out)), said: notes.map(({ note }) => note).join('\n') };
+  };
+  return { folder, out, ingestRows };
+}
+
+test.for([
+  [ROWS.slice(1), '1 run removed'],
+  [[...ROWS, 'ours,crash,3,1', 'ours,crash,4,1'], '2 runs added'],
+  [ROWS.with(0, 'ours,none,1,1001'), '1 run changed'],
+] as const)(
+  'a correction keeps the description, and raises the version: %j',
+  async ([rows, change], context) => {
+    const { out, ingestRows } = workplace(context);
+    await ingestRows(ROWS);
+    await changeDescription(out, DESCRIPTION);
+    const { title, summary, contributors, licenses, version, id, said } = await ingestRows(rows);
+    assert.deepEqual(
+      [title, summary, contributors[0]?.title, licenses[0]?.name, version, id],
+      ['Crashes', 'It halves.', 'A. Author', 'CC0-1.0', '1.3.0', undefined],
+    );
+    assert.match(
+      said,
+      new RegExp(`version 1.2.3 to 1.3.0: ${change}\\. .*10.1234/5 names the earlier version`),
+    );
+    await upgrade(out);
+    assert.deepEqual((await readDataPackage(out)).changes, [`1.2.3 to 1.3.0: ${change}`]);
+  },
+);
+
+test('the same runs keep the version and the DOI, and an option replaces what it names', async (context) => {
+  const { out, ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  await changeDescription(out, DESCRIPTION);
+  const { title, contributors, version, id, said } = await ingestRows(ROWS.toReversed(), { title: 'New' });
+  assert.deepEqual(
+    [title, contributors.length, version, id],
+    ['New', 1, '1.2.3', 'https://doi.org/10.1234/5'],
+  );
+  assert.doesNotMatch(said, /version/);
+});
+
+test('a title that nobody chose follows the runs', async (context) => {
+  const { ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  assert.equal((await ingestRows([...ROWS, 'theirs,none,1,5'])).title, 'ours and theirs under faults: mine');
+});
+
+test('a package of runs without dates gets that of today, once', async (context) => {
+  const { folder, out, ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  const startMs = Date.now();
+  const packed = async (name: string) => {
+    await pack(out, join(folder, name), async () => 'Notes');
+    return readFileSync(join(folder, name));
+  };
+  const first = await packed('a.tar');
+  const { created } = await readDataPackage(out);
+  assert.ok(Math.abs(Date.parse(created) - startMs) < 86_400_000 + 60_000, created);
+  assert.ok(first.includes(`"datePublished": "${created.slice(0, 10)}"`));
+  await upgrade(out);
+  assert.equal((await ingestRows(ROWS)).created, created);
+  assert.ok(first.equals(await packed('b.tar')));
+});
+
+test('a log that is read in another way has changed, and one that grows has only its new run', async (context) => {
+  const { folder, out } = workplace(context);
+  const log = join(folder, 'log.csv');
+  const changesAfter = async (trials: number, latency: string) => {
+    const rows = Array.from(
+      { length: trials * 20 },
+      (_, i) => `${Math.floor(i / 20)},${i % 20},1,${i % 20 < 19 ? 2 : 1}`,
+    );
+    writeFileSync(log, ['trial,start_s,service_ms,total_ms', ...rows].join('\n'));
+    await ingest({
+      paths: [log],
+      out,
+      query: `select trial, start_s as sent_s, ${latency} as latency_ms from data`,
+    });
+    return (await readDataPackage(out)).changes;
+  };
+  await changesAfter(2, 'service_ms');
+  assert.equal(await changesAfter(2, 'service_ms'), undefined);
+  await changesAfter(2, 'total_ms');
+  assert.deepEqual(await changesAfter(3, 'total_ms'), [
+    '1.0.0 to 1.1.0: 2 runs changed',
+    '1.1.0 to 1.2.0: 1 run added',
+  ]);
+});
+
+test('packing does not change a dataset that came as a package', async (context) => {
+  const { folder, out, ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  writeFileSync(join(out, 'SHA256SUMS'), '');
+  const before = readFileSync(join(out, 'datapackage.json'), 'utf8');
+  await pack(out, join(folder, 'a.tar'), async () => 'Notes');
+  assert.equal(readFileSync(join(out, 'datapackage.json'), 'utf8'), before);
+  assert.match(readFileSync(join(folder, 'a.tar'), 'latin1'), /"datePublished": "20/);
+});
