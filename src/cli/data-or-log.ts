@@ -53,14 +53,14 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
 
   const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
-  const { folder, reading, notes, facts, remove } = await interruptible((signal) =>
+  const { folder, database, reading, notes, facts, remove } = await interruptible((signal) =>
     temporaryDataset(path, { ...ingestOptions, title: path && basename(resolve(path)) }, signal),
   );
   printAside(reading);
   for (const note of notes) printAside(`note: ${note}\n`);
   try {
-    const resultsText = await withDataset(folder, formatMainResults);
-    return { data: folder, database: undefined, resultsText, facts, [Symbol.dispose]: remove };
+    const resultsText = await withDataset(folder, formatMainResults, database);
+    return { data: folder, database, resultsText, facts, [Symbol.dispose]: remove };
   } catch (error) {
     remove();
     throw error;
@@ -101,5 +101,5 @@ export function addDataOption(command: Command, defaultHelp: string): Command {
       '--data <dir>',
       `folder of the dataset, or what ingest takes: a file with a row for each request, interval or run, or a folder of results; ${defaultHelp}`,
     )
-    .option(databaseFlags, `${databaseHelp}. For a file: the name of the system`);
+    .option(databaseFlags, `${databaseHelp}. For a file that names no system: its name`);
 }

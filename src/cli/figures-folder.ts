@@ -9,6 +9,7 @@ import { type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { added } from '../figures/parts/added.js';
 import { TABLE_FORMATS } from '../format/tables/formats.js';
+import { databasesOf } from '../results/core/one-database.js';
 import {
   describeDiagnostics,
   describeFolder,
@@ -43,11 +44,22 @@ export async function drawFolder(plan: FolderPlan, options: FiguresOptions): Pro
   try {
     if (options.check) refuseDifferences(await checkFigures(job));
     else await renderFigures(job);
+    if (!options.check && !options.layout) printAside(await layoutHint(outcomes, job));
     printSummary(outcomes, job, plan, options);
     reportBroken(outcomes);
   } finally {
     printAside(await pendingWarnings);
   }
+}
+
+async function layoutHint(outcomes: readonly FigureOutcome[], job: FigureJob): Promise<string> {
+  const ofFaults = outcomes
+    .filter(isDrawn)
+    .find(({ figure }) => /^(leader|follower|node)-(throughput|latency)$/.test(figure.name));
+  const databases = ofFaults ? await databasesOf(await job.open(ofFaults.figure)) : [];
+  return databases.length > 1
+    ? 'note: --layout grouped draws the systems side by side, on one absolute axis\n'
+    : '';
 }
 
 async function modifiedDataWarnings(folders: readonly string[]): Promise<string> {

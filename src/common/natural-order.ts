@@ -2,3 +2,10 @@
 export function naturalOrder(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true });
 }
+
+/** Like `naturalOrder`, but also for decimals: `0.25` before `0.5`. */
+export function numericOrder(a: string, b: string): number {
+  const withEqualDecimals = (text: string) =>
+    text.replace(/\d+(\.\d+)?/g, (number) => Number(number).toFixed(9));
+  return naturalOrder(withEqualDecimals(a), withEqualDecimals(b));
+}

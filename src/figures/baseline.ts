@@ -162,7 +162,7 @@ export function baselineOffer(plot: LoadPlot): Offer {
   const unnamed = withoutCampaignNames(summaries);
   const unlistedLabels: Names = ['', ...formerLabels(), ...unnamed.flatMap(systemNames(unnamed))];
   return {
-    options: CHOICE_NAMES.filter((name) => name !== 'faults' && name !== 'shares'),
+    options: CHOICE_NAMES.filter((name) => !['faults', 'shares', 'layout'].includes(name)),
     faults: [],
     labels: [
       plot.statesNoFault ? [NO_FAULT_STATED, ...NO_FAULT_NAMES] : NO_FAULT_NAMES,

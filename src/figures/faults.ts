@@ -8,7 +8,7 @@ import { bySystem } from '../results/derived/systems.js';
 import { ROLES, type Role, roleOf } from '../results/performance/order.js';
 import { isMeasured } from '../results/performance/summaries.js';
 import { formatFormerFault, typedName } from '../vocabulary/fault-labels.js';
-import { FAULT_PLOT_CHOICES, type Offer, relabel } from './parts/choices.js';
+import { type Choices, FAULT_PLOT_CHOICES, type Offer, relabel } from './parts/choices.js';
 import { everyFault, type Faults, faultsOf } from './parts/faults/choice.js';
 import { faultOffer } from './parts/faults/labels.js';
 import { faultCurves } from './parts/faults/load-curves.js';
@@ -66,7 +66,7 @@ function faultFigure(definition: Definition): Figure {
       const plot = await queryFaults(data, { role, quantities, levelsOf }, options);
       return withOpenLoops(data, plot);
     },
-    isWide: (plot) => bySystem(everyFault(plot)).length > 2,
+    isWide: (plot) => plot.choices.layout !== 'grouped' && bySystem(everyFault(plot)).length > 2,
     spec: (plot, widthPx = COLUMN_PX) => roleSpec(plot, role, widthPx),
     offer: (plot) => roleOffer(plot, role),
     numbers: (plot) => faultNumbers(withCounterparts(plot), [plot.statistic]),
@@ -89,7 +89,7 @@ function roleOffer(plot: RolePlot, role: Role): Offer {
   const curveLabels = curves?.names ?? [];
   const hasOnlyBars = !curves && faultCurves(plot).length === 0;
 
-  const options = new Set(FAULT_PLOT_CHOICES);
+  const options = new Set<keyof Choices>([...FAULT_PLOT_CHOICES, 'layout']);
   if (plot.statistic === THROUGHPUT) options.delete('statistic');
   if (hasOnlyBars) options.delete('yRange');
   return { options: [...options], faults, labels: [...labels, ...curveLabels, roleHeadings(plot, role)] };

@@ -250,6 +250,18 @@ export function databaseLabels(all: readonly OfDatabase[]) {
   return (one: OfDatabase) => (databasesDiffer ? labelOf(one) : '');
 }
 
+/** An import that states no scenario gets one such as `network-loss-leader, loss_pct 5`. Only its details are the user's words. */
+export function scenarioLabel({
+  scenario,
+  source,
+  fault,
+  target_role,
+}: Pick<Configuration, 'scenario' | 'source' | 'fault' | 'target_role'>): string {
+  const madeUp = [fault, target_role].filter((part) => part !== NOT_KNOWN).join('-');
+  const isMadeUp = source === 'imported' && `${scenario}, `.startsWith(`${madeUp}, `);
+  return isMadeUp ? scenario.slice(`${madeUp}, `.length) : scenario;
+}
+
 /** If several configurations would get the same label, these details are tried in order. A detail is added if it tells them apart. */
 const TIE_BREAKERS = [
   ({ workload }: Configuration) => uncapitalize(RUN_WORKLOADS[workload].label),
@@ -264,7 +276,7 @@ const TIE_BREAKERS = [
   },
   ({ node_settings }: Configuration) => `${JSON.parse(node_settings ?? '{}').voters ?? 3} voters`,
   ({ client_settings }: Configuration) => String(JSON.parse(client_settings ?? '{}').variant ?? ''),
-  ({ scenario }: Configuration) => scenario,
+  scenarioLabel,
   ({ campaign }: Configuration) => `campaign ${campaign}`,
   ({ driver_role }: Configuration) => `load from the ${driver_role}`,
 ];
@@ -275,7 +287,12 @@ export const faultAndRoleLabel = (configuration: Configuration): string =>
 /** The label of the fault, followed by all else that the column `setting` needs to tell the configuration from the others. */
 export function configurationLabel(configuration: Configuration & Placed & { setting: string }): string {
   const { setting, origin, campaign } = configuration;
-  const label = setting.replace(faultName(configuration), () => faultAndRoleLabel(configuration));
+  const details = scenarioLabel(configuration);
+  const named =
+    details === configuration.scenario
+      ? setting
+      : setting.replace(`, scenario=${configuration.scenario}`, () => details && `, ${details}`);
+  const label = named.replace(faultName(configuration), () => faultAndRoleLabel(configuration));
   const lacksCampaign = origin?.startsWith(campaign) && !setting.includes('campaign=');
   return joinWithCommas(withPlaceNames(label, configuration), lacksCampaign && `campaign=${campaign}`);
 }

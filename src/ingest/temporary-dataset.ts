@@ -3,7 +3,7 @@ import { scratchFolder } from '../common/files.js';
 import { isQueryFile } from '../dataset/places.js';
 import { type IngestOptions, type IngestReport, ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
-import type { RunOptions } from './stated-run.js';
+import { databaseName, type RunOptions } from './stated-run.js';
 
 /** How to read a results file, and what the file does not say about its runs. */
 export interface ResultsOptions
@@ -13,6 +13,8 @@ export interface ResultsOptions
 
 export interface TemporaryDataset {
   folder: string;
+  /** The option `database`, if it chooses among the systems that the file names. */
+  database: string | undefined;
   /** What the user should know about how the results were read. */
   reading: string;
   notes: string[];
@@ -36,9 +38,25 @@ export async function temporaryDataset(
       ...report.notes.map(({ about, note }) => `${about}: ${note}`),
       ...failedRuns.map(({ run_id, status_reason }) => `${run_id}: failed: ${status_reason}`),
     ];
-    return { folder, reading: report.reading ?? '', notes, facts: report.facts, remove };
+    return {
+      folder,
+      database: chosenSystems(options, report),
+      reading: report.reading ?? '',
+      notes,
+      facts: report.facts,
+      remove,
+    };
   } catch (error) {
     remove();
     throw error;
   }
+}
+
+/** Otherwise, the option names the system of the runs that have none, as those that a mapping leaves out. */
+function chosenSystems({ database, mapping }: ResultsOptions, { runs }: IngestReport): string | undefined {
+  const systems = new Set(runs.map((run) => run.database));
+  const names = database?.split(',').map(databaseName) ?? [];
+  const isChoice =
+    !mapping && systems.size > 1 && names.length > 0 && names.every((name) => systems.has(name));
+  return isChoice ? names.join() : undefined;
 }

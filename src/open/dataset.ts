@@ -1,15 +1,20 @@
 // Opens a dataset of any format version, with today's tables and results.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineTables1 } from '../compat/dataset-1.js';
 import { defineOldNames } from '../compat/old-names.js';
 import { createCatalog } from '../dataset/catalog.js';
+import { readDataPackage } from '../dataset/datapackage.js';
 import { defineTables } from '../dataset/define-tables.js';
 import type { Duck } from '../dataset/duck.js';
 import { declareFaultLabels } from '../dataset/fault-labels.js';
+import { PACKAGE_FILE } from '../dataset/files.js';
 import { type Dataset, type Definitions, openTables } from '../dataset/open.js';
 import { declareRequests } from '../dataset/requests.js';
 import { DEFAULT_LATENESS, isDefaultLateness, type Lateness } from '../results/core/lateness.js';
 import { restrictToDatabase } from '../results/core/one-database.js';
+import { setSystemOrders } from '../results/core/system-order.js';
 import { declareDigests } from '../results/store/digests.js';
 import { hideInternalTables } from '../results/store/table-list.js';
 import { declareStoredResults } from './stored-results.js';
@@ -81,6 +86,9 @@ export async function defineDataset(
   await defineOldNames(catalog);
 
   const rewrite = await hideInternalTables(catalog);
-  if (database !== undefined) await restrictToDatabase(duck, database);
+  const chosen = database === undefined ? [] : await restrictToDatabase(duck, database);
+  // a dataset that is being written has no description yet
+  const description = existsSync(join(folder, PACKAGE_FILE)) ? await readDataPackage(folder) : undefined;
+  await setSystemOrders(duck, { ofFile: description?.systems ?? [], chosen });
   return { catalog, rewrite };
 }

@@ -73,7 +73,7 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
 export async function convertFor(release: EarlierRelease, copy: string): Promise<DataPackage> {
   const content: DataPackage = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
   const unknownTables = content.resources.map(({ name }) => name).filter(unknownTo(release).table);
-  const leftOut = [...tablesRecomputedBy(release, content.resources), ...unknownTables];
+  const leftOut = [...tablesRecomputedBy(release, content), ...unknownTables];
   if (unknownTo(release).table('series')) leftOut.push('series_summary');
   for (const what of unknownTables.map((name) => MAY_BE_LEFT_OUT[name]))
     say(`note: left out for ${release}: ${what}. The runs keep their totals`);
@@ -89,10 +89,12 @@ export async function convertFor(release: EarlierRelease, copy: string): Promise
 }
 
 /** The release would refuse today's rows of these tables, and computes its own if they are missing. */
-function tablesRecomputedBy(release: EarlierRelease, resources: readonly Resource[]): string[] {
+function tablesRecomputedBy(release: EarlierRelease, { resources, systems }: DataPackage): string[] {
   const hasCurrentResults = resources.some(({ name }) => name === RESULTS.service_levels.name);
   const hasStatedOutages = resources.some(({ name }) => name === 'stated_outages');
   return [
+    // its verify compares their labels, notes and order with its own
+    ...(release === '0.8.0' || systems ? ['performance', 'performance_summary'] : []),
     ...(isUpTo(release, '0.3.0') ? ['estimates'] : []),
     ...(hasStatedOutages && unknownTo(release).table('stated_outages') ? ['impact'] : []),
     ...(release === '0.2.0' && hasCurrentResults ? Object.keys(FORMER_RESULTS) : []),

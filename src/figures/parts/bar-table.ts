@@ -53,10 +53,10 @@ function wrapColumns(columns: readonly BarColumn[], tablePx: number, labelPx: nu
   return groups.map((group) => ({ columns: group, tablePx, labelPx, columnPx }));
 }
 
-/** Never splits right after a heading. A strip that starts within a section repeats the section's heading. */
+/** Never splits right after a heading, or within a group. A strip that starts within a section repeats the section's heading. */
 function splitByHeight(rows: RowLayout[]): RowLayout[][] {
   const fitting = rows.filter((_, index) => totalHeight(rows.slice(0, index + 1)) <= MAX_STRIP_PX);
-  const splitIndex = fitting.findLastIndex((row) => !isHeading(row)) + 1;
+  const splitIndex = fitting.findLastIndex((row) => !isHeading(row) && row.group?.isLast !== false) + 1;
   if (fitting.length === rows.length || splitIndex < 2) return [rows];
 
   const remaining = rows.slice(splitIndex);

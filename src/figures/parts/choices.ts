@@ -7,7 +7,9 @@ export type Choices = ValuesOf<typeof CHOICE_OPTIONS & typeof TEXT_OPTIONS>;
 
 export const CHOICE_NAMES = Object.keys({ ...CHOICE_OPTIONS, ...TEXT_OPTIONS }) as (keyof Choices)[];
 
-export const FAULT_PLOT_CHOICES = CHOICE_NAMES.filter((name) => name !== 'nodeMeasure');
+export const FAULT_PLOT_CHOICES = CHOICE_NAMES.filter((name) => name !== 'nodeMeasure' && name !== 'layout');
+
+export const asksForBars = ({ shares, layout }: Choices): boolean => Boolean(shares) || layout === 'grouped';
 
 export const givenChoices = (options: Choices): (keyof Choices)[] =>
   CHOICE_NAMES.filter((name) => options[name]);

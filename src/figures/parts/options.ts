@@ -34,6 +34,11 @@ export const CHOICE_OPTIONS = {
     example: 'write',
   }),
   shares: flag('draw all bars on one axis, relative to “No fault”'),
+  layout: oneOf({
+    help: 'for several systems in the plots of faults: a column each, relative to its own baseline, or grouped bars on one absolute axis; default: columns',
+    values: ['columns', 'grouped'],
+    example: 'grouped',
+  }),
   scale: oneOf({
     help: 'the axis of the bars, or the y axis of curves; on a log axis, dots replace the bars',
     values: ['linear', 'log'],

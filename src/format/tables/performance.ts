@@ -1,8 +1,10 @@
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
+import { inSystemOrder } from '../../results/core/system-order.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { hasRatios } from '../../results/performance/harm.js';
 import { withPlaceNames } from '../../results/performance/names.js';
+import { compareDetails } from '../../results/performance/order.js';
 import {
   type ConfigurationSummary,
   configurationSummaries,
@@ -90,7 +92,9 @@ export function byRoleAndFault(a: Configuration, b: Configuration): number {
     b.target_role.localeCompare(a.target_role, 'en') ||
     naturalOrder(formatFault(a.fault), formatFault(b.fault)) ||
     severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
-    (a.workers ?? 0) - (b.workers ?? 0)
+    compareDetails(a, b) ||
+    (a.workers ?? 0) - (b.workers ?? 0) ||
+    inSystemOrder(a, b)
   );
 }
 

@@ -1,6 +1,7 @@
-import { naturalOrder } from '../../common/natural-order.js';
+import { naturalOrder, numericOrder } from '../../common/natural-order.js';
 import { number } from '../../common/quantities.js';
 import type { Queryable } from '../../results/core/query.js';
+import { inSystemOrder } from '../../results/core/system-order.js';
 import {
   hasManyTrials,
   STATED_MEASURES,
@@ -82,15 +83,13 @@ export function inSomeTrials(
 
 /** Sorts by system, fault and parameters. */
 export function inOrder(all: readonly StatedOutages[]): StatedOutages[] {
-  // with equally many decimals, 0.25 comes before 0.5
-  const nameOf = ({ setting }: StatedOutages) =>
-    setting.replace(/\d+(\.\d+)?/g, (text) => Number(text).toFixed(9));
   return all.toSorted(
     (a, b) =>
+      inSystemOrder(a, b) ||
       naturalOrder(a.database ?? '', b.database ?? '') ||
       Number(b.fault === NO_FAULT) - Number(a.fault === NO_FAULT) ||
       naturalOrder(a.fault, b.fault) ||
       severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
-      naturalOrder(nameOf(a), nameOf(b)),
+      numericOrder(a.setting, b.setting),
   );
 }

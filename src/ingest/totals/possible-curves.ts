@@ -42,7 +42,7 @@ function nameOf(row: RunToIngest['row']): string {
   const parts = [
     row.database !== NOT_KNOWN && row.database,
     row.debian_release,
-    row.scenario,
+    row.scenario.replace(`${row.fault}-${row.target_role}`, `${row.fault}, ${row.target_role}`),
     row.severity?.toString(),
     ...settings,
   ];

@@ -56,7 +56,7 @@ export async function openData(name: string | undefined, options: ResultsOptions
   if (temporary.reading) printReading(temporary.reading.trimEnd());
   for (const note of temporary.notes)
     console.warn(`note: ${path ? note.replaceAll(path, basename(path)) : note}`);
-  const dataset = await openDataset(temporary.folder, settings);
+  const dataset = await openDataset(temporary.folder, settings, temporary.database);
   const close = () => {
     dataset.close();
     temporary.remove();

@@ -11,9 +11,10 @@ export const databasesOf = cached((data) =>
 
 /**
  * Hides the runs of all other databases. Outputs find their runs in the table `runs`, so they then show only this database, or those of a list with commas.
+ * Returns their names.
  * @throws UserError if no run has this database
  */
-export async function restrictToDatabase(duck: Duck, database: string): Promise<void> {
+export async function restrictToDatabase(duck: Duck, database: string): Promise<string[]> {
   const names = (await runSql<{ name: string }>(duck, DATABASES_SQL)).map(({ name }) => name);
   // the name of a user's system may have a comma
   const chosen = names.includes(database) ? [database] : database.split(',').map((name) => name.trim());
@@ -24,4 +25,5 @@ export async function restrictToDatabase(duck: Duck, database: string): Promise<
   await duck.connection.run(
     `CREATE TEMP TABLE runs AS FROM runs WHERE coalesce(database, 'dqlite') IN (${chosen.map((name) => literal(name)).join(', ')})`,
   );
+  return chosen;
 }

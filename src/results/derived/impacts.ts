@@ -3,6 +3,7 @@ import type { RowOf } from '../../dataset/schema.js';
 import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { ONLY_TOTALS } from '../core/run-filters.js';
+import { inSystemOrder } from '../core/system-order.js';
 import type { impact } from '../impact.js';
 import { isAroundLift } from '../outage/rules.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
@@ -52,7 +53,7 @@ export const impacts = cached(async (data): Promise<Impact[]> => {
     `FROM estimates WHERE kind = 'all' ORDER BY configuration, measure`,
   );
   const rowsByName = groupBy(allRows, ({ configuration }) => configuration);
-  return (await confirmedConfigurations(data)).map((one) => {
+  return (await confirmedConfigurations(data)).toSorted(inSystemOrder).map((one) => {
     const rows = rowsByName.get(one.trials[0]!.run_id) ?? [];
     const estimates = rows.map(({ measure, value, low, high, trials, min, max, lower_bound }) => [
       measure,

@@ -3,7 +3,9 @@ import type { Row } from '../../dataset/schema.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import type { Queryable } from '../core/query.js';
 import { NOT_CALIBRATION } from '../core/run-filters.js';
+import { inSystemOrder } from '../core/system-order.js';
 import { type Impact, impacts, type RunImpact } from './impacts.js';
+import { runsAsTrials } from './trials.js';
 
 export type SystemRun = Row<'runs'> & RunImpact;
 
@@ -21,7 +23,10 @@ export async function runsBySystem(data: Queryable): Promise<SystemRuns[]> {
      ORDER BY database, debian_release, run_id`,
   );
   const allImpacts = await impacts(data);
-  return [...groupBy(all, releaseOf)].map(([release, runs]) => ({
+  const trials = await runsAsTrials(data);
+  const trialOf = ([run]: readonly SystemRun[]) => trials.find(({ run_id }) => run_id === run?.run_id) ?? {};
+  const systems = [...groupBy(all, releaseOf)].sort(([, a], [, b]) => inSystemOrder(trialOf(a), trialOf(b)));
+  return systems.map(([release, runs]) => ({
     runs,
     impacts: allImpacts.filter((one) => releaseOf(one) === release),
   }));

@@ -1,8 +1,12 @@
 import { groupBy } from '../../common/group.js';
 import { databaseKey } from '../../vocabulary/databases.js';
+import { inSystemOrder } from '../core/system-order.js';
 import type { Configuration } from './configurations.js';
 
-type OfSystem = Pick<Configuration, 'database' | 'database_label' | 'debian_release' | 'database_version'> & {
+export type OfSystem = Pick<
+  Configuration,
+  'database' | 'database_label' | 'debian_release' | 'database_version' | 'system_order'
+> & {
   origin?: string | null;
 };
 
@@ -10,11 +14,13 @@ type OfSystem = Pick<Configuration, 'database' | 'database_label' | 'debian_rele
 export const systemKey = (one: OfSystem): string =>
   `${databaseKey(one)}\n${one.debian_release}\n${one.origin ?? ''}`;
 
-/** Groups rows by their system: dqlite first, then by name and version. */
+/** Groups rows by their system, in the user's order. Without one, dqlite is first, and the others follow by name and version. */
 export function bySystem<T extends OfSystem>(all: readonly T[]): [T, ...T[]][] {
   const place = (one: T) => `${one.database === 'dqlite' ? 0 : databaseKey(one)} ${one.database_version}`;
   const groups = [...groupBy(all, systemKey).values()] as [T, ...T[]][];
-  return groups.sort(([a], [b]) => place(a).localeCompare(place(b), 'en', { numeric: true }));
+  return groups.sort(
+    ([a], [b]) => inSystemOrder(a, b) || place(a).localeCompare(place(b), 'en', { numeric: true }),
+  );
 }
 
 type Labelled = Pick<Configuration, 'campaign' | 'source' | 'database' | 'database_label'>;

@@ -6,6 +6,7 @@ import { WINDOW } from '../core/fault-ends.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
 import { ONLY_TOTALS, SETUP_COLUMNS, USABLE } from '../core/run-filters.js';
+import { type Ordered, systemOrders, withOrder } from '../core/system-order.js';
 
 const COLUMNS = [
   'run_id',
@@ -35,7 +36,7 @@ const COLUMNS = [
 ] as const;
 
 /** A run that figures may use. Its throughput and latency are of the whole run. Those that figures show are in the table `performance`. */
-export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
+export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]>, Ordered {
   /** A number, or null if the file of an own load does not tell. */
   workers: Workers;
   /** For a limit in a run that took turns: its share of what the node used without a fault. */
@@ -97,7 +98,14 @@ export async function queryTrials(data: Queryable, condition: string): Promise<T
 }
 
 /** Every run, also those that figures leave out. */
-export const runsAsTrials = cached((data) =>
+export const runsAsTrials = cached(async (data): Promise<Trial[]> => {
+  const runs = await queryAllRuns(data);
+  const { ofFile, chosen } = await systemOrders(data);
+  const names = chosen.length > 0 ? chosen : ofFile;
+  return names.length > 1 ? runs.map((run) => withOrder(run, names)) : runs;
+});
+
+const queryAllRuns = (data: Queryable): Promise<Trial[]> =>
   data.query<Trial>(
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,
@@ -119,8 +127,7 @@ export const runsAsTrials = cached((data) =>
      FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s)
        LEFT JOIN (SELECT run_id, max(severity_share) AS severity_share FROM slices GROUP BY run_id) USING (run_id)
        LEFT JOIN (SELECT run_id, sum(n)::DOUBLE AS offered FROM errors GROUP BY run_id) USING (run_id) ORDER BY run_id`,
-  ),
-);
+  );
 
 /** The length that two faults must share to be shown side by side. Stated times are too rough for that, so they are all alike. */
 export function comparableDurationS(one: Pick<Trial, 'source' | 'inject_at_s' | 'lift_at_s'>): number | null {

@@ -1,8 +1,8 @@
 // The order of faults in the figures, and in the rows of `performance`.
 
-import { naturalOrder } from '../../common/natural-order.js';
+import { naturalOrder, numericOrder } from '../../common/natural-order.js';
 import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
-import { CONTROL_FAULT, faultDescription, severityRank } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, faultDescription, NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import type { Configuration } from '../derived/configurations.js';
 import { levelDirection, type MeasuredLevel } from './levels.js';
 
@@ -23,6 +23,13 @@ export function compareFaults(a: Configuration, b: Configuration, levels: readon
     naturalOrder(formatFaultVariant(a), formatFaultVariant(b)) ||
     levelRank(a, levels) - levelRank(b, levels)
   );
+}
+
+/** In a table of runs, the columns that describe a fault are part of its scenario, as in `loss_pct 5`. */
+export function compareDetails(a: Configuration, b: Configuration): number {
+  return a.source === 'imported' && b.source === 'imported' && a.fault !== NO_FAULT
+    ? numericOrder(a.scenario, b.scenario)
+    : 0;
 }
 
 function makesNodeUnavailable({ fault }: Configuration): boolean {

@@ -6,7 +6,8 @@ import { NOTES } from '../../vocabulary/notes.js';
 import { isFurtherPercentile, isPercentile, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
-import { bySystem } from '../derived/systems.js';
+import { systemNumbers } from '../derived/system-numbers.js';
+import { systemKey } from '../derived/systems.js';
 import { type AttemptedConfiguration, attemptedConfigurations } from './attempted.js';
 import { type MatchedBaseline, matchedBaselines } from './baseline-windows.js';
 import { baselineOnSameMachine } from './configurations.js';
@@ -49,8 +50,8 @@ export const configurationSummaries = cached(async (data): Promise<Configuration
   for (const summary of summaries)
     summary.notes.push(...notesOnInjector(summary, summaries), ...notesOnGain(summary, summaries));
   for (const summary of impreciseSummaries(summaries)) summary.isImprecise = true;
-  for (const [number, ofSystem] of bySystem(summaries).entries())
-    for (const summary of ofSystem) summary.systemNumber = number;
+  const numbers = await systemNumbers(data, summaries);
+  for (const summary of summaries) summary.systemNumber = numbers.get(systemKey(summary)) ?? 0;
   return summaries;
 });
 

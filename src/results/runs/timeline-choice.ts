@@ -1,11 +1,12 @@
 // Which configurations a timeline shows.
 
 import { groupBy } from '../../common/group.js';
-import { naturalOrder } from '../../common/natural-order.js';
+import { naturalOrder, numericOrder } from '../../common/natural-order.js';
 import { formatFaultVariant } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
+import { inSystemOrder } from '../core/system-order.js';
 import { isZeroLevel } from '../derived/baseline.js';
 import { configurations, levelKey } from '../derived/configurations.js';
 import { type Impact, impactByRun, impacts, worstFirst } from '../derived/impacts.js';
@@ -43,9 +44,10 @@ export const seriesConfigurations = cached(async (data): Promise<Impact[]> => {
   return configurations(trials)
     .sort(
       (a, b) =>
+        inSystemOrder(a, b) ||
         naturalOrder(systemKey(a), systemKey(b)) ||
         Number(b.fault === NO_FAULT) - Number(a.fault === NO_FAULT) ||
-        naturalOrder(a.scenario, b.scenario) ||
+        numericOrder(a.scenario, b.scenario) ||
         naturalOrder(a.client_settings ?? '', b.client_settings ?? ''),
     )
     .map((configuration) => ({ ...configuration, runs: [], estimates: {}, rows: [] }));

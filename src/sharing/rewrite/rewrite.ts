@@ -30,6 +30,7 @@ import { SUMMARY_LEFT_OUT } from '../../dataset/written-summary.js';
 import { openDataset } from '../../open/dataset.js';
 import { STORED_TABLES } from '../../open/tables.js';
 import { summarizeTrials } from '../../open/tidy-tables.js';
+import { setSystemOrders } from '../../results/core/system-order.js';
 import { type KeptRuns, storeResults } from '../../results/store/store.js';
 import { requireUnchanged } from '../verify/checksums.js';
 import { requireKnownContent } from './known-content.js';
@@ -116,6 +117,8 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       if (outages.length > 0)
         await writeFile(join(folder, TABLES.stated_outages.file), toCsv('stated_outages', outages));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
+      const systems = [...new Set(packages.flatMap((dataPackage) => dataPackage.systems ?? []))];
+      await setSystemOrders(duck, { ofFile: systems, chosen: [] });
       await storeResults(duck, folder, summarizeTrials, { keptRuns: copiedResults });
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
@@ -131,7 +134,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const studyFiles = await Promise.all(datasets.map((dataset) => studyFilesOf(dataset, chosen)));
       const studies = await writeStudyFiles(folder, studyFiles.flat());
       const queries = [...new Set(packages.flatMap((dataPackage) => dataPackage.queries ?? []))];
-      await writeDataPackage(folder, { ...description, studies, queries }, STORED_TABLES);
+      await writeDataPackage(folder, { ...description, studies, queries, systems }, STORED_TABLES);
       await copyOtherFiles?.(folder);
     });
     return chosen.length;

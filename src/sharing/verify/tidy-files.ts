@@ -6,7 +6,7 @@ import { parse } from 'csv-parse/sync';
 import { unescapeFormula } from '../../common/formulas.js';
 import { say } from '../../common/say.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
-import type { TableDef } from '../../dataset/schema.js';
+import { NOT_KNOWN, type TableDef } from '../../dataset/schema.js';
 import { withDataset } from '../../open/dataset.js';
 import { TIDY_TABLES } from '../../open/tables.js';
 import type { Problem } from './problem.js';
@@ -50,13 +50,22 @@ function firstDifference(
   for (const [row, cells] of stored.entries()) {
     for (const [index, { name: column }] of columns.entries()) {
       const [text, value] = [cells[index] ?? '', computed[row]?.[column] ?? ''];
-      if (!isSame(text, value))
+      const isFormerLabel =
+        column === 'label' && isSame(withoutScenarioName(text, computed[row] ?? {}), value);
+      if (!isSame(text, value) && !isFormerLabel)
         return [
           { file, row: row + 1, column, problem: `is stale: it has "${text}", but the runs give "${value}"` },
         ];
     }
   }
   return [];
+}
+
+/** Up to 0.8.0, the label of an imported fault could have the name that the import made up for its scenario. */
+function withoutScenarioName(label: string, { fault, target_role }: Record<string, unknown>): string {
+  const name = `, ${[fault, target_role].filter((part) => part !== NOT_KNOWN).join('-')}`;
+  const index = `${label},`.lastIndexOf(`${name},`);
+  return index < 0 ? label : label.slice(0, index) + label.slice(index + name.length);
 }
 
 /** A package escapes formulas, and has straight apostrophes. */

@@ -36,11 +36,16 @@ export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number,
   const stems = rounded.flatMap((placed) => stem(placed, axis, width));
   const values = rounded.map((placed) => valueMark(placed, axis));
   const errorBars = rounded.flatMap((placed) => errorBar(placed, axis));
+  const onDark = axis.isLog ? [] : rounded.filter(({ isDark }) => isDark);
   const rectangles = axis.isLog ? stems : [...shades, ...values];
   const dots = axis.isLog ? values : [];
-  const singles = rounded.flatMap(({ bar, middle }) =>
-    (bar.singles ?? []).map((to) => ({ to: clamp(axis, to), row: middle })),
-  );
+  const singlesOf = ({ bar, middle }: PlacedBar) =>
+    (bar.singles ?? []).map((to) => ({ to: clamp(axis, to), row: middle }));
+  const singles = rounded.flatMap(singlesOf);
+  // a light outline keeps these marks visible on a dark bar
+  const outlines = onDark
+    .flatMap((placed) => errorBar(placed, axis))
+    .map((box) => ({ ...box, colour: '$paper' }));
 
   const title = axis.title ? linesOf(axis.title, width) : null;
   const x = { field: 'to', ...encodeAxis(axis, horizontalTicks(axis, width), { title }) };
@@ -49,6 +54,12 @@ export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number,
   const dotMark = { type: 'circle', size: 36, opacity: 1, stroke: '$ink', strokeWidth: 0.5 };
   return layersWithRows([
     { data: { values: rectangles }, mark: { type: 'rect' }, encoding: boxEncoding },
+    { data: { values: outlines }, mark: { type: 'rule', strokeWidth: 1.7 }, encoding: boxEncoding },
+    {
+      data: { values: onDark.flatMap(singlesOf) },
+      mark: { ...TRIAL_MARK, size: 20, color: '$paper' },
+      encoding: { x, y },
+    },
     { data: { values: errorBars }, mark: { type: 'rule', strokeWidth: 0.7 }, encoding: boxEncoding },
     { data: { values: dots }, mark: dotMark, encoding: { x, y, color: OWN_COLOUR } },
     { data: { values: singles }, mark: TRIAL_MARK, encoding: { x, y } },

@@ -15,8 +15,7 @@ export interface ColumnLayout {
   columnPx: number;
 }
 
-export interface RowLayout {
-  label: string;
+export interface RowLayout extends Pick<BarRow, 'label' | 'group'> {
   labelLines: string[];
   /** Undefined for a heading. */
   cells: CellLayout[] | undefined;
@@ -37,6 +36,7 @@ export interface CellLayout extends BarCell {
 }
 
 export const ROW_GAP_PX = 3;
+const GROUP_GAP_PX = 8;
 const TEXT_GAP_PX = 4;
 /** From the start of a bar to a text inside it. */
 const TEXT_INSET_PX = 3;
@@ -44,11 +44,13 @@ const TEXT_INSET_PX = 3;
 const DOT_MARGIN_PX = 2;
 
 export function layOutRow(row: BarRow, layout: ColumnLayout): RowLayout {
-  const { label } = row;
+  const { label, group } = row;
   const cells = layOutCells(row, layout);
-  const labelLines = cells ? linesOf(label, layout.labelPx) : boldLinesOf(label, layout.tablePx);
+  const labelLines =
+    group?.labelLines ?? (cells ? linesOf(label, layout.labelPx) : boldLinesOf(label, layout.tablePx));
   const { height, barOffset } = measureRow(labelLines.length, cells ?? []);
-  return { label, labelLines, cells, height, barOffset };
+  const gapPx = group?.isLast ? GROUP_GAP_PX : 0;
+  return { label, group, labelLines, cells, height: height + gapPx, barOffset };
 }
 
 export function totalHeight(rows: readonly RowLayout[]): number {
@@ -87,7 +89,7 @@ function textOnlyCell(text: string, width: number): CellLayout {
 /** Places a text left of the error bar, or else right of it, and off the stem if it can. Returns undefined if there is no room. */
 function placeText(
   text: string,
-  { bar, reference = bar.value }: BarCell & { bar: Interval },
+  { bar, reference = bar.value, isDark }: BarCell & { bar: Interval },
   axis: Axis,
   width: number,
 ): Pick<CellLayout, 'textOffset' | 'stemEndPx'> | undefined {
@@ -99,7 +101,7 @@ function placeText(
   const neededPx = textPx(text, FONT_PX) + TEXT_GAP_PX;
 
   const leftOffset = axis.isLog ? errorBarStart - neededPx : TEXT_INSET_PX;
-  const fitsLeft = errorBarStart >= neededPx + TEXT_INSET_PX;
+  const fitsLeft = (axis.isLog || !isDark) && errorBarStart >= neededPx + TEXT_INSET_PX;
   const isStemLeft = stemStart < bar.value;
   if (fitsLeft && !isStemLeft) return { textOffset: leftOffset };
   if (marksEnd + neededPx <= width + GAP_PX / 2) return { textOffset: marksEnd + TEXT_GAP_PX };

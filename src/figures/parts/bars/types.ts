@@ -13,6 +13,8 @@ export interface BarRow {
   cells?: readonly BarCell[];
   /** A text that spans all columns. */
   remark?: string;
+  /** For one of several rows that share a label: its part of that label, and whether a gap follows it. */
+  group?: { labelLines: string[]; isLast: boolean };
 }
 
 export interface BarCell {
@@ -24,4 +26,6 @@ export interface BarCell {
   /** The value of the baseline, which is shaded behind the bar. On a log axis, the stem of the dot starts there. */
   reference?: number;
   colour?: string;
+  /** Whether a text or an error bar could not be seen on the bar. */
+  isDark?: boolean;
 }

@@ -1,12 +1,15 @@
 // Curves for the faults that were measured at several loads.
 
+import { groupBy } from '../../../common/group.js';
 import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { formsCurve, groupByCurve, loadOf } from '../../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { asksForBars } from '../choices.js';
 import type { Curve, CurvePanel } from '../curve-panel.js';
 import { type LoadSeries, loadPanels, variantOf } from '../load/panels.js';
 import { THROUGHPUT } from '../statistic.js';
+import { MAX_CURVES } from '../styles.js';
 import { systemLabel } from '../text/names.js';
 import { type FaultPlot, withBaselines } from './choice.js';
 import { finalLabel } from './labels.js';
@@ -18,7 +21,7 @@ export function faultCurves(plot: FaultPlot): LoadSeries[] {
 }
 
 function curvesAtEqualLoads(plot: FaultPlot): LoadSeries[] {
-  if (plot.choices.shares) return [];
+  if (asksForBars(plot.choices)) return [];
   const withPeaks = peakPanels(plot).flatMap(({ series }) => series.flatMap(({ points }) => points));
   const measured = plot.means.filter(
     (summary) => summary.means[plot.statistic] && loadOf(summary) > 0 && !withPeaks.includes(summary),
@@ -26,9 +29,14 @@ function curvesAtEqualLoads(plot: FaultPlot): LoadSeries[] {
   const faultPoints = groupByCurve(measured).filter(formsCurve).flat();
   const drawnPoints = withBaselines(faultPoints);
   const labelOf = curveLabeller(drawnPoints, plot);
-  return groupByCurve(drawnPoints).flatMap((points) => {
+  const faultOf = (point: ConfigurationSummary) => joinWithCommas(faultLabel(point), variantOf(point));
+  const ofFaults = [...groupBy(drawnPoints, faultOf).values()];
+  const curves = groupByCurve(ofFaults.flatMap((points) => bySystem(points).flat()));
+  // with a panel for each fault, a colour can stand for a system
+  const isSplit = bySystem(drawnPoints).length > 1 && new Set(drawnPoints.map(labelOf)).size > MAX_CURVES;
+  return curves.flatMap((points) => {
     const [first] = points;
-    return first ? { label: labelOf(first), points } : [];
+    return first ? { label: labelOf(first), panel: isSplit ? faultOf(first) : undefined, points } : [];
   });
 }
 

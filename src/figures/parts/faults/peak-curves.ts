@@ -6,7 +6,7 @@ import { formatRatio, formatRatioValue } from '../../../format/ratio.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import type { PeakComparison } from '../../../results/performance/peaks.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
-import { relabel } from '../choices.js';
+import { asksForBars, relabel } from '../choices.js';
 import { chunks } from '../layout/layout.js';
 import { type LoadSeries, variantOf } from '../load/panels.js';
 import { amountText, THROUGHPUT } from '../statistic.js';
@@ -23,7 +23,7 @@ export interface PeakPanel {
 
 export function peakPanels(plot: FaultPlot): PeakPanel[] {
   const { means, statistic, choices } = plot;
-  if (choices.shares) return [];
+  if (asksForBars(choices)) return [];
   const drawable = (points: readonly ConfigurationSummary[]) =>
     points.filter((point) => point.means[statistic]);
   const comparisons = (plot.peaks ?? [])

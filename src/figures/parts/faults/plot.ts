@@ -9,13 +9,15 @@ import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { barTable, labelWidth } from '../bar-table.js';
 import type { BarColumn, BarRow } from '../bars/types.js';
 import { curvePanel } from '../curve-panel.js';
-import { paragraphs, type Strip } from '../layout/layout.js';
+import { GAP_PX, paragraphs, type Strip } from '../layout/layout.js';
+import { legend } from '../layout/legend.js';
 import type { LoadSeries } from '../load/panels.js';
 import { systemLabel } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import { ownLoadWords } from './caption.js';
 import { barAxis, barRow } from './cells.js';
 import { everyFault, type FaultItem, type FaultPlot } from './choice.js';
+import { barColour, groupedRows, systemLegend, withRoomForText } from './grouped.js';
 import { rowLabels } from './labels.js';
 import { faultCurves, loadCurvePanels } from './load-curves.js';
 import { faultRows, type Labeller } from './rows.js';
@@ -50,7 +52,7 @@ function barsOutside(curves: readonly LoadSeries[], plot: FaultPlot): BarPlot {
   const summaries = plot.means.filter((summary) => !onCurves.has(summary));
   const hasBars = summaries.length > 0;
   const systems = bySystem<FaultItem>(hasBars ? summaries : plot.outages).map(([first]) => first);
-  const prefersRatios = plot.choices.shares || systems.length > 1;
+  const prefersRatios = plot.choices.shares || (systems.length > 1 && plot.choices.layout !== 'grouped');
   return {
     ...plot,
     means: summaries,
@@ -117,7 +119,28 @@ function drawSections(sections: readonly Section[], plot: BarPlot, width: number
   const allRows = sections.flatMap(({ rows }) => rows);
   const tables = plot.isRelative ? [{ kind: first.kind, rows: allRows }] : sections;
   const labelPx = labelWidth(allRows, width);
+  if (plot.choices.layout === 'grouped' && plot.allSystems.length > 1)
+    return groupedTables(tables, plot, width, labelPx);
   return tables.flatMap((table) => barTable(systemColumns(table, plot), table.rows, width, labelPx));
+}
+
+function groupedTables(tables: readonly Section[], plot: BarPlot, width: number, labelPx: number): Strip[] {
+  const systems = plot.systems.map((system, index) => {
+    const own = plot.means.find((mean) => systemKey(mean) === systemKey(system));
+    return {
+      name: systemLabel(system, plot.allSystems, plot.choices),
+      colour: barColour(own?.systemNumber ?? index),
+    };
+  });
+  const strips = tables.flatMap((table) => {
+    const [column] = systemColumns(table, plot);
+    if (!column) return [];
+    const axis = plot.choices.xRange
+      ? column.axis
+      : withRoomForText(column.axis, table.rows, width - labelPx - GAP_PX);
+    return barTable([{ title: '', axis }], groupedRows(table.rows, systems, labelPx), width, labelPx);
+  });
+  return [legend(systemLegend(systems), width), ...strips];
 }
 
 function systemColumns({ kind, rows }: Section, plot: BarPlot): BarColumn[] {

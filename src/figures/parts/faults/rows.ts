@@ -6,7 +6,7 @@ import { onTargets } from '../../../format/phrases.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { loadOf } from '../../../results/performance/load-curve.js';
 import { faultName } from '../../../results/performance/names.js';
-import { compareFaults, ROLES, roleOf } from '../../../results/performance/order.js';
+import { compareDetails, compareFaults, ROLES, roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { isAmong } from '../choices.js';
 import { variantOf } from '../load/panels.js';
@@ -119,7 +119,8 @@ function sortItems(items: readonly FaultItem[], faults: ChosenFaults): FaultItem
   return items.toSorted(
     (a, b) =>
       requestedPosition(a, items, names) - requestedPosition(b, items, names) ||
-      compareFaults(a, b, faults.means),
+      compareFaults(a, b, faults.means) ||
+      compareDetails(a, b),
   );
 }
 

@@ -21,6 +21,8 @@ import { kindsIn } from '../text/operation-types.js';
 
 /** A system, a variant or a fault at each of its loads. */
 export interface LoadSeries {
+  /** If set, only curves with the same value share a panel. */
+  panel?: string | undefined;
   label: string;
   points: readonly ConfigurationSummary[];
 }
@@ -41,7 +43,8 @@ export const variantOf = ({ variant }: ConfigurationSummary): string =>
 export function seriesNumbers(all: readonly LoadSeries[]): (label: string) => number {
   const byLabel = groupBy(all, ({ label }) => label);
   const labels = [...byLabel.keys()];
-  const numbers = styleNumbers([...byLabel.values()].map(([series]) => series?.points[0]?.systemNumber ?? 0));
+  const systems = [...byLabel.values()].map(([series]) => series?.points[0]?.systemNumber ?? 0);
+  const numbers = all.some(({ panel }) => panel) ? systems : styleNumbers(systems);
   return (label) => numbers[labels.indexOf(label)] ?? 0;
 }
 
@@ -69,9 +72,9 @@ export function loadPanels(
     `${kind} ${x === 'load' && arrivals === 'open'}`;
   return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
     const curves = all
-      .map(({ label, points }) => {
+      .map(({ label, panel, points }) => {
         const own = points.filter((mean) => panelKey(mean) === key);
-        return { label, trials: trialPoints(own, x, y), points: curvePoints(own, x, y) };
+        return { label, panel, trials: trialPoints(own, x, y), points: curvePoints(own, x, y) };
       })
       .filter(({ points }) => points.length > 0);
     const points = curves.flatMap((curve) => [...curve.points, ...curve.trials]);
@@ -96,7 +99,10 @@ export function loadPanels(
       },
     };
     const highestLoad = Math.max(...points.map(({ load = 0 }) => load));
-    return chunks(curves, MAX_CURVES).map((group) => ({
+    const groups = [...groupBy(curves, ({ panel }) => panel).values()].flatMap((own) =>
+      chunks(own, MAX_CURVES),
+    );
+    return groups.map((group) => ({
       ...axes,
       heading: kindsIn(means).length > 1 ? `${capitalize(first.kind)}s` : '',
       curves: group.map(({ label, points, trials }) => ({

@@ -8,6 +8,7 @@ import { configurationLabel } from '../../../format/labels.js';
 import { capitalize, joinWithCommas } from '../../../format/phrases.js';
 import { MissingData, type Queryable } from '../../../results/core/query.js';
 import { campaignAdvice } from '../../../results/core/run-filters.js';
+import { inSystemOrder } from '../../../results/core/system-order.js';
 import type { Kind } from '../../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../../results/derived/systems.js';
 import { loadCurves } from '../../../results/performance/load-curve.js';
@@ -157,7 +158,7 @@ function differingSettings(own: ConfigurationSummary, all: readonly Configuratio
 function seriesOrder(a: LoadSeries, b: LoadSeries): number {
   const [[ofA], [ofB]] = [a.points, b.points];
   const amongVariants = ofA && ofB && systemKey(ofA) === systemKey(ofB) && variantOrder(ofA, ofB);
-  return amongVariants || naturalOrder(a.label, b.label);
+  return (ofA && ofB && inSystemOrder(ofA, ofB)) || amongVariants || naturalOrder(a.label, b.label);
 }
 
 /** Latency against throughput. If only one of them was measured, it is plotted against the load. */

@@ -9,7 +9,7 @@ import { bySystem } from '../../../results/derived/systems.js';
 import { roleOf } from '../../../results/performance/order.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { CONTROL_FAULT } from '../../../vocabulary/faults.js';
-import { labelFor, type Names, relabel } from '../choices.js';
+import { asksForBars, labelFor, type Names, relabel } from '../choices.js';
 import { everyFault, type FaultPlot, withBaselines } from '../faults/choice.js';
 import { finalLabel } from '../faults/labels.js';
 import { faultCurves } from '../faults/load-curves.js';
@@ -53,8 +53,8 @@ export function roleStrips(plot: RolePlot, width: number): Strip[] {
 
 export function roleCurves(plot: RolePlot): RoleCurves | undefined {
   const { choices, means, levelsOf } = plot;
-  const asksForBars = choices.shares || choices.xRange || labelFor(choices, means.flatMap(levelNames));
-  if (asksForBars || (!levelsOf && faultCurves(plot).length > 0)) return undefined;
+  const refersToBars = asksForBars(choices) || choices.xRange || labelFor(choices, means.flatMap(levelNames));
+  if (refersToBars || (!levelsOf && faultCurves(plot).length > 0)) return undefined;
   return severityCurves(plot) ?? parameterCurves(plot);
 }
 
