@@ -12,9 +12,13 @@ const SILENCE_SQL = `
   WITH successes AS (
     SELECT round(1e9 * (due_s - $zero::DOUBLE) + done_ns - due_ns) + 0.5 AS time_ns FROM requests
     WHERE run_id = $run AND outcome = 'ok' AND time_ns BETWEEN 1e9 * $first::DOUBLE AND 1e9 * $last::DOUBLE
-  ), gaps AS (
-    SELECT (lag(time_ns) OVER (ORDER BY time_ns) + 0.25) / 1e9 AS "fromS", (time_ns - 0.25) / 1e9 AS "toS"
+  ), bins AS (
+    -- no silence fits into a bin, so only the bins have to be sorted
+    SELECT min(time_ns) AS first_ns, max(time_ns) AS last_ns
     FROM (FROM successes UNION ALL VALUES (1e9 * $first::DOUBLE - 0.25), (1e9 * $last::DOUBLE + 0.25))
+    GROUP BY floor(time_ns / ${(1e9 * MIN_SILENCE_S) / 2})
+  ), gaps AS (
+    SELECT (lag(last_ns) OVER (ORDER BY first_ns) + 0.25) / 1e9 AS "fromS", (first_ns - 0.25) / 1e9 AS "toS" FROM bins
   )
   FROM gaps WHERE "fromS" IS NOT NULL AND EXISTS (FROM requests WHERE run_id = $run)
   ORDER BY abs("toS" - "fromS" - $length::DOUBLE), "fromS" LIMIT 1`;
