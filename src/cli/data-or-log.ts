@@ -3,12 +3,14 @@
 import { basename, resolve } from 'node:path';
 import type { Command, Option } from 'commander';
 import { UserError } from '../common/errors.js';
+import { say } from '../common/say.js';
 import { isLog } from '../dataset/places.js';
 import type { IngestReport } from '../ingest/ingest.js';
 import type { QueryOptions } from '../ingest/query/find.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
 import { DATABASE_OPTION } from './options.js';
+import { adviceToSave, SLOW_IMPORT_MS, sayStep } from './slow-import.js';
 import { printAside } from './terminal.js';
 
 export { isLog };
@@ -53,11 +55,22 @@ async function ingestTemporarily(path: string | undefined, options: DataOptions)
 
   const names = [...givenFileOptions(options).map((option) => option.attributeName()), 'queryFolders'];
   const ingestOptions = Object.fromEntries(names.map((name) => [name, Reflect.get(options, name)]));
+  const startMs = performance.now();
   const { folder, database, reading, notes, facts, remove } = await interruptible((signal) =>
-    temporaryDataset(path, { ...ingestOptions, title: path && basename(resolve(path)) }, signal),
+    temporaryDataset(
+      path,
+      { ...ingestOptions, title: path && basename(resolve(path)), onStep: sayStep },
+      signal,
+    ),
   );
   printAside(reading);
   for (const note of notes) printAside(`note: ${note}\n`);
+  if (performance.now() - startMs > SLOW_IMPORT_MS) {
+    const given = givenFileOptions(options).map(
+      (option) => [option, ingestOptions[option.attributeName()]] as const,
+    );
+    say(adviceToSave(path, given));
+  }
   try {
     const resultsText = await withDataset(folder, formatMainResults, database);
     return { data: folder, database, resultsText, facts, [Symbol.dispose]: remove };

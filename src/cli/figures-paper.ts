@@ -46,7 +46,10 @@ const NO_DATA: Queryable = { query: async () => [] };
 
 export async function drawPaper(file: string, options: { out?: string; check?: true }): Promise<void> {
   const paper = await readPaper(file);
-  await using pool = dataPool();
+  const wanted = [...paper.figures].map(
+    ([name, own]) => ({ figure: name, ...paper.defaults, ...own }).figure,
+  );
+  await using pool = dataPool(wanted.some(isFigureFile));
   const entries: PaperFigure[] = [];
   for (const [name, own] of paper.figures)
     entries.push(

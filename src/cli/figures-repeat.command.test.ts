@@ -97,7 +97,7 @@ test('a changed build, a record of another command and a damaged record are noti
   const line = '--data runs.csv --only baseline --out out';
   await figures(line);
   assert.equal((await figures(line)).isInstant, true);
-  appendFileSync(join(root, 'dist/src/figures/baseline.js'), '\n');
+  appendFileSync(join(root, 'dist/program.cjs'), '\n');
   assert.equal((await figures(line)).isInstant, false);
 
   const records = at('cache/dqlite-reliability/figures');

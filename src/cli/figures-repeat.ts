@@ -3,10 +3,12 @@
 
 import { hash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
+import { cachePath } from '../common/cache-path.js';
 import { output, type Stream, withOutput } from '../common/output.js';
 import { packagePath } from '../common/paths.js';
+import { BUNDLE } from '../loader/program.js';
+import { IMPORTING } from './slow-import.js';
 
 type StreamName = 'stdout' | 'stderr';
 
@@ -26,7 +28,6 @@ const BACKUP_NOTE = 'was backed up as';
 
 /** package.json pins the libraries. The CSV files have the results of 2022. */
 const PACKAGE_INPUTS = ['package.json', 'data/published-2022.csv', 'data/recomputed-2022.csv'];
-const CODE = packagePath('dist/src');
 
 /** Undefined if this run will not be stored. */
 let recording: Recording | undefined;
@@ -68,7 +69,8 @@ export async function unlessRepeat(draw: () => Promise<void>): Promise<void> {
 
 function recorded(stream: Stream, name: StreamName): Stream {
   const write = (text: string): unknown => {
-    const isOnlyTrueOnce = text.startsWith(UP_TO_DATE) || text.includes(BACKUP_NOTE);
+    const isOnlyTrueOnce =
+      text.startsWith(UP_TO_DATE) || text.startsWith(IMPORTING) || text.includes(BACKUP_NOTE);
     if (!isOnlyTrueOnce) recording?.printed.push([name, text]);
     return stream.write(text);
   };
@@ -95,14 +97,13 @@ function storeRun(run: Recording): void {
 }
 
 function commandChecksum(): string {
-  const command = [process.cwd(), process.argv.slice(2), CODE, process.version, output().stdout.isTTY];
+  const command = [process.cwd(), process.argv.slice(2), BUNDLE, process.version, output().stdout.isTTY];
   return hash('sha256', JSON.stringify(command));
 }
 
 /** With two digits in the name, there are never more than 256 records. */
 function runFile(): string {
-  const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
-  return join(cache, 'dqlite-reliability', 'figures', `${commandChecksum().slice(0, 2)}.json`);
+  return cachePath('figures', `${commandChecksum().slice(0, 2)}.json`);
 }
 
 interface FileState {
@@ -119,7 +120,7 @@ function fingerprintOf(inputs: readonly FileState[], { outputFolders, printed }:
 }
 
 function inputStates({ inputs }: Recording): FileState[] {
-  return [CODE, ...new Set(inputs)].flatMap((path) => statesOf(path, Infinity));
+  return [BUNDLE, ...new Set(inputs)].flatMap((path) => statesOf(path, Infinity));
 }
 
 /** Returns the state of a file, or of a folder and the files up to `depth` levels below it. */
@@ -129,6 +130,5 @@ function statesOf(path: string, depth: number): FileState[] {
   const state = { path, changedMs: stats.ctimeMs, details: [stats.size, stats.mtimeMs, stats.ino] };
   if (!stats.isDirectory()) return [state];
   if (depth === 0) return [];
-  const names = readdirSync(path).filter((name) => !path.startsWith(CODE) || !/\.(map|d\.ts)$/.test(name));
-  return [state, ...names.flatMap((name) => statesOf(join(path, name), depth - 1))];
+  return [state, ...readdirSync(path).flatMap((name) => statesOf(join(path, name), depth - 1))];
 }

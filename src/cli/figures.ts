@@ -2,10 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { UserError } from '../common/errors.js';
 import { rowWidth } from '../common/output.js';
-import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import { candidatePaths, EXAMPLE, figuresFolder, REFERENCE } from '../dataset/places.js';
 import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
@@ -13,6 +11,7 @@ import { added } from '../figures/parts/added.js';
 import { givenChoices } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { RenderOptions } from '../figures/render/render.js';
+import { loadVega } from '../figures/render/view.js';
 import { wrapColumns } from '../format/tables/formats.js';
 import { readStyle } from '../notebook/display/style.js';
 import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
@@ -30,11 +29,12 @@ import { print, printAside } from './terminal.js';
 /** Draws the built-in figures, or those that `files` define. `options.only` can name figures of both. */
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
   if (options.list) return listFigures();
-  for (const flag of SHORT_PROCESS_V8_FLAGS) setFlagsFromString(flag);
   if (added.length > 0) cancelRecording();
   if (!options.data) recordInputs(...[REFERENCE, STUDY, CAMPAIGN_2022].flatMap(candidatePaths));
   if (options.paper) return drawFromPaperFile(options.paper, files, options);
   const style = await readStyle(options);
+  // Vega loads while the queries run. The first figure reports an error
+  loadVega().catch(() => {});
   recordInputs(style.fonts?.regular, style.fonts?.semibold);
   if (typeof options.palette === 'string') recordInputs(options.palette);
   if (options.spec) return drawFromSpecFile(options.spec, options.out, style);
@@ -47,7 +47,7 @@ async function drawFromData(
   options: FiguresOptions,
   style: RenderOptions,
 ): Promise<void> {
-  await using datasets = dataPool();
+  await using datasets = dataPool(files.length > 0);
   const { data, database, resultsText } = await chooseDataOrDefault(datasets, files, options);
   const out = options.out ?? join(figuresFolder(data), database ?? '');
   const usesDefaults = options.data === undefined && files.length === 0;
@@ -133,7 +133,7 @@ async function drawOnEveryChange(files: readonly string[], options: FiguresOptio
     throw new UserError(
       `--watch needs a dataset. Make one: npm run ingest -- ${options.query ? '--query SQL' : options.data} --out DATASET`,
     );
-  await using datasets = dataPool();
+  await using datasets = dataPool(files.length > 0);
   const { data, database } = await chooseDataOrDefault(datasets, files, options);
   await datasets.open(data, database); // fail now if the dataset cannot be opened
   const { watchFigures } = await import('./watch.js');

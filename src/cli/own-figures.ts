@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { UserError } from '../common/errors.js';
 import { readInput } from '../common/inputs.js';
-import { isInside, packagePath } from '../common/paths.js';
+import { packagePath, relativeWithSlashes } from '../common/paths.js';
 import { indent } from '../common/say.js';
 import type { Figure } from '../figures/parts/figure.js';
+import { hasModule, importModule, loadModule } from '../loader/program.js';
 import { cancelRecording } from './figures-repeat.js';
 
 /** Returns the figures in the user's files, and an error message for each unusable file. Throws if a file is missing, or none is usable. */
@@ -43,8 +44,8 @@ async function importFigures(file: string): Promise<Figure[]> {
     logLevel: 'silent',
   });
   const compiled = encodeURIComponent(outputFiles[0]!.text);
-  const { default: exported } = await import(`data:text/javascript,${compiled}`);
-  const figures = [exported].flat();
+  const { default: exported } = await importModule(`data:text/javascript,${compiled}`);
+  const figures = [exported].flat() as Figure[];
   const isFigure = ({ name, query, spec, caption }: Figure) =>
     typeof name === 'string' && [query, spec, caption].every((one) => typeof one === 'function');
   if (figures.length === 0 || !figures.every((one) => isFigure(Object(one))))
@@ -58,13 +59,14 @@ const importPlugin: Plugin = {
   setup({ onLoad, onResolve }) {
     const path = pathToFileURL(packagePath('dist/src/index.js')).href;
     onResolve({ filter: /^dqlite-reliability$/ }, () => ({ path, external: true }));
-    // imports of the project's sources stay external, so that a figure shares the loaded modules instead of getting copies
+    // a figure that imports the project's sources shares the loaded modules instead of getting copies
     onResolve({ filter: /^\./ }, ({ path, resolveDir, kind }) => {
-      const file = resolve(resolveDir, path);
-      if (kind === 'entry-point' || !isInside(packagePath('src'), file)) return undefined;
-      const pathInSrc = relative(packagePath('src'), file);
-      return { path: pathToFileURL(packagePath('dist/src', pathInSrc)).href, external: true };
+      const pathInSrc = relativeWithSlashes(packagePath('src'), resolve(resolveDir, path));
+      if (kind === 'entry-point' || !hasModule(pathInSrc)) return undefined;
+      return { path: pathInSrc, namespace: 'program' };
     });
+    onLoad({ filter: /./, namespace: 'program' }, ({ path }) => ({ contents: reExportsOf(path) }));
+    onResolve({ filter: /^file:/, namespace: 'program' }, () => ({ external: true }));
     // read the files here, because esbuild would take UTF-16 for UTF-8
     onLoad({ filter: /\.([cm]?[jt]s|json)$/ }, ({ path }) => {
       try {
@@ -75,6 +77,19 @@ const importPlugin: Plugin = {
     });
   },
 };
+
+/** Returns an ES module with the exports of a module of the program. */
+function reExportsOf(path: string): string {
+  const loader = pathToFileURL(packagePath('dist/src/loader/program.js')).href;
+  const exports = Object.keys(loadModule(path)).map(
+    (name, index) => `const value${index} = loaded.${name}; export { value${index} as ${name} };`,
+  );
+  return [
+    `import { loadModule } from ${JSON.stringify(loader)};`,
+    `const loaded = loadModule(${JSON.stringify(path)});`,
+    ...exports,
+  ].join('\n');
+}
 
 /** Formats compiler errors with their line numbers, or an exception that a file threw while it was imported. */
 function errorText(error: unknown): string {

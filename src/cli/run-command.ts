@@ -6,6 +6,7 @@ import { withOwnInputs } from '../common/inputs.js';
 import { Interrupted } from '../common/interrupt.js';
 import { type Output, withOutput } from '../common/output.js';
 import { ImportRefusal } from '../ingest/import-refusal.js';
+import { withSourceLines } from '../loader/source-lines.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { Exit, printAside } from './terminal.js';
 
@@ -38,6 +39,6 @@ function printError(error: unknown, withStack: boolean): void {
   const systemMessage = fileErrorMessage(error);
   const isExpected = error instanceof UserError || systemMessage !== undefined;
   printAside(`error: ${systemMessage ?? (error instanceof Error ? error.message : error)}\n`);
-  if (withStack) printAside(`${inspect(error)}\n`);
+  if (withStack) printAside(`${withSourceLines(inspect(error))}\n`);
   else if (!isExpected) printAside('This is a bug in dqlite-reliability; --debug shows where it happened.\n');
 }

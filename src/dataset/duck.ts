@@ -1,6 +1,6 @@
-import { existsSync, statSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { duckdb } from '../common/bundled/duckdb.js';
+import { totalBytes } from '../common/total-bytes.js';
 
 export interface Duck extends Disposable {
   connection: DuckDBConnection;
@@ -57,8 +57,7 @@ const MIN_PARALLEL_BYTES = 4e6;
 
 /** Returns the settings for work on these files. */
 export function settingsFor(paths: readonly string[]): Settings {
-  const bytes = paths.reduce((sum, path) => sum + (existsSync(path) ? statSync(path).size : 0), 0);
-  return bytes < MIN_PARALLEL_BYTES ? { threads: '1' } : {};
+  return totalBytes(paths) < MIN_PARALLEL_BYTES ? { threads: '1' } : {};
 }
 
 /**

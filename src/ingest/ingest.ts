@@ -8,6 +8,7 @@ import { UserError } from '../common/errors.js';
 import { scratchFolder } from '../common/files.js';
 import { addTo, groupBy } from '../common/group.js';
 import { refuseOverwrite, registerInputs } from '../common/inputs.js';
+import { totalBytes } from '../common/total-bytes.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
 import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
@@ -57,6 +58,8 @@ export interface IngestOptions extends DiscoveryOptions {
    * Default: that of the dataset at `out`, or none.
    */
   license?: string;
+  /** Is told of each step, if the files are large. @internal */
+  onStep?: (step: string) => void;
   /** Aborts the ingest. An existing dataset at `out` stays unchanged. */
   signal?: AbortSignal;
 }
@@ -122,6 +125,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
 
 async function ingestInto(options: IngestOptions, scratch: string): Promise<IngestReport> {
   const metadata = parseMetadata(options);
+  tellStep(options, 'finding the runs', options.paths);
   const discovery = await discoverRuns(options, scratch);
   registerInputs(discovery.files);
   const replaceableFiles = await findReplaceableFiles(options.out);
@@ -131,12 +135,21 @@ async function ingestInto(options: IngestOptions, scratch: string): Promise<Inge
   return createDataset(options.out, async (folder) => {
     using duck = await openDuck({ ...settingsFor(discovery.files), temp_directory: join(folder, 'spilled') });
     const ingestion: Ingestion = { ...discovery, options, duck, folder, replaceableFiles };
+    tellStep(options, 'reading the measurements', discovery.files);
     const measurements = await readMeasurements(ingestion);
     await writeTables(ingestion, measurements);
+    tellStep(options, 'computing the results', discovery.files);
     await writeResults(ingestion, measurements);
     await writeMetadata(ingestion, measurements, metadata);
     return await createReport(ingestion, measurements);
   });
+}
+
+/** Smaller files are read within a few seconds. */
+const MIN_BYTES_FOR_STEPS = 30e6;
+
+function tellStep({ onStep }: IngestOptions, step: string, paths: readonly string[]): void {
+  if (onStep && totalBytes(paths) >= MIN_BYTES_FOR_STEPS) onStep(step);
 }
 
 function parseMetadata({ contributors, title, license }: IngestOptions): Metadata {

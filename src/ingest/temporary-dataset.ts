@@ -22,10 +22,10 @@ export interface TemporaryDataset {
   remove(): void;
 }
 
-/** Ingests a file or a folder of results into a dataset of the same name. A query needs no path. */
+/** Ingests a file or a folder of results into a dataset of the same name. A query needs no path. @internal */
 export async function temporaryDataset(
   path: string | undefined,
-  options: ResultsOptions & Pick<IngestOptions, 'title'>,
+  options: ResultsOptions & Pick<IngestOptions, 'title' | 'onStep'>,
   signal?: AbortSignal,
 ): Promise<TemporaryDataset> {
   const { path: scratch, [Symbol.dispose]: remove } = await scratchFolder();

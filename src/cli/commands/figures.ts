@@ -46,6 +46,8 @@ export const figures: DefineCommand = (program) => {
     )
     .action(async (files: string[], options: FiguresOptions) => {
       const run = async (): Promise<void> => {
+        const { loadCanvas } = await import('../../figures/render/load-canvas.js');
+        if (!options.list) loadCanvas().catch(() => {}); // the first figure reports an error
         const { runFigures } = await import('../figures.js');
         await runFigures(files, options);
       };

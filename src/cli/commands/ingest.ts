@@ -38,8 +38,11 @@ export const ingest: DefineCommand = (program) => {
       const { ingest } = await import('../../ingest/ingest.js');
       const { describeIngest } = await import('../../ingest/report.js');
       const { interruptible } = await import('../../common/interrupt.js');
+      const { sayStep } = await import('../slow-import.js');
       const { by: contributors, ...rest } = options;
-      const report = await interruptible((signal) => ingest({ paths, contributors, signal, ...rest }));
+      const report = await interruptible((signal) =>
+        ingest({ paths, contributors, signal, onStep: sayStep, ...rest }),
+      );
       print(describeIngest(report, options.out));
     });
 };

@@ -1,8 +1,9 @@
 // Finds out whether a figure is unchanged, so that it is not drawn again.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { packagePath } from '../../common/paths.js';
+import { BUNDLE } from '../../loader/program.js';
 import type { Drawing, DrawOptions } from './draw.js';
 import { checksumOf, type Listing } from './file-list.js';
 
@@ -30,15 +31,8 @@ let codeChecksum: string | undefined;
 
 /** package.json pins the libraries. The CSV files have the results of 2022. */
 function checksumOfCode(): string {
-  const root = join(import.meta.dirname, '../..');
-  const modules = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => extname(file) === extname(import.meta.filename),
-  );
   const others = ['package.json', 'data/published-2022.csv', 'data/recomputed-2022.csv'];
-  return checksumOfFiles([
-    ...modules.sort().map((file) => join(root, file)),
-    ...others.map((file) => packagePath(file)),
-  ]);
+  return checksumOfFiles([BUNDLE, ...others.map((file) => packagePath(file))]);
 }
 
 function checksumOfFiles(paths: readonly string[]): string {

@@ -1,4 +1,5 @@
 import type { View } from 'vega';
+import { loadCanvas } from './load-canvas.js';
 
 const PT_PER_PX = 0.75;
 
@@ -6,7 +7,7 @@ type Size = readonly [number, number];
 
 /** Draws a view as a PDF of one page, with embedded fonts. The same view gives the same bytes. */
 export async function viewToPdf(view: View, title: string, [width, height]: Size, scale: number) {
-  const { PDFDocument } = await import('canvas');
+  const { PDFDocument } = await loadCanvas();
   const name = 'dqlite-reliability';
   const document = new PDFDocument({ title, creator: name, producer: name, compressionLevel: 9 });
   // The library would round the width to the nearest point. Round it down instead, so that the figure fits into the column of a paper
@@ -46,7 +47,7 @@ function keepTextAsText(page: Page): void {
 type Page = ReturnType<import('canvas').PDFDocument['beginPage']>;
 
 export async function viewToPng(view: View, [width, height]: Size, scale: number, dotsPerPx = 300 / 96) {
-  const { createCanvas } = await import('canvas');
+  const { createCanvas } = await loadCanvas();
   const canvas = createCanvas(Math.round(width * dotsPerPx), Math.round(height * dotsPerPx));
   await view.toCanvas(scale * dotsPerPx, { externalContext: canvas.getContext('2d') });
   return canvas.encode('png');

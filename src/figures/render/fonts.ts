@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { UserError } from '../../common/errors.js';
+import { loadCanvas } from './load-canvas.js';
 
 const require = createRequire(import.meta.url);
 
@@ -75,7 +76,7 @@ export async function registerFonts(fonts: Fonts = INTER): Promise<void> {
 
 /** Registers a font as static TrueType with the given weight. The PDF library turns other formats into Type 3, which publishers refuse. */
 async function registerFont(file: string, family: string, weight: number): Promise<void> {
-  const { GlobalFonts } = await import('canvas');
+  const { GlobalFonts } = await loadCanvas();
   let font: Buffer = await readFile(file);
   const tables = tableOffsets(font);
   if (!tables['glyf'] || tables['fvar']) font = (await openFont(file)).toTrueType();

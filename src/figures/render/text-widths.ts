@@ -1,4 +1,5 @@
 import { type Fonts, fontStack, INTER, registerFonts } from './fonts.js';
+import { loadCanvas } from './load-canvas.js';
 
 /** A viewer that lacks the figure's font uses these. */
 const FALLBACK_FONTS = "'Helvetica Neue', Arial, sans-serif";
@@ -6,7 +7,7 @@ const FALLBACK_FONTS = "'Helvetica Neue', Arial, sans-serif";
 /** Sets the width of each text in an SVG, so that the text fits even in another font. */
 export async function fixTextWidths(svg: string, fonts: Fonts = INTER): Promise<string> {
   await registerFonts(fonts);
-  const { createCanvas } = await import('canvas');
+  const { createCanvas } = await loadCanvas();
   const context = createCanvas(1, 1).getContext('2d');
   const family = /^\d|\W/.test(fonts.family) ? `'${fonts.family}'` : fonts.family;
   return svg.replace(

@@ -3,14 +3,13 @@ import { createRequire } from 'node:module';
 import { afterAll, beforeEach, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { EXAMPLE } from '../../dataset/places.js';
+import { loadModule } from '../../loader/program.js';
 import { type MimeBundle, tslabJupyter } from '../display/display.js';
 import { shortDiagnostics } from './short-error.js';
 
 const require = createRequire(import.meta.url);
 // cells import the built library, so the executor must be of the same build to know their outputs and datasets
-const { createCellExecutor }: typeof import('./cells.js') = require(
-  packagePath('dist/src/notebook/kernel/cells.js'),
-);
+const { createCellExecutor } = loadModule<typeof import('./cells.js')>('notebook/kernel/cells.js');
 const { createConverter } = require('tslab/dist/converter');
 const node = createConverter({ isJS: false, isBrowser: false });
 const cells = createCellExecutor(packagePath('notebooks'), {

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { format } from 'node:util';
-import { type ConverterSet, createExecutor, type Executor } from 'tslab/dist/executor.js';
+import tslabExecutor, { type ConverterSet, type Executor } from 'tslab/dist/executor.js';
 import { openDatasets } from '../data/data.js';
 import { declareQueries, mergeDeclarations, restoreUnassigned } from '../data/declarations.js';
 import { runningQueries } from '../data/queries.js';
@@ -11,6 +11,9 @@ import { completeInQuery, completeInString } from './completion.js';
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
 import { shortDiagnostics, shortError } from './short-error.js';
 import { expandShorthands } from './shorthands.js';
+
+// server.ts replaces this function later
+const { createExecutor } = tslabExecutor;
 
 // our error messages show the cell's failing line, which is looked up in the stack trace. The default of 10 frames may not reach it
 Error.stackTraceLimit = 50;

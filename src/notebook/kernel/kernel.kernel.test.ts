@@ -6,7 +6,12 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { type CellReply, printedText, runCellsInJupyter } from '../../tools/testing/jupyter-client.js';
+import {
+  type CellReply,
+  findJupyterPython,
+  printedText,
+  runCellsInJupyter,
+} from '../../tools/testing/jupyter-client.js';
 import { writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
 import { mergeStreams, type Output, readNotebook, sourceOf, withOutputs } from '../runner/ipynb.js';
 import { chooseNotebooks, runNotebook } from '../runner/run.js';
@@ -88,6 +93,26 @@ test('in an empty folder, Node has types, all printed lines arrive, and the cell
   );
   assert.equal(printedText(printed!).match(/^\d+ object function function function$/gm)?.length, 5000);
   assert.equal(printedText(after!), '2\n');
+});
+
+test('the warm-up leaves nothing behind, and the kernel survives interrupts during it', async () => {
+  const script = `
+import sys, time
+from jupyter_client.manager import start_new_kernel
+manager, client = start_new_kernel(kernel_name='${KERNEL}', startup_timeout=120)
+for _ in range(40):
+    time.sleep(0.15)
+    manager.interrupt_kernel()
+time.sleep(0.5)
+heard = []
+reply = client.execute_interactive('console.log(typeof (globalThis as any).rows); 1 + 1', timeout=120, output_hook=heard.append)
+unknown = client.execute_interactive('rows', timeout=120, output_hook=lambda _: None)
+print(reply['content']['execution_count'], ''.join(m['content'].get('text', '') for m in heard).split(), unknown['content']['status'])
+manager.shutdown_kernel(now=True)`;
+  const { stdout } = await execa(await findJupyterPython(), ['-c', script], {
+    env: { ...(await installLocalKernel()), NO_COLOR: '1' },
+  });
+  assert.equal(stdout, "1 ['undefined', '2'] error");
 });
 
 async function ask(

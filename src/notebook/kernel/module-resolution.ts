@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import nodePath, { delimiter, resolve } from 'node:path';
 import { isInside, packagePath, relativeWithSlashes } from '../../common/paths.js';
 import { danfojs } from '../../frames/danfo.js';
+import { loadModule } from '../../loader/program.js';
 
 const require = createRequire(import.meta.url);
 
@@ -17,7 +18,7 @@ export const NODE_FLAGS = ['--disable-warning=ExperimentalWarning'];
 /** The modules that cells always import from this package. A second copy of a module would not recognise the objects of the first. */
 const OWN_MODULES = new Map<string, { types: string; load(): unknown }>([
   ['danfojs-node', { types: packagePath('dist/src/frames/danfojs/types'), load: danfojs }],
-  ['dqlite-reliability', { types: packagePath(), load: () => require(packagePath('dist/src/index.js')) }],
+  ['dqlite-reliability', { types: packagePath(), load: () => loadModule('index.js') }],
 ]);
 
 /** Returns a `require` for cells. It loads our own modules from this package, and all others from the folder of the notebook. */

@@ -88,7 +88,7 @@ function codeCellsOf({ cells }: Notebook): Cell[] {
 }
 
 async function execute(path: string, sources: string[], dataset?: string): Promise<ExecutionResult> {
-  const child = execa(packagePath('dist/src/notebook/runner/execute.js'), {
+  const child = execa(packagePath('dist/src/notebook/runner/main.js'), {
     node: true,
     nodeOptions: NODE_FLAGS,
     ipc: true,

@@ -4,10 +4,11 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { copyDanfoTypes, DANFO_BUNDLE } from '../../frames/danfojs/build.mjs';
 import { findAddedFigures, isErrorIn, registerAddedFigures } from './added-figures.mjs';
-import { bundlePackages, NODE_TARGET } from './bundles.mjs';
+import { bundlePackages, bundleProgram, linkProgram, NODE_TARGET } from './bundles.mjs';
 import { fail, hasStamp, root, say } from './checkout.mjs';
+import { writeLicences } from './licences.mjs';
 import { pathsBelow } from './portable.mjs';
-import { buildInputs, filesToCompile, sourcesStamp } from './sources.mjs';
+import { buildInputs, filesToCompile, sourcesStamp, typescriptFiles } from './sources.mjs';
 
 // A stamp is a file that marks a finished build. It lists the sources with their modification times.
 const FULL_STAMP = 'dist/.built';
@@ -29,7 +30,15 @@ export async function build() {
   removeFiles([FULL_STAMP, DRAWING_STAMP]);
   removeStaleOutputs();
   compile();
-  await bundlePackages(DANFO_BUNDLE.entryPoints);
+  if (hasAddedFigures()) {
+    writeLicences(
+      await bundlePackages([...DANFO_BUNDLE.entryPoints, ...typescriptFiles('src/common/bundled')]),
+    );
+    await linkProgram(stamp);
+  } else {
+    const bundledFiles = await Promise.all([bundleProgram(), bundlePackages(DANFO_BUNDLE.entryPoints)]);
+    writeLicences(bundledFiles.flat());
+  }
   copyDanfoTypes(root);
   writeFileSync(join(root, FULL_STAMP), stamp);
 }
@@ -44,7 +53,7 @@ export async function buildForDrawing() {
   await stripTypes();
   // Without danfojs in it, this file cannot be loaded. If it is missing, the library names the command that builds it.
   removeFiles(['dist/src/frames/danfojs/bundle.js']);
-  await bundlePackages([]);
+  writeLicences(await bundleProgram());
   registerAddedFigures([], []);
   writeFileSync(join(root, DRAWING_STAMP), stamp);
 }

@@ -1,6 +1,6 @@
-// Bundles the packages that consist of hundreds of files, because a bundle loads several times as fast.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+// Bundles the program into dist/program.cjs, which src/loader/ runs with V8's code cache. danfojs has a bundle of its own.
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { DANFO_BUNDLE } from '../../frames/danfojs/build.mjs';
 import { root } from './checkout.mjs';
 import { typescriptFiles } from './sources.mjs';
@@ -8,14 +8,107 @@ import { typescriptFiles } from './sources.mjs';
 /** The oldest supported version of Node. */
 export const NODE_TARGET = 'node20.19';
 
-/** Matches the folder of the npm package that a file belongs to. */
-const PACKAGE_FOLDER = /^.*node_modules\/(@[^/]+\/)?[^/]+/;
+/** These load the bundle, are other programs, or are no part of the product. */
+const NOT_BUNDLED = /^src\/(loader|tools)\/|\/(browser|fixtures)\/|[/-]main\.ts$|\/danfojs\/|\.d\.ts$/;
+
+/** Native code, and packages that find their own files. */
+const EXTERNAL_PACKAGES = ['canvas', '@duckdb/node-bindings', 'esbuild', 'tslab'];
+
+/** @type {import('esbuild').Plugin} */
+const PROGRAM_PLUGIN = {
+  name: 'program',
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]loader[\\/]program\.ts$/ }, () => ({
+      contents: 'export const { BUNDLE, hasModule, loadModule, importModule } = loader;',
+    }));
+    // CommonJS has no top-level await
+    onLoad({ filter: /vega-canvas\.node\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace("await import('canvas')", "require('canvas')"),
+    }));
+    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+      const source = readFileSync(path, 'utf8');
+      if (!source.includes('import.meta')) return undefined;
+      const compiled = JSON.stringify(relative(root, path).replace(/ts$/, 'js'));
+      return { contents: `const importMeta = loader.importMetaOf(${compiled}); ${source}`, loader: 'ts' };
+    });
+  },
+};
 
 /**
- * Makes a bundle of each file in src/common/bundled/, and of each further entry point.
- * @param {string[]} moreEntryPoints
+ * Returns the source of program.cjs, which exports a function for each module. That runs the module, and returns it.
+ * @param {string} ending that of the files to load
  */
-export async function bundlePackages(moreEntryPoints) {
+function moduleTable(ending) {
+  const files = typescriptFiles('src').filter((file) => !NOT_BUNDLED.test(file));
+  const lines = files.map((file) => {
+    const name = JSON.stringify(file.replace(/^src\/(.*)ts$/, '$1js'));
+    return `exports[${name}] = () => require(${JSON.stringify(`./${file.replace(/ts$/, ending)}`)});`;
+  });
+  return lines.join('\n');
+}
+
+/**
+ * Makes program.cjs load the compiled modules one by one. The figures that a user puts into src/figures/ need that, because they may do
+ * what a bundle cannot, such as a top-level await.
+ * @param {string} stamp makes the file change with the sources, as the cache of figures expects
+ */
+export async function linkProgram(stamp) {
+  writeFileSync(join(root, 'dist/program.cjs'), `// ${JSON.stringify(stamp)}\n${moduleTable('js')}\n`);
+  rmSync(join(root, 'dist/program.cjs.map'), { force: true });
+  await compileLibraryEntry();
+}
+
+/** @returns {Promise<string[]>} the bundled files */
+export async function bundleProgram() {
+  const esbuild = await import('esbuild');
+  const { metafile } = await esbuild.build({
+    absWorkingDir: root,
+    stdin: { contents: moduleTable('ts'), resolveDir: root },
+    outfile: 'dist/program.cjs',
+    bundle: true,
+    format: 'cjs',
+    platform: 'node',
+    target: NODE_TARGET,
+    external: EXTERNAL_PACKAGES,
+    plugins: [PROGRAM_PLUGIN],
+    define: { 'import.meta': 'importMeta' },
+    // V8 cannot restore import() from a code cache
+    supported: { 'dynamic-import': false },
+    minifyWhitespace: true,
+    lineLimit: 200, // Node prints the line of an uncaught error
+    sourcemap: 'external',
+    sourcesContent: false,
+    metafile: true,
+    logLevel: 'error',
+  });
+  await writeLibraryEntry();
+  return Object.keys(metafile.inputs);
+}
+
+/** @returns {Promise<string[]>} the names that the library exports */
+async function compileLibraryEntry() {
+  const esbuild = await import('esbuild');
+  const options = { absWorkingDir: root, entryPoints: ['src/index.ts'], outfile: 'dist/src/index.js' };
+  const { metafile } = await esbuild.build({ ...options, format: 'esm', metafile: true });
+  return Object.values(metafile.outputs).flatMap(({ exports }) => exports);
+}
+
+/** Replaces the compiled src/index.ts with a module that takes the same exports from the bundle. */
+async function writeLibraryEntry() {
+  const names = await compileLibraryEntry();
+  const lines = [
+    "import { loadModule } from './loader/program.js';",
+    `export const { ${names.join(', ')} } = loadModule('index.js');`,
+  ];
+  writeFileSync(join(root, 'dist/src/index.js'), `${lines.join('\n')}\n`);
+}
+
+/**
+ * Makes a bundle of each entry point, with the packages that it imports.
+ * @param {string[]} entryPoints
+ * @returns {Promise<string[]>} the bundled files
+ */
+export async function bundlePackages(entryPoints) {
   const esbuild = await import('esbuild');
   const { metafile } = await esbuild.build({
     absWorkingDir: root,
@@ -25,8 +118,8 @@ export async function bundlePackages(moreEntryPoints) {
     logLevel: 'warning',
     metafile: true,
     ...DANFO_BUNDLE,
-    entryPoints: [...typescriptFiles('src/common/bundled'), ...moreEntryPoints],
-    external: ['canvas', '@duckdb/node-bindings', ...DANFO_BUNDLE.external],
+    entryPoints,
+    external: [...EXTERNAL_PACKAGES, ...DANFO_BUNDLE.external],
     outbase: '.',
     outdir: 'dist',
     platform: 'node',
@@ -36,26 +129,5 @@ export async function bundlePackages(moreEntryPoints) {
       js: "import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);",
     },
   });
-  writeLicences(Object.keys(metafile.inputs));
-}
-
-/**
- * Writes the licences of all bundled packages, because every copy of a package must include its licence.
- * @param {string[]} bundledFiles
- */
-function writeLicences(bundledFiles) {
-  const folders = new Set(bundledFiles.flatMap((file) => PACKAGE_FOLDER.exec(file)?.[0] ?? []));
-  const notices = [...folders].sort().map((folder) => licenceNotice(join(root, folder)));
-  const separator = `\n${'-'.repeat(80)}\n\n`;
-  writeFileSync(join(root, 'dist/LICENSES.txt'), notices.join(separator));
-}
-
-/** @param {string} folder the folder of an npm package */
-function licenceNotice(folder) {
-  const { name, version, license, author } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const licenceFile = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
-  const text = licenceFile
-    ? readFileSync(join(folder, licenceFile), 'utf8')
-    : `${license}, by ${author?.name ?? author}`;
-  return `${name} ${version}\n\n${text.trim()}\n`;
+  return Object.keys(metafile.inputs);
 }

@@ -7,7 +7,10 @@ import nodePath from 'node:path';
  * @param {string} folder
  */
 export function pathsBelow(folder, { sep } = nodePath) {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll(sep, '/'));
+  // without the types, Node would look up each entry, which takes five times as long
+  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
+  const paths = entries.map(({ parentPath, name }) => `${parentPath.slice(folder.length)}/${name}`.slice(1));
+  return paths.map((path) => path.replaceAll(sep, '/'));
 }
 
 /**

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cp, mkdir, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { type TestContext, test } from 'vitest';
@@ -36,6 +36,27 @@ test('of two commands at once in a new clone one builds, and the other waits for
   const [builds, waits] = [one.stderr, other.stderr].sort();
   assert.match(builds!, /^building …$/);
   assert.match(waits!, /^waiting for another command/);
+});
+
+test('a figure of one’s own may do what a bundle cannot, and the library works with and without it', async (t) => {
+  const root = await newClone(t);
+  const file = join(root, 'src/figures/mine.ts');
+  const namesInLibrary = async () => {
+    const script =
+      "import { figures } from 'dqlite-reliability'; console.log(figures.map(({ name }) => name).join());";
+    return (await execa(process.execPath, ['--input-type=module', '-e', script], { cwd: root })).stdout;
+  };
+  await list(root);
+  await writeFile(
+    file,
+    `import baseline from './baseline.js';
+    export default { ...baseline, name: await Promise.resolve('mine'), title: import.meta.resolve('vega') };`,
+  );
+  assert.match((await list(root)).stdout, /^mine /m);
+  assert.match(await namesInLibrary(), /mine/);
+  await rm(file);
+  assert.doesNotMatch((await list(root)).stdout, /^mine /m);
+  assert.doesNotMatch(await namesInLibrary(), /mine/);
 });
 
 test('figures of one’s own that do not compile are left out with the reason, and stop nothing', async (t) => {

@@ -14,6 +14,7 @@ import { filesBelow } from '../testing/files-below.js';
 const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/vocabulary/': ['src/common/'],
   'src/common/': [],
+  'src/loader/': ['src/common/'],
   'src/frames/': ['src/common/'],
   'src/evaluation-2022/': ['src/common/', 'src/vocabulary/', 'type src/dataset/'],
   'src/compat/': ['src/common/', 'src/vocabulary/', 'src/dataset/', 'src/results/', 'collect/capture/'],
@@ -68,6 +69,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/format/',
     'src/compat/estimates/figure-csv.ts',
     'src/compat/figure-labels.ts',
+    'src/loader/program.ts',
     'type src/dataset/',
   ],
   'src/notebook/': [
@@ -78,6 +80,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/open/dataset.ts',
     'src/open/tables.ts',
     'src/figures/',
+    'src/loader/',
     'src/dataset/places.ts',
     'src/dataset/file-query.ts',
     'src/dataset/query-doubts.ts',

@@ -45,10 +45,15 @@ afterAll(() => rm(installed.folder, { recursive: true, force: true }));
 
 test('the package has what it runs with, and nothing that is there to make it', async () => {
   assert.deepEqual(
-    files.filter((file) => /\.test\.|\.map$|^dist\/\.|^dist\/src\/tools|_test\.go$/.test(file)),
+    files.filter((file) => /\.test\.|\.js\.map$|^dist\/\.|^dist\/src\/tools|_test\.go$/.test(file)),
     [],
   );
-  for (const file of ['dist/src/index.d.ts', 'dist/LICENSES.txt', 'data/shipped/example/runs.csv'])
+  for (const file of [
+    'dist/src/index.d.ts',
+    'dist/LICENSES.txt',
+    'dist/program.cjs.map',
+    'data/shipped/example/runs.csv',
+  ])
     assert.ok(files.includes(file), file);
   for (const file of [
     'docs/stacks.md',

@@ -9,6 +9,9 @@ import { NOT_KNOWN } from '../../../vocabulary/not-known.js';
 /** For each query result, all databases of the dataset that it comes from. */
 const datasetDatabases = new WeakMap<object, readonly OfDatabase[]>();
 
+/** Searching a large result takes milliseconds, and each caption and each attempt at a layout asks. */
+const databasesShown = new WeakMap<object, readonly OfDatabase[]>();
+
 export function databasesBehind(result: unknown): readonly OfDatabase[] {
   return datasetDatabases.get(result as object) ?? [];
 }
@@ -16,7 +19,7 @@ export function databasesBehind(result: unknown): readonly OfDatabase[] {
 /** Names the database if the result has exactly one. dqlite is only named if the dataset has others. */
 export function databaseToName(result: unknown): string | undefined {
   const inDataset = databasesBehind(result);
-  const [shown, ...others] = databasesIn(result, inDataset);
+  const [shown, ...others] = databasesShown.get(result as object) ?? databasesIn(result, inDataset);
   if (!shown || others.length > 0) return undefined;
 
   const hasOnlyDqlite = isDqlite(shown) && inDataset.every(isDqlite);
@@ -26,7 +29,10 @@ export function databaseToName(result: unknown): string | undefined {
 }
 
 export async function rememberDatabases(result: unknown, data: Queryable): Promise<void> {
-  if (result instanceof Object) datasetDatabases.set(result, await databasesOf(data));
+  if (!(result instanceof Object)) return;
+  const inDataset = await databasesOf(data);
+  datasetDatabases.set(result, inDataset);
+  databasesShown.set(result, databasesIn(result, inDataset));
 }
 
 /** Adds the name in parentheses at the end, or inside the parentheses that the caption ends with. */

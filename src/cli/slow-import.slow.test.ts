@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, vi } from 'vitest';
+import { writeFiles } from '../tools/testing/logs.js';
+import { runCli } from '../tools/testing/run-cli.js';
+
+const requests = (padding: string) =>
+  ['start_s,latency_ms,note', ...Array.from({ length: 3000 }, (_, i) => `${i / 100},2,${padding}`)].join(
+    '\n',
+  );
+
+test('after a slow import, the printed command saves the same data', async (context) => {
+  const folder = writeFiles(context, { 'log.csv': requests('') });
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 6000));
+  const options = [
+    '--fault',
+    'crash',
+    '--inject-at',
+    '5',
+    '--inject-at',
+    '20',
+    '--lift-at',
+    '10',
+    '--one-run',
+  ];
+  const { stderr } = await runCli(['summary', '--data', join(folder, 'log.csv'), ...options]);
+  clock.mockRestore();
+
+  const [, args = ''] = /npm run ingest -- (.*) --out log-dataset$/m.exec(stderr) ?? [];
+  const out = join(folder, 'saved');
+  assert.equal(
+    (await runCli(['ingest', ...args.replaceAll("'", '').split(' '), '--out', out])).exitCode,
+    0,
+    stderr,
+  );
+  assert.equal(readFileSync(join(out, 'events.csv'), 'utf8').match(/fault_injected/g)?.length, 2);
+});
+
+test('only the import of a large file tells its steps', async (context) => {
+  const folder = writeFiles(context, {
+    'small.csv': requests(''),
+    'large.csv': requests('x'.repeat(10_000)),
+  });
+  const stepsOf = async (file: string) =>
+    (await runCli(['summary', '--data', join(folder, file)])).stderr.match(/^importing: /gm);
+  assert.equal(await stepsOf('small.csv'), null);
+  assert.equal((await stepsOf('large.csv'))?.length, 3);
+});
