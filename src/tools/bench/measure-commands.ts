@@ -13,7 +13,7 @@ export interface Usage {
   peak_MB: number;
 }
 
-const ROUNDS = Number(process.env['BENCH_REPEATS'] ?? 3);
+export const ROUNDS = Number(process.env['BENCH_REPEATS'] ?? 3);
 const POLL_MS = 20;
 
 /** The system's Python is preferred, because another Python on the PATH would not find Debian's packages, such as pandas. */
