@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { SHORT_PROCESS_V8_FLAGS } from './src/common/v8-flags.js';
+import { SIZE_ENV } from './test/helpers/scaled.js';
 import {
   describeKind,
   hasContainers,
@@ -8,11 +9,10 @@ import {
   type Kind,
   runsOneAtATime,
   UNIT_KINDS,
-} from './src/tools/testing/kinds.js';
-import { SIZE_ENV } from './src/tools/testing/scaled.js';
+} from './test/runner/kinds.js';
 
 const MINUTE_MS = 60_000;
-const SET_UP = 'src/tools/testing/set-up.ts';
+const SET_UP = 'test/runner/set-up.ts';
 /** With more room for new objects, a worker collects garbage less often. */
 const YOUNG_HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 const SLOW_UNIT_KINDS: readonly Kind[] = ['slow', 'timers'];
@@ -24,16 +24,17 @@ const YOUNG_HEAP_KINDS: readonly Kind[] = [
   'shipped',
 ];
 const FRAME_FOLDERS = 'src/{frames,notebook}/**';
+const CODE_FOLDERS = '{src,collect,test}';
 /** The collector does not run on Windows. */
-const UNIT_FOLDERS = process.platform === 'win32' ? 'src' : '{src,collect}';
+const UNIT_FOLDERS = process.platform === 'win32' ? '{src,test}' : CODE_FOLDERS;
 
 /** The name of a file tells its kind, as in `x.cluster.test.ts`. A file without a known kind has unit tests, so that none is left out. */
 function filesOf(kind: Kind) {
   const withKind = `**/*.{${KINDS}}.test.ts`;
   if (kind === 'unit')
     return { include: [`${UNIT_FOLDERS}/**/*.test.ts`], exclude: [withKind, FRAME_FOLDERS] };
-  const named = `${SLOW_UNIT_KINDS.includes(kind) ? UNIT_FOLDERS : '{src,collect}'}/**/*.${kind}.test.ts`;
-  if (kind === 'long') return { include: [named, 'src/**/*.scaled.*test.ts'] };
+  const named = `${SLOW_UNIT_KINDS.includes(kind) ? UNIT_FOLDERS : CODE_FOLDERS}/**/*.${kind}.test.ts`;
+  if (kind === 'long') return { include: [named, `${CODE_FOLDERS}/**/*.scaled.*test.ts`] };
   if (kind !== 'frames') return { include: [named] };
   const otherKinds = `**/*.{${KINDS.filter((other) => other !== kind)}}.test.ts`;
   return { include: [named, `${FRAME_FOLDERS}/*.test.ts`], exclude: [otherKinds] };
@@ -48,7 +49,7 @@ function timeoutMs(kind: Kind): number {
 export default defineConfig({
   test: {
     globalSetup: SET_UP,
-    reporters: ['./src/tools/testing/quiet-reporter.ts', './src/tools/testing/slowest-reporter.ts'],
+    reporters: ['./test/runner/quiet-reporter.ts', './test/runner/slowest-reporter.ts'],
     // otherwise each kind, and each run, would compile the sources again
     experimental: { fsModuleCache: true },
     coverage: {
@@ -60,7 +61,7 @@ export default defineConfig({
         name,
         ...filesOf(name),
         globalSetup: SET_UP,
-        setupFiles: 'src/tools/testing/each-file.ts',
+        setupFiles: 'test/runner/each-file.ts',
         // loading the modules anew for each file would take a third of the time
         isolate: false,
         // by default, vitest leaves one core idle. Kinds that run one file at a time come after the others, one after another

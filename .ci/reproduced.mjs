@@ -1,5 +1,5 @@
 // Fails where what `npm run reproduce` left is not what it should be.
-import { reproductionProblems } from '../dist/src/tools/testing/reproduced.js';
+import { reproductionProblems } from '../dist/test/helpers/clusters/reproduced.js';
 
 const wrong = await reproductionProblems('data/quick', 'figures/quick');
 if (wrong.length > 0) {

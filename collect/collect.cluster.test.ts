@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeAll, beforeEach, test } from 'vitest';
 import { packagePath } from '../src/common/paths.js';
-import { buildImages } from '../src/tools/testing/first-builds.js';
+import { buildImages } from '../test/helpers/clusters/first-builds.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
 import { localEngine } from './docker/api.js';
 import { findCompose } from './docker/compose-command.js';

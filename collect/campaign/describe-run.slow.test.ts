@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertTells } from '../../src/tools/testing/facts.js';
+import { assertTells } from '../../test/helpers/facts.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario, scenarioNames } from '../reading/read-scenario.js';
 import type { Findings } from '../run/findings.js';

@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
-import { buildImages, buildPrograms } from '../../src/tools/testing/first-builds.js';
+import { buildImages, buildPrograms } from '../../test/helpers/clusters/first-builds.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const INSTANTS = 10;

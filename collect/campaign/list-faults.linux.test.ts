@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { stackSource, writeStackFiles } from '../../src/tools/testing/made-up-stack.js';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
+import { stackSource, writeStackFiles } from '../../test/helpers/fakes/made-up-stack.js';
 import { describeStack } from '../stacks/describe.js';
 import { listFaults } from './list-faults.js';
 

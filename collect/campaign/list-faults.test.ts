@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { listFaults } from './list-faults.js';
 
 test('without a Docker engine, every fault is listed as unavailable, with the reason once', async (context) => {

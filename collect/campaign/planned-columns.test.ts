@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { describeStack } from '../stacks/describe.js';

@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { beforeAll, test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
-import { buildImages } from '../../src/tools/testing/first-builds.js';
+import { buildImages } from '../../test/helpers/clusters/first-builds.js';
 import { CAPTURE, type Manifest } from '../capture/format.js';
 import { localEngine } from '../docker/api.js';
 

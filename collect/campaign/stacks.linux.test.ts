@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
-import { COMPOSE_FILE, stackSource, writeStackFiles } from '../../src/tools/testing/made-up-stack.js';
+import { COMPOSE_FILE, stackSource, writeStackFiles } from '../../test/helpers/fakes/made-up-stack.js';
 
 const collect = (cwd: string, args: string, env = {}) =>
   execa(process.execPath, [packagePath('dist', 'src', 'cli', 'main.js'), 'collect', ...args.split(' ')], {

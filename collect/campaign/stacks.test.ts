@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, rmSync } from 'node:fs';
 import { type TestContext, test } from 'vitest';
-import { COMPOSE_FILE, stackSource, writeStackFiles } from '../../src/tools/testing/made-up-stack.js';
+import { COMPOSE_FILE, stackSource, writeStackFiles } from '../../test/helpers/fakes/made-up-stack.js';
 import { collect, planOnly } from '../collect.js';
 import type { Findings } from '../run/findings.js';
 import { needsOf, withDebianReleases } from './campaign.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { DEFAULT_STUDY } from '../../src/tools/testing/default-study.js';
+import { DEFAULT_STUDY } from '../../test/helpers/data/default-study.js';
 import { NEW_TRIAL, TimeLeft } from './study-size.js';
 
 // four runs in a trial: 1 and 9 workers, the control, and a follower's crash

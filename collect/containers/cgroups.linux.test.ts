@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { openShell } from '../docker/network-shell.js';
 import { Cgroups } from './cgroups.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { fakeJsonServers } from '../../src/tools/testing/fake-json-server.js';
+import { fakeJsonServers } from '../../test/helpers/fakes/fake-json-server.js';
 import { systemClock } from '../observe/clock.js';
 import { balanceTrial } from './balance-trial.js';
 import { ETCD_PORT } from './postgres/index.js';

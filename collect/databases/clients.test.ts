@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type TestContext, test } from 'vitest';
-import { fakeJsonServers } from '../../src/tools/testing/fake-json-server.js';
+import { fakeJsonServers } from '../../test/helpers/fakes/fake-json-server.js';
 import { freePorts } from '../runtimes/parts/free-ports.js';
 import { chooseFollower } from '../study/members.js';
 import { connectTo } from './connect.js';

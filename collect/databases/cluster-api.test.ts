@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { fakeJsonServers } from '../../src/tools/testing/fake-json-server.js';
+import { fakeJsonServers } from '../../test/helpers/fakes/fake-json-server.js';
 import { agreeOnLeader } from './cluster-api.js';
 
 /** Whether the PostgreSQL nodes a, b and c agree. `named` has the leader in the etcd member of each, or `-`. */

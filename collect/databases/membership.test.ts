@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test, vi } from 'vitest';
-import { HANDSHAKE_BYTES } from '../../src/tools/testing/node-proxy.js';
+import { HANDSHAKE_BYTES } from '../../test/helpers/clusters/node-proxy.js';
 import { addressOf, type Node } from '../model/node.js';
 import { systemClock } from '../observe/clock.js';
 import { encodeRequest, encodeText, encodeWord, RESPONSE } from './dqlite/wire.js';

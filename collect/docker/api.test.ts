@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { mockEngine } from '../../src/tools/testing/mock-engine.js';
+import { mockEngine } from '../../test/helpers/fakes/mock-engine.js';
 import { isContainerWait } from './api.js';
 
 test('a call that waits for the end of a container has no time-out', () => {

@@ -6,7 +6,7 @@ import {
   runFault,
   runFaults,
   TEST_CAMPAIGN,
-} from '../../src/tools/testing/fault-trial.js';
+} from '../../test/helpers/clusters/fault-trial.js';
 import { loopDevicesOf, mountsBelow, volumesFolder } from '../disks/host-disks.js';
 
 for (const runtime of ['process', 'compose'] as const) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { scriptedVolume } from '../../src/tools/testing/scripted-volume.js';
+import { scriptedVolume } from '../../test/helpers/fakes/scripted-volume.js';
 import type { Nodes } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import diskFull from './disk-full.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { FakeClock } from '../../src/tools/testing/fake-clock.js';
-import { ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
+import { FakeClock } from '../../test/helpers/fakes/fake-clock.js';
+import { ScriptedCluster } from '../../test/helpers/fakes/scripted-cluster.js';
 import type { ClusterSpec } from '../model/cluster.js';
 import { CLIENT, type Node } from '../model/node.js';
 import { MECHANICS } from './index.js';

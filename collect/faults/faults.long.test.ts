@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertConfirmedAndEnded, increaseOf, runFault } from '../../src/tools/testing/fault-trial.js';
+import { assertConfirmedAndEnded, increaseOf, runFault } from '../../test/helpers/clusters/fault-trial.js';
 
 test('some of the packets to the leader are lost', async () => {
   assertConfirmedAndEnded(await runFault('compose', 'network-loss', 'leader', 10), 'packets_dropped');

@@ -6,7 +6,7 @@ import {
   runFault,
   TEST_CAMPAIGN,
   timeOf,
-} from '../../src/tools/testing/fault-trial.js';
+} from '../../test/helpers/clusters/fault-trial.js';
 import { processRuntime } from '../runtimes/process.js';
 
 test('a crashed follower joins again', async () => {

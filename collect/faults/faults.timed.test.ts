@@ -5,7 +5,7 @@ import {
   increaseOf,
   runFaults,
   timeOf,
-} from '../../src/tools/testing/fault-trial.js';
+} from '../../test/helpers/clusters/fault-trial.js';
 
 const [memory, cpu, pause, crash, hogs, cut, disk] = await runFaults('compose', [
   // injected at the start: the kernel refuses a limit below the memory in use, and the log grows up to it

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { test } from 'vitest';
-import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
+import { ScriptedRuntime } from '../../test/helpers/fakes/scripted-runtime.js';
 import type { Fault } from './parts/fault.js';
 import shutdown from './shutdown.js';
 import transfer from './transfer.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertConfirmedAndEnded, runFault } from '../../src/tools/testing/fault-trial.js';
+import { assertConfirmedAndEnded, runFault } from '../../test/helpers/clusters/fault-trial.js';
 
 for (const runtime of ['process', 'compose'] as const) {
   test(`${runtime}: a new node joins, and votes`, async () => {

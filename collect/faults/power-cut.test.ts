@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { assertTells } from '../../src/tools/testing/facts.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
+import { assertTells } from '../../test/helpers/facts.js';
 import { powerOf } from '../disks/power.js';
 import type { Nodes, Power } from '../model/cluster.js';
 import { type Disks, TEST_BYTES, type TestBytes } from '../model/disks.js';

@@ -5,7 +5,7 @@ import {
   increaseOf,
   runFault,
   TEST_CAMPAIGN,
-} from '../../src/tools/testing/fault-trial.js';
+} from '../../test/helpers/clusters/fault-trial.js';
 import { processRuntime } from '../runtimes/process.js';
 
 const runtime = processRuntime(TEST_CAMPAIGN, () => {});

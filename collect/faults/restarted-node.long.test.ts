@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { TEST_CAMPAIGN } from '../../src/tools/testing/fault-trial.js';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
-import { runScenarios } from '../../src/tools/testing/run-scenarios.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
+import { TEST_CAMPAIGN } from '../../test/helpers/clusters/fault-trial.js';
+import { runScenarios } from '../../test/helpers/clusters/run-scenarios.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { composeRuntime } from '../runtimes/compose.js';
 
 for (const [kind, metric, severity] of [

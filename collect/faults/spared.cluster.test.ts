@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { watchedCluster } from '../../src/tools/testing/side-effects.js';
 import type { FaultKind } from '../../src/vocabulary/faults.js';
+import { watchedCluster } from '../../test/helpers/clusters/side-effects.js';
 
 const ALL_LINKS = ['target - client', 'target - leader', 'target - other'];
 const PROCESS = ['target: process'];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { watchedCluster } from '../../src/tools/testing/side-effects.js';
+import { watchedCluster } from '../../test/helpers/clusters/side-effects.js';
 
 test('crash-server ends PostgreSQL, and neither Patroni nor etcd', async (t) => {
   const cluster = await watchedCluster('postgres');

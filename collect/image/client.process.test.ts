@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { basename } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { CLIENT_FOLDER } from './build.js';
 
 test('the client’s own tests pass (go vet, go test)', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 
 const checksumOf = async (folder: string) =>
   (await execa('bash', [packagePath('.ci/image-inputs'), folder])).stdout;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { packUnchangedBuild, readOwnBuild, readOwnBuilds } from './own-build.js';
 
 test('a build is identified by its sources, not by the output of builds or by its folder', async (t) => {

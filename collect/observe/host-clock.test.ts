@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { convertDriverTimes, HostClock, measureOffset, preciseUnixNs } from './host-clock.js';
 
 const MS = 1_000_000n;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertEachTells } from '../../src/tools/testing/facts.js';
+import { assertEachTells } from '../../test/helpers/facts.js';
 import type { Runtime } from '../model/runtime.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { runtimeObstacles } from './capabilities.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertEachTells } from '../../src/tools/testing/facts.js';
+import { assertEachTells } from '../../test/helpers/facts.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { missingPlots } from './missing-plots.js';
 import { planCampaign } from './plan.js';

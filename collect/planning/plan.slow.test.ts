@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertTells } from '../../src/tools/testing/facts.js';
+import { assertTells } from '../../test/helpers/facts.js';
 import { loadScenario, parseScenario, SCENARIOS_2022, scenarioNames } from '../reading/read-scenario.js';
 import type { Scenario } from '../reading/scenario.js';
 import { faultColumns } from './fault-columns.js';

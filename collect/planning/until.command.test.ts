@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { runCli } from '../../src/tools/testing/run-cli.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { canEndCampaign, confidenceLevelOf, createUntil, parseHalfWidth } from './until.js';
 
 test('a campaign with --until ends when all intervals are narrow enough, or at the largest number of blocks', () => {

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { loadScenario, parseScenario } from './read-scenario.js';
 import { KNOWN_NAMES } from './scenario.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
+import { ScriptedRuntime } from '../../test/helpers/fakes/scripted-runtime.js';
 import { nodeNamed } from '../model/node.js';
 import { clientLoad } from './client-load.js';
 import type { LoadContext } from './load.js';

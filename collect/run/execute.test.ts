@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
-import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
+import { ScriptedRuntime } from '../../test/helpers/fakes/scripted-runtime.js';
 import pause from '../faults/pause.js';
 import { type CommandContext, execute } from './execute.js';
 

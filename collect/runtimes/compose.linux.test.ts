@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { release } from 'node:os';
 import { type TestContext, test } from 'vitest';
-import { fakeHost } from '../../src/tools/testing/fake-host.js';
-import { mockEngine } from '../../src/tools/testing/mock-engine.js';
+import { fakeHost } from '../../test/helpers/fakes/fake-host.js';
+import { mockEngine } from '../../test/helpers/fakes/mock-engine.js';
 import type { ClusterSpec } from '../model/cluster.js';
 import type { Load } from '../model/load.js';
 import type { RuntimeOptions } from '../model/runtime.js';

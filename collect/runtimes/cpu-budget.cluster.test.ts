@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { assertBudgetHolds, quotaOfProcess, specWithBudget } from '../../src/tools/testing/cpu-budget.js';
-import { writeStackFiles } from '../../src/tools/testing/made-up-stack.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
+import { assertBudgetHolds, quotaOfProcess, specWithBudget } from '../../test/helpers/clusters/cpu-budget.js';
+import { writeStackFiles } from '../../test/helpers/fakes/made-up-stack.js';
 import type { ContainerDetails } from '../containers/containers.js';
 import { localEngine } from '../docker/api.js';
 import { listContainers, placeOfJob } from '../docker/containers.js';

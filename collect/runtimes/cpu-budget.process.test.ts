@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { assertBudgetHolds, specWithBudget } from '../../src/tools/testing/cpu-budget.js';
+import { assertBudgetHolds, specWithBudget } from '../../test/helpers/clusters/cpu-budget.js';
 import { hostRelease, processRuntime } from './process.js';
 
 test('each node that runs as a process has its CPU budget', async (t) => {

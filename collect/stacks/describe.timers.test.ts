@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type TestContext, test } from 'vitest';
 import { UserError } from '../../src/common/errors.js';
-import { COMPOSE_FILE, stackSource, writeStackFiles } from '../../src/tools/testing/made-up-stack.js';
+import { COMPOSE_FILE, stackSource, writeStackFiles } from '../../test/helpers/fakes/made-up-stack.js';
 import { describeStack, describeStacks, fingerprintOf } from './describe.js';
 
 const PACKAGE = { 'node_modules/client/index.js': 'throw new Error("the package was run");' };

@@ -3,8 +3,8 @@ import { symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
-import { stackFile } from '../../src/tools/testing/memory-stack.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { stackFile } from '../../test/helpers/fakes/memory-stack.js';
 import { bundleAgent } from './bundle.js';
 import { bundleDriver, type Driver, loadContainer } from './driver.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { groupBy } from '../../src/common/group.js';
-import { DEFAULT_STUDY } from '../../src/tools/testing/default-study.js';
+import { DEFAULT_STUDY } from '../../test/helpers/data/default-study.js';
 import { systemOf } from '../model/system.js';
 import { configurationsOf, HEALTHY } from './configurations.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { withFault } from './configurations.js';
 import { repeatingIfDisturbed } from './disturbed.js';
 import type { MeasuredRun } from './measure-clusters.js';

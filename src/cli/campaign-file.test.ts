@@ -4,10 +4,10 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { loadScenario } from '../../collect/reading/read-scenario.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { writeStackFiles } from '../../test/helpers/fakes/made-up-stack.js';
+import { filesBelow } from '../../test/helpers/files-below.js';
 import { packagePath } from '../common/paths.js';
-import { filesBelow } from '../tools/testing/files-below.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { writeStackFiles } from '../tools/testing/made-up-stack.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 

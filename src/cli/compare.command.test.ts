@@ -3,13 +3,13 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, test } from 'vitest';
 import { withFault, withoutFault } from '../../collect/study/configurations.js';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { madeUpClient } from '../../test/helpers/data/made-up-client.js';
+import { temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
+import { writeStudyTrial } from '../../test/helpers/data/made-up-study.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { openDuck, runSql } from '../dataset/duck.js';
 import { ingest } from '../ingest/ingest.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { madeUpClient } from '../tools/testing/made-up-client.js';
-import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
-import { writeStudyTrial } from '../tools/testing/made-up-study.js';
-import { runCli } from '../tools/testing/run-cli.js';
 
 const folder = temporaryFolder(afterFile);
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
-import { writeFiles } from '../tools/testing/logs.js';
-import { recording } from '../tools/testing/run-cli.js';
+import { writeFiles } from '../../test/helpers/data/logs.js';
+import { recording } from '../../test/helpers/run-cli.js';
 import { dataOfPage } from './data-or-example.js';
 
 test('a page shows the study, unless --database or the project’s own reference asks for the earlier default', async (context) => {

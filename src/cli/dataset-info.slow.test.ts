@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeOutputFiles } from '../../test/helpers/data/made-up-runs.js';
+import { openClientDataset, openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { packagePath } from '../common/paths.js';
-import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
-import { openClientDataset, openDatasetOfLoads } from '../tools/testing/open-client.js';
-import { runCli } from '../tools/testing/run-cli.js';
 import { datasetInfo } from './dataset-info.js';
 
 test('info gives an overview of a dataset', async (context) => {

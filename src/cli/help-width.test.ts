@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Command } from 'commander';
 import { test } from 'vitest';
-import { runCli } from '../tools/testing/run-cli.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { fitHelp } from './help-width.js';
 import { newProgram } from './program.js';
 

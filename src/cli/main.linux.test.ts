@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { pollUntil } from '../../collect/observe/clock.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../common/paths.js';
 import { readIfThere } from '../common/read-if-there.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 test('a command whose terminal is closed ends with the status of a hangup', async (t) => {
   const ended = join(temporaryFolder(t), 'ended');

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { runCli } from '../tools/testing/run-cli.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { newProgram } from './program.js';
 
 const program = newProgram();

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { writeFiles } from '../tools/testing/logs.js';
-import { runCli } from '../tools/testing/run-cli.js';
+import { writeFiles } from '../../test/helpers/data/logs.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 
 const requests = (padding: string) =>
   ['start_s,latency_ms,note', ...Array.from({ length: 3000 }, (_, i) => `${i / 100},2,${padding}`)].join(

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 const LIST = [process.execPath, packagePath('dist/src/cli/main.js'), 'figures', '--list'];
 

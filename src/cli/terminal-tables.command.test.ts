@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { packagePath } from '../common/paths.js';
 import { failoverTables } from '../format/failover/table.js';
 import { measurementTable } from '../format/measurement-table.js';
 import { withDataset } from '../open/dataset.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { runCli } from '../tools/testing/run-cli.js';
 import { summarise } from '../workflows/reproduce/summary.js';
 
 const LONG_LINE = /^.{101}/m;

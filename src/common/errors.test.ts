@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertTells } from '../tools/testing/facts.js';
+import { assertTells } from '../../test/helpers/facts.js';
 import { closestName, unknownName } from './errors.js';
 
 test('the closest name is the one with the fewest edits', () => {

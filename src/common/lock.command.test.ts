@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { takeLock } from './lock.js';
 import { packagePath } from './paths.js';
 

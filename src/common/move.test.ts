@@ -3,7 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { move } from './move.js';
 
 test('only Windows waits for a file that another program has open', async (t) => {

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { test } from 'vitest';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { UserError } from './errors.js';
 import { numberIn, readTable } from './read-table.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { releasedColumns, TABLES } from '../../test/helpers/data/released-columns.js';
 import { ALL_TABLES, PACKED_TABLES } from '../open/tables.js';
-import { releasedColumns, TABLES } from '../tools/testing/released-columns.js';
 import { EARLIER_RELEASES, isUpTo, unknownTo } from './earlier-releases.js';
 
 test.for(EARLIER_RELEASES)(

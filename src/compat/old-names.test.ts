@@ -5,7 +5,7 @@ import { openDataset } from '../open/dataset.js';
 import { type Row, TABLES } from './old-names.js';
 
 /** Two runs of the first release. The second has no operations. */
-const DATASET_1 = packagePath('src', 'tools', 'testing', 'fixtures', 'dataset-1');
+const DATASET_1 = packagePath('test', 'fixtures', 'dataset-1');
 
 test('queries can use the names of the first release', async (context) => {
   const data = await openDataset(DATASET_1);

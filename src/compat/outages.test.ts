@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
+import { openSynthetic } from '../../test/helpers/data/synthetic-dataset.js';
 import { outages } from './outages.js';
 
 test('an outage group has the median and the distribution of its trials', async (context) => {

@@ -2,6 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import type { MadeUpLoad } from '../../test/helpers/data/made-up-client.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
 import { literal, openDuck } from '../dataset/duck.js';
 import { withDataset } from '../open/dataset.js';
@@ -10,10 +14,6 @@ import { convertFor } from '../sharing/for-release.js';
 import { rewrite } from '../sharing/rewrite/rewrite.js';
 import { upgrade } from '../sharing/rewrite/upgrade.js';
 import { verify } from '../sharing/verify/verify.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { NOTES } from '../vocabulary/notes.js';
 
 /** 50 reads/s. The fault is planned from 5 to 15 s, and begins at 5.1 s. Nothing is answered from then until `toS`. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { checkDataset } from './check-dataset.js';
 import { attemptOf, writeAttempts } from './fixtures/attempts-dataset.js';
 import { seededRandom } from './fixtures/random.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { scaled } from '../tools/testing/scaled.js';
+import { scaled } from '../../test/helpers/scaled.js';
 import { MUTANTS } from './fixtures/mutants.js';
 import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/random-checks.js';
 

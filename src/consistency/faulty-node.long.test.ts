@@ -3,8 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { proxiedRuntime } from '../tools/testing/node-proxy.js';
-import { runScenarios } from '../tools/testing/run-scenarios.js';
+import { proxiedRuntime } from '../../test/helpers/clusters/node-proxy.js';
+import { runScenarios } from '../../test/helpers/clusters/run-scenarios.js';
 import { type CheckedRun, checkDataset } from './check-dataset.js';
 import { MAX_WITNESS_SIZE } from './verdict.js';
 

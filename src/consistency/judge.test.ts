@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertTells } from '../tools/testing/facts.js';
+import { assertTells } from '../../test/helpers/facts.js';
 import { attempt } from './fixtures/attempts-dataset.js';
 import { judgeRun } from './judge.js';
 

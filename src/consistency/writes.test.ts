@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { AFTER_LOAD, defineHistories, read, write } from '../../test/helpers/data/made-up-histories.js';
 import { openDuck } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
-import { AFTER_LOAD, defineHistories, read, write } from '../tools/testing/made-up-histories.js';
 import type { RunVerdict } from './judge.js';
 import { checkWrites, judgeWrites, type WriteCheck } from './writes.js';
 

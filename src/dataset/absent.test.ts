@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
 import { fileErrorMessage } from '../common/file-errors.js';
 import { openDataset } from '../open/dataset.js';
-import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 
 const POINTER = `version https://git-lfs.github.com/spec/v1\noid sha256:${'0'.repeat(64)}\nsize 12345\n`;
 

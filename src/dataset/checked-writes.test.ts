@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../tools/testing/after-file.js';
+import { afterFile } from '../../test/helpers/after-file.js';
 import {
   AFTER_LOAD,
   defineHistories,
@@ -8,7 +8,7 @@ import {
   read,
   type Step,
   write,
-} from '../tools/testing/made-up-histories.js';
+} from '../../test/helpers/data/made-up-histories.js';
 import { checkedWritesSql, readWriteCounts, writeCountsSql } from './checked-writes.js';
 import { openDuck, runSql } from './duck.js';
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../tools/testing/logs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+import { writeFiles } from '../../test/helpers/data/logs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { runSql } from './duck.js';
 import { openFileQuery } from './file-query.js';
 

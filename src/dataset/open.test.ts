@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
 import { openDataset } from '../open/dataset.js';
-import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 
 test('an interrupt also fails a short query that waits, but no later query', async (context) => {
   const tables = await openDataset((await madeUpDataset(context)).data);

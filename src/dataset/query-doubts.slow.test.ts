@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../tools/testing/logs.js';
+import { writeFiles } from '../../test/helpers/data/logs.js';
 import { runSql } from './duck.js';
 import { openFileQuery } from './file-query.js';
 import { findDoubt } from './query-doubts.js';

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
+import { type Cleanup, temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { withDataset } from '../open/dataset.js';
-import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
-import { type Cleanup, temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { runCli } from '../tools/testing/run-cli.js';
 import { writtenSummaryOf } from './written-summary.js';
 
 const SUMMARY = 'A crash of the leader stops all writes.';

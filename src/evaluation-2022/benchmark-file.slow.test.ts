@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { test } from 'vitest';
+import { START_NS, temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { formatOutputFile } from '../../test/helpers/data/output-file.js';
 import { UserError } from '../common/errors.js';
-import { START_NS, temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { formatOutputFile } from '../tools/testing/output-file.js';
 import { type BenchmarkOutput, parseBenchmarkFile, readBenchmarkFile } from './benchmark-file.js';
 
 /** Reads a results file, and prints it again. */

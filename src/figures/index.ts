@@ -2,19 +2,20 @@
 
 import { statedOutageByRun } from '../results/derived/impacts.js';
 import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
-import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
-import closedLoop from './closed-loop.js';
-import dangerZone from './danger-zone.js';
-import databases from './databases.js';
-import errors from './errors.js';
-import everyRequest from './every-request.js';
-import evidence from './evidence.js';
+import atAGlance from './diagnostics/at-a-glance.js';
+import closedLoop from './diagnostics/closed-loop.js';
+import dangerZone from './diagnostics/danger-zone.js';
+import databases from './diagnostics/databases.js';
+import errors from './diagnostics/errors.js';
+import everyRequest from './diagnostics/every-request.js';
+import evidence from './diagnostics/evidence.js';
+import leaderOrFollower from './diagnostics/leader-or-follower.js';
+import loadCurve from './diagnostics/load-curve.js';
+import outageAnatomy from './diagnostics/outage-anatomy.js';
+import witness from './diagnostics/witness.js';
 import faults, { datasetSpecificFigures, sweepFigureName } from './faults.js';
 import latencyDistribution from './latency-distribution.js';
-import leaderOrFollower from './leader-or-follower.js';
-import loadCurve from './load-curve.js';
-import outageAnatomy from './outage-anatomy.js';
 import overview from './overview.js';
 import { added } from './parts/added.js';
 import { type FigureAlias, withAliases } from './parts/aliases.js';
@@ -22,7 +23,6 @@ import type { Figure, Queryable } from './parts/figure.js';
 import published from './published.js';
 import statedOutages from './stated-outages.js';
 import timeline from './timeline.js';
-import witness from './witness.js';
 
 const BUILT_IN: (Figure | Figure[])[] = [
   atAGlance,

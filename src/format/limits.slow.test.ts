@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import type { Queryable } from '../results/core/query.js';
 import type { LimitedRun } from '../results/derived/limits.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { judgeLimits, type Limits } from './limits.js';
 
 const of = (scenario: string) => ({ fault: 'pause', target_role: 'leader', scenario }) as const;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import type { MadeUpLoad } from '../../test/helpers/data/made-up-client.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { impacts } from '../results/derived/impacts.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { outageCell, timeCell } from './cells.js';
 import { failoverTables } from './failover/table.js';
 import { formatMeanTrials } from './impact.js';

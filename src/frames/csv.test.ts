@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { test } from 'vitest';
-import { afterFile } from '../tools/testing/after-file.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { danfojs } from './danfo.js';
 
 const { DataFrame, Series, readCSV, toCSV } = danfojs();

@@ -1,4 +1,4 @@
-// Examples of the rule in docs/reference/frames.md. src/tools/tests/ compares many more calls with pandas itself.
+// Examples of the rule in docs/reference/frames.md. test/pandas/ compares many more calls with pandas itself.
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { danfojs } from './danfo.js';

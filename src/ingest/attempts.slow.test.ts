@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
-import type { Row } from '../dataset/schema.js';
-import { openDataset } from '../open/dataset.js';
-import { subset } from '../sharing/rewrite/subset.js';
-import { verify } from '../sharing/verify/verify.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { madeUpClient } from '../tools/testing/made-up-client.js';
-import { ingestInto } from '../tools/testing/made-up-dataset.js';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { madeUpClient } from '../../test/helpers/data/made-up-client.js';
+import { ingestInto } from '../../test/helpers/data/made-up-dataset.js';
 import {
   type MadeUpCapture,
   START_NS,
   temporaryFolder,
   writeCapture,
-} from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+} from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import type { Row } from '../dataset/schema.js';
+import { openDataset } from '../open/dataset.js';
+import { subset } from '../sharing/rewrite/subset.js';
+import { verify } from '../sharing/verify/verify.js';
 
 const folder = temporaryFolder(afterFile);
 const write = (run: string, capture: MadeUpCapture) => writeCapture(join(folder, 'in', run), capture);

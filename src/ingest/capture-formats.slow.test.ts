@@ -4,14 +4,14 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { CAPTURE_FORMAT } from '../../collect/capture/format.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
 import { readCapture } from './capture.js';
 import { ingest } from './ingest.js';
 
 /** A real run of each format: a workload of one second, with the leader limited to 0.02 CPUs. */
-const fixture = (format: number) => packagePath('src', 'tools', 'testing', 'fixtures', `capture-${format}`);
+const fixture = (format: number) => packagePath('test', 'fixtures', `capture-${format}`);
 const FORMATS = Array.from({ length: CAPTURE_FORMAT }, (_, i) => i + 1);
 
 function captureOf(format: number): string {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { cpSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { afterFile } from '../tools/testing/after-file.js';
+import { afterFile } from '../../test/helpers/after-file.js';
 import {
   contentsByPath,
   madeUpOutput,
@@ -10,10 +10,10 @@ import {
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../tools/testing/made-up-runs.js';
-import { formatOutputFile } from '../tools/testing/output-file.js';
-import { assertUserError } from '../tools/testing/rejects.js';
-import { replaceInFile } from '../tools/testing/replace-in.js';
+} from '../../test/helpers/data/made-up-runs.js';
+import { formatOutputFile } from '../../test/helpers/data/output-file.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import { replaceInFile } from '../../test/helpers/replace-in.js';
 import { type IngestOptions, ingest } from './ingest.js';
 
 const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> = {

@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import {
+  madeUpOutput,
+  START_NS,
+  temporaryFolder,
+  writeOutputFiles,
+} from '../../test/helpers/data/made-up-runs.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../open/dataset.js';
-import { madeUpOutput, START_NS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { ingest } from './ingest.js';
 
 test('error messages decide the outcome, and an unknown one is kept', async (context) => {

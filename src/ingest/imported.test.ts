@@ -3,16 +3,16 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type TestContext, test } from 'vitest';
-import { readDataPackage } from '../dataset/datapackage.js';
-import { mapping2022 } from '../evaluation-2022/mapping.js';
 import {
   madeUpOutput,
   START_NS,
   TWO_WORKERS,
   temporaryFolder,
   writeOutputFiles,
-} from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+} from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import { readDataPackage } from '../dataset/datapackage.js';
+import { mapping2022 } from '../evaluation-2022/mapping.js';
 import { findRuns } from './find-runs.js';
 import { discoverRuns, ingest } from './ingest.js';
 

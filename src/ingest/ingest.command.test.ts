@@ -3,20 +3,20 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { type TestContext, test } from 'vitest';
-import { readDataPackage } from '../dataset/datapackage.js';
-import type { Row } from '../dataset/schema.js';
-import { openDataset } from '../open/dataset.js';
-import { verify } from '../sharing/verify/verify.js';
-import { assertTells } from '../tools/testing/facts.js';
 import {
   START_NS,
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../tools/testing/made-up-runs.js';
-import { formatOutputFile } from '../tools/testing/output-file.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+} from '../../test/helpers/data/made-up-runs.js';
+import { formatOutputFile } from '../../test/helpers/data/output-file.js';
+import { assertTells } from '../../test/helpers/facts.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import { readDataPackage } from '../dataset/datapackage.js';
+import type { Row } from '../dataset/schema.js';
+import { openDataset } from '../open/dataset.js';
+import { verify } from '../sharing/verify/verify.js';
 import { type IngestOptions, ingest } from './ingest.js';
 import { describeIngest } from './report.js';
 

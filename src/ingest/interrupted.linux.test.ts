@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { packagePath } from '../common/paths.js';
-import { verify } from '../sharing/verify/verify.js';
 import {
   contentsByPath,
   madeUpOutput,
@@ -13,9 +11,11 @@ import {
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
-import { replaceInFile } from '../tools/testing/replace-in.js';
+} from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import { replaceInFile } from '../../test/helpers/replace-in.js';
+import { packagePath } from '../common/paths.js';
+import { verify } from '../sharing/verify/verify.js';
 import { ingest } from './ingest.js';
 
 test('after Ctrl-C the old dataset stays, and after a kill the next ingest cleans up', async (context) => {

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { changeDescription } from '../sharing/describe.js';
 import { pack } from '../sharing/pack.js';
 import { upgrade } from '../sharing/rewrite/upgrade.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { ingest } from './ingest.js';
 
 const ROWS = ['ours,none,1,1000', 'ours,none,2,1010', 'ours,crash,1,500', 'ours,crash,2,900'];

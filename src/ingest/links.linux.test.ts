@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { madeUpOutput, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
+import { madeUpOutput, temporaryFolder, writeOutputFiles } from '../../test/helpers/data/made-up-runs.js';
 import { findRuns } from './find-runs.js';
 import { discoverRuns } from './ingest.js';
 

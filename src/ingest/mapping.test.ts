@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../../test/helpers/data/made-up-runs.js';
+import { assertTells } from '../../test/helpers/facts.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { mapping2022 } from '../evaluation-2022/mapping.js';
-import { assertTells } from '../tools/testing/facts.js';
-import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
 import { discoverRuns, ingest } from './ingest.js';
 
 test('a run in the given folder itself has its name, and the mapping still finds it', async (context) => {

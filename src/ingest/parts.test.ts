@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { assertEachTells } from '../tools/testing/facts.js';
-import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+import { temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
+import { assertEachTells } from '../../test/helpers/facts.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { discoverRuns } from './ingest.js';
 
 /** Writes captures of some blocks of a campaign. It has four blocks of two runs, in three parts. */

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { openDataset } from '../open/dataset.js';
-import { verify } from '../sharing/verify/verify.js';
-import { madeUpClient } from '../tools/testing/made-up-client.js';
+import { madeUpClient } from '../../test/helpers/data/made-up-client.js';
 import {
   contentsByPath,
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+} from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import { openDataset } from '../open/dataset.js';
+import { verify } from '../sharing/verify/verify.js';
 import { ingest } from './ingest.js';
 import { restoreBenchmarkFiles } from './restore.js';
 

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { filesBelow } from '../../test/helpers/files-below.js';
+import { scaled } from '../../test/helpers/scaled.js';
 import { packagePath } from '../common/paths.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../open/dataset.js';
-import { filesBelow } from '../tools/testing/files-below.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { scaled } from '../tools/testing/scaled.js';
 import { ingest } from './ingest.js';
 import { restoreBenchmarkFiles } from './restore.js';
 

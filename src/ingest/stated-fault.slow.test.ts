@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { readLog, writeFiles } from '../../test/helpers/data/logs.js';
+import { TWO_WORKERS, writeOutputFiles } from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
-import { readLog, writeFiles } from '../tools/testing/logs.js';
-import { TWO_WORKERS, writeOutputFiles } from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
 import { ingest } from './ingest.js';
 import { GIVEN_AGAIN } from './stated-time.js';
 

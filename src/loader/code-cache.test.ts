@@ -4,8 +4,8 @@ import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test, vi } from 'vitest';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { cachePath } from '../common/cache-path.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { loadWithCache } from './code-cache.js';
 
 function workplace(context: TestContext) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+import { madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { openDataset } from './dataset.js';
 
 test('a frame has the rows of a table or of a query, unless they are too many', async (context) => {

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { ingestLogs } from '../../test/helpers/data/logs.js';
+import { ingestInto, madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
+import { captionOf } from '../../test/helpers/figures/five-plots.js';
 import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
 import { verify } from '../sharing/verify/verify.js';
-import { captionOf } from '../tools/testing/five-plots.js';
-import { ingestLogs } from '../tools/testing/logs.js';
-import { ingestInto, madeUpDataset } from '../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { openDataset, withDataset } from './dataset.js';
 
 async function openMadeUp(context: TestContext): Promise<Dataset> {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { absoluteEstimates, ratioEstimates } from '../../test/helpers/data/read-estimates.js';
+import { defaultPlans, openSynthetic, type Plan } from '../../test/helpers/data/synthetic-dataset.js';
 import { groupBy } from '../common/group.js';
 import { outages } from '../compat/outages.js';
 import type { Row } from '../dataset/schema.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { absoluteEstimates, ratioEstimates } from '../tools/testing/read-estimates.js';
-import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetup } from './core/run-filters.js';
 import { mainConfigurations } from './derived/configurations.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../tools/testing/after-file.js';
-import { openClientDataset } from '../tools/testing/open-client.js';
-import { absoluteEstimates, ratioEstimates } from '../tools/testing/read-estimates.js';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { openClientDataset } from '../../test/helpers/data/open-client.js';
+import { absoluteEstimates, ratioEstimates } from '../../test/helpers/data/read-estimates.js';
 import { mainConfigurations } from './derived/configurations.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';

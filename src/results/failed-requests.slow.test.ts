@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../tools/testing/after-file.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
-import { absoluteEstimates, ratioEstimates } from '../tools/testing/read-estimates.js';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
+import { absoluteEstimates, ratioEstimates } from '../../test/helpers/data/read-estimates.js';
 import { summary } from './derived/summary.js';
 import { runMetrics } from './performance/run-measures.js';
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../open/dataset.js';
 import { subset } from '../sharing/rewrite/subset.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { impactByRun, impacts } from './derived/impacts.js';
 import { leaderLosses } from './derived/leader-losses.js';
 import { leftOutWarning } from './derived/left-out.js';

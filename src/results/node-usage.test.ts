@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { ingestInto } from '../../test/helpers/data/made-up-dataset.js';
+import { START_NS, temporaryFolder, toNs, writeCapture } from '../../test/helpers/data/made-up-runs.js';
 import { withDataset } from '../open/dataset.js';
-import { ingestInto } from '../tools/testing/made-up-dataset.js';
-import { START_NS, temporaryFolder, toNs, writeCapture } from '../tools/testing/made-up-runs.js';
 
 test('what a node has used is added up across a restart, which sets its counters back', async (t) => {
   const folder = temporaryFolder(t);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../open/dataset.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { leaderLosses } from './derived/leader-losses.js';
 
 const run = { fault: 'memory-limit', target_role: 'leader' } as const;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../tools/testing/after-file.js';
-import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { afterFile } from '../../test/helpers/after-file.js';
+import type { MadeUpLoad } from '../../test/helpers/data/made-up-client.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 
 /** Nothing is answered from 5.1 s until `toS`. Then the whole backlog drains within 5 ms. */
 const frozen = (toS: number, run: MadeUpLoad['run'], liftedAtS?: number): MadeUpLoad => ({

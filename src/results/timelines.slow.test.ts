@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { ingestLogs } from '../../test/helpers/data/logs.js';
 import { literal, openDuck } from '../dataset/duck.js';
 import { withDataset } from '../open/dataset.js';
 import { checkResults } from '../sharing/verify/results.js';
-import { ingestLogs } from '../tools/testing/logs.js';
 
 test('a long run has narrow buckets only within five minutes of its outage', async (context) => {
   // 20 minutes at 10 requests a second. Those due at 600.1 to 600.9 s fail, so that nothing succeeds for a second

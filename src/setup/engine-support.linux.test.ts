@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { release } from 'node:os';
 import { type TestContext, test } from 'vitest';
-import { fakeHost } from '../tools/testing/fake-host.js';
-import { assertUserError } from '../tools/testing/rejects.js';
+import { fakeHost } from '../../test/helpers/fakes/fake-host.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { requireEngineForStacks, supportedEngine } from './engine-support.js';
 import type { Host } from './host.js';
 import { satisfy } from './satisfy.js';

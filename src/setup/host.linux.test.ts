@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { fakeHost } from '../tools/testing/fake-host.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { fakeHost } from '../../test/helpers/fakes/fake-host.js';
 import { isDebian, thisHost, which } from './host.js';
 
 test('Debian, Ubuntu and systems based on them have apt', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { fakeHost } from '../../test/helpers/fakes/fake-host.js';
 import { UserError } from '../common/errors.js';
-import { fakeHost } from '../tools/testing/fake-host.js';
 import { baseImage } from './base-image.js';
 import { compose, dockerEngine } from './docker.js';
 import type { Host } from './host.js';

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { assertUserError } from '../tools/testing/rejects.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { setUp } from './setup.js';
 
 test('a purpose is unknown even if every object has a property of that name', async () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { type FakeHost, fakeHost } from '../../test/helpers/fakes/fake-host.js';
 import { UserError } from '../common/errors.js';
-import { type FakeHost, fakeHost } from '../tools/testing/fake-host.js';
 import { startEngine } from './start-engine.js';
 
 const paths = ({ folder }: FakeHost) => ({

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { assertEachTells } from '../../test/helpers/facts.js';
+import { type FakeHost, fakeHost } from '../../test/helpers/fakes/fake-host.js';
 import { UserError } from '../common/errors.js';
-import { assertEachTells } from '../tools/testing/facts.js';
-import { type FakeHost, fakeHost } from '../tools/testing/fake-host.js';
 import { addSwap, borrowSwap, removeSwap } from './swap.js';
 
 const HEAD = 'Filename\tType\tSize\tUsed\tPriority\n';

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { ingestInto } from '../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
+import { filesBelow } from '../../test/helpers/files-below.js';
 import { packagePath } from '../common/paths.js';
 import { readTable } from '../common/read-table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
-import { filesBelow } from '../tools/testing/files-below.js';
-import { ingestInto } from '../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { copyForSharing } from './copy-for-sharing.js';
 
 const example = packagePath('data/shipped/example');

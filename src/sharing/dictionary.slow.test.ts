@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { parse } from 'yaml';
+import { madeUpClient } from '../../test/helpers/data/made-up-client.js';
+import { ingestInto } from '../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../common/paths.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { openDuck, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
-import { madeUpClient } from '../tools/testing/made-up-client.js';
-import { ingestInto } from '../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { copyForSharing } from './copy-for-sharing.js';
 import { dictionary, packedDictionary } from './dictionary.js';
 

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { ingestInto, madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
+import { releasedColumns } from '../../test/helpers/data/released-columns.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
 import { EARLIER_RELEASES } from '../compat/earlier-releases.js';
 import { withDataset } from '../open/dataset.js';
-import { ingestInto, madeUpDataset } from '../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
-import { releasedColumns } from '../tools/testing/released-columns.js';
 import { pack } from './pack.js';
 import { unpack } from './unpack.js';
 

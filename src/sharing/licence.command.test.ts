@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { assertTells } from '../tools/testing/facts.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { runCli } from '../tools/testing/run-cli.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { assertTells } from '../../test/helpers/facts.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 
 const CC_BY = /CC[- ]BY[- ]4|creativecommons.org\/licenses\/by/;
 const DOCUMENTS = [

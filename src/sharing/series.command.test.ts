@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, test } from 'vitest';
+import { afterFile } from '../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { runCli } from '../../test/helpers/run-cli.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { withDataset } from '../open/dataset.js';
-import { afterFile } from '../tools/testing/after-file.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { runCli } from '../tools/testing/run-cli.js';
 
 const cwd = temporaryFolder(afterFile);
 

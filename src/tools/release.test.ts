@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { writeFiles } from '../../test/helpers/data/logs.js';
+import { currentColumns, RELEASED_COLUMNS, TABLES } from '../../test/helpers/data/released-columns.js';
 import { EARLIER_RELEASES } from '../compat/earlier-releases.js';
 import { prepareRelease } from './release.js';
-import { writeFiles } from './testing/logs.js';
-import { currentColumns, RELEASED_COLUMNS, TABLES } from './testing/released-columns.js';
 
 const OWN = '{ "name": "dqlite-reliability", "version": "0.9.0" }';
 const FILES = {

@@ -2,9 +2,9 @@
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { currentColumns, RELEASED_COLUMNS } from '../../test/helpers/data/released-columns.js';
 import { UserError } from '../common/errors.js';
 import { naturalOrder } from '../common/natural-order.js';
-import { currentColumns, RELEASED_COLUMNS } from './testing/released-columns.js';
 
 /** Returns the files that it changed. It changes none unless it can change all. */
 export async function prepareRelease(root: string, version: string, date: string): Promise<string[]> {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { ingestLogs } from '../tools/testing/logs.js';
+import { ingestLogs } from '../../test/helpers/data/logs.js';
 import { drawDataset } from './draw.js';
 
 test('the figures of a freeze get their former names, but not that of a cut or of bars', async (context) => {

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { writeFiles } from '../../test/helpers/data/logs.js';
+import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { packagePath } from '../common/paths.js';
 import { openingOf } from '../format/findings/opening.js';
 import { ingest } from '../ingest/ingest.js';
 import { withDataset } from '../open/dataset.js';
 import { pageFromData } from '../pages/readme/dataset-page.js';
 import { packedPage } from '../pages/readme/packed-page.js';
-import { writeFiles } from '../tools/testing/logs.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 
 const opening = async (folder: string) => (await withDataset(folder, (data) => openingOf(data))).text;
 

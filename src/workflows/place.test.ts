@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { contentsByPath, temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { assertUserError } from '../tools/testing/rejects.js';
-import { recording } from '../tools/testing/run-cli.js';
+import { contentsByPath, temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../test/helpers/rejects.js';
+import { recording } from '../../test/helpers/run-cli.js';
 import { placeOf, resultPaths } from './failover/folder.js';
 import { type ClaimOptions, claimPlace } from './place.js';
 

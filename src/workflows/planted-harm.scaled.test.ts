@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import { ingestLogs } from '../../test/helpers/data/logs.js';
+import { randomExperiment, type TrueConfiguration } from '../../test/helpers/data/made-up-experiment.js';
+import { pick } from '../../test/helpers/data/made-up-trials.js';
+import { type DrawnFigure, drawScene, isNear } from '../../test/helpers/figures/scene.js';
+import { seeds } from '../../test/helpers/scaled.js';
 import { createRandom } from '../common/random.js';
 import { mainFigureNames } from '../figures/output/main-figure.js';
 import { openingOf } from '../format/findings/opening.js';
 import { openDataset } from '../open/dataset.js';
-import { ingestLogs } from '../tools/testing/logs.js';
-import { randomExperiment, type TrueConfiguration } from '../tools/testing/made-up-experiment.js';
-import { pick } from '../tools/testing/made-up-trials.js';
-import { seeds } from '../tools/testing/scaled.js';
-import { type DrawnFigure, drawScene, isNear } from '../tools/testing/scene.js';
 
 const HEADER =
   'database,kind,fault,target_role,severity,workers,trial,throughput_per_s,failed_per_s,outage_s';

@@ -5,7 +5,7 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { postJson } from '../../databases/parts/post-json.js';
 import { Agent, agentCommand } from './client.js';
 

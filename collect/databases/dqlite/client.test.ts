@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'vitest';
-import { HANDSHAKE_BYTES } from '../../../src/tools/testing/node-proxy.js';
+import { HANDSHAKE_BYTES } from '../../../test/helpers/clusters/node-proxy.js';
 import { DqliteClient } from './client.js';
 import { encodeRequest, encodeText, encodeWord, RESPONSE } from './wire.js';
 

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { fakeHost } from '../../../src/tools/testing/fake-host.js';
+import { fakeHost } from '../../../test/helpers/fakes/fake-host.js';
 import { checkHosts } from './check.js';
 
 test('if the check of one host fails, its report has the reason, and the other host is checked', async (t) => {

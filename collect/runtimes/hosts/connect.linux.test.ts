@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
-import { fakeHost } from '../../../src/tools/testing/fake-host.js';
+import { fakeHost } from '../../../test/helpers/fakes/fake-host.js';
 import { connectHosts } from './connect.js';
 import { HOSTS_OWN_NETWORK } from './network.js';
 import type { Tunnel } from './tunnel.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { fakeHost } from '../../../src/tools/testing/fake-host.js';
+import { fakeHost } from '../../../test/helpers/fakes/fake-host.js';
 import type { Engine } from '../../docker/api.js';
 import { chooseBuilders, copyImages } from './copy-images.js';
 import type { Tunnel } from './tunnel.js';

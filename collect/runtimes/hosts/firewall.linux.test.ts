@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { fakeHost } from '../../../src/tools/testing/fake-host.js';
+import { fakeHost } from '../../../test/helpers/fakes/fake-host.js';
 import { HOSTS_OWN_NETWORK } from './network.js';
 import { Overlay } from './overlay.js';
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type TestContext, test, vi } from 'vitest';
-import { fakeHost } from '../../../src/tools/testing/fake-host.js';
+import { fakeHost } from '../../../test/helpers/fakes/fake-host.js';
 import { openTunnels } from './tunnel.js';
 
 /** Longer than the pause before ssh is started again. */

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { parse } from 'yaml';
-import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import type { ClusterSpec } from '../../model/cluster.js';
 import { saveComposeFile } from './by-hand.js';
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { fakeHost } from '../../../src/tools/testing/fake-host.js';
-import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { fakeHost } from '../../../test/helpers/fakes/fake-host.js';
 import { processCluster } from './process-cluster.js';
 
 test('the output of the 2022 benchmark is found if the driver has its own file system', async (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test, vi } from 'vitest';
-import { never } from '../../../src/tools/testing/memory-stack.js';
+import { never } from '../../../test/helpers/fakes/memory-stack.js';
 import { leaderQuestions } from './leader-questions.js';
 
 beforeEach(() => void vi.useFakeTimers());

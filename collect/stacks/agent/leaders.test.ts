@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
-import { memoryStack } from '../../../src/tools/testing/memory-stack.js';
+import { memoryStack } from '../../../test/helpers/fakes/memory-stack.js';
 import { Leaders } from './leaders.js';
 import { nodeFinder } from './node-names.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test, vi } from 'vitest';
-import { assertTells } from '../../../src/tools/testing/facts.js';
-import { memoryStack, never } from '../../../src/tools/testing/memory-stack.js';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { memoryStack, never } from '../../../test/helpers/fakes/memory-stack.js';
 import type { Stack } from '../../model/stack.js';
 import { Leaders } from './leaders.js';
 import { nodeFinder } from './node-names.js';

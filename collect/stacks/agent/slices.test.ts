@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { test, vi } from 'vitest';
-import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
-import { loadConfig, memoryStack, runInProcess } from '../../../src/tools/testing/memory-stack.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { loadConfig, memoryStack, runInProcess } from '../../../test/helpers/fakes/memory-stack.js';
 import { fill } from './slices.js';
 import { sleep } from './time.js';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
-import { FakeClock } from '../../../src/tools/testing/fake-clock.js';
-import { STORE } from '../../../src/tools/testing/memory-stack.js';
 import { confirmsFault } from '../../../src/vocabulary/evidence.js';
+import { FakeClock } from '../../../test/helpers/fakes/fake-clock.js';
+import { STORE } from '../../../test/helpers/fakes/memory-stack.js';
 import { nodeNamed } from '../../model/node.js';
 import { MAX_INJECT_S } from '../../model/stack.js';
 import { systemClock } from '../../observe/clock.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { STORE } from '../../../src/tools/testing/memory-stack.js';
-import { until } from '../../../src/tools/testing/own-cluster.js';
+import { until } from '../../../test/helpers/clusters/own-cluster.js';
+import { STORE } from '../../../test/helpers/fakes/memory-stack.js';
 import type { WatcherCalls } from '../agent/watcher-calls.js';
 import { leadershipOf } from './leader.js';
 

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { composeProject } from '../../../src/tools/testing/compose-project.js';
+import { composeProject } from '../../../test/helpers/clusters/compose-project.js';
 import { localEngine } from '../../docker/api.js';
 import { prepareImages } from './images.js';
 import { readCompose } from './read.js';

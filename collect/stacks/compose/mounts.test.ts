@@ -4,7 +4,7 @@ import { symlinkSync, truncateSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join, relative, resolve } from 'node:path';
 import { test } from 'vitest';
-import { composeProject } from '../../../src/tools/testing/compose-project.js';
+import { composeProject } from '../../../test/helpers/clusters/compose-project.js';
 import { parseConfig } from './config.js';
 import { planMounts } from './mounts.js';
 

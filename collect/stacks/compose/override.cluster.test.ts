@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { composeProject } from '../../../src/tools/testing/compose-project.js';
+import { composeProject } from '../../../test/helpers/clusters/compose-project.js';
 import { findCompose } from '../../docker/compose-command.js';
 import { readCompose } from './read.js';
 

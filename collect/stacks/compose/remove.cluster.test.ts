@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../../src/common/paths.js';
-import { composeProject } from '../../../src/tools/testing/compose-project.js';
+import { composeProject } from '../../../test/helpers/clusters/compose-project.js';
 import { lockCampaign } from '../../containers/campaign-lock.js';
 import { localEngine } from '../../docker/api.js';
 import { removeAbandonedCopies, removeCopy } from './remove.js';

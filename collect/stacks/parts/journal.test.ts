@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { journalPath, readJournal, writeJournal } from './journal.js';
 
 test('a journal stays in the folder of state until nothing is left to undo', (t) => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { scenarioNames } from '../../../collect/reading/read-scenario.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { packagePath } from '../../common/paths.js';
-import { runCli } from '../../tools/testing/run-cli.js';
 
 const MAIN = packagePath('dist/src/cli/main.js');
 const collect = (...args: string[]) => runCli(['collect', ...args]);

@@ -5,7 +5,7 @@ import { RELEASES } from '../../vocabulary/releases.js';
 import type { CompareOptions } from '../../workflows/compare/compare.js';
 import { type ChosenData, chooseData, FILE_HEADING, isLog } from '../data-or-log.js';
 import { examples } from '../examples.js';
-import { reportBroken } from '../figures-broken.js';
+import { reportBroken } from '../figures/broken.js';
 import { addLogOptions, logOptions } from '../log-options.js';
 import { type DefineCommand, percentage } from '../options.js';
 import { Exit, print } from '../terminal.js';

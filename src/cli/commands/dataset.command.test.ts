@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
+import { recording, runCli } from '../../../test/helpers/run-cli.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
-import { recording, runCli } from '../../tools/testing/run-cli.js';
 import { newProgram } from '../program.js';
 
 const dataset = (...args: string[]) =>

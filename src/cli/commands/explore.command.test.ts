@@ -4,8 +4,8 @@ import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { packagePath } from '../../common/paths.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 
 test('the terminal and the page warn of a dataset that was changed', async (context) => {
   const { data } = await madeUpDataset(context);

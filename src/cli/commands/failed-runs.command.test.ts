@@ -5,10 +5,10 @@ import { type TestContext, test, vi } from 'vitest';
 import { CAPTURE } from '../../../collect/capture/format.js';
 import { StartError } from '../../../collect/capture/logs.js';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
-import { assertTells } from '../../tools/testing/facts.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { recording, runCli } from '../../tools/testing/run-cli.js';
-import { ScriptedRuntime } from '../../tools/testing/scripted-runtime.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { ScriptedRuntime } from '../../../test/helpers/fakes/scripted-runtime.js';
+import { recording, runCli } from '../../../test/helpers/run-cli.js';
 import { RUNTIMES } from '../../vocabulary/runtimes.js';
 import { measureOnce } from '../../workflows/measure.js';
 

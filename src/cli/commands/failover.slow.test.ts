@@ -2,8 +2,12 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { contentsByPath, temporaryFolder, writeOutputFiles } from '../../tools/testing/made-up-runs.js';
-import { recording, runCli } from '../../tools/testing/run-cli.js';
+import {
+  contentsByPath,
+  temporaryFolder,
+  writeOutputFiles,
+} from '../../../test/helpers/data/made-up-runs.js';
+import { recording, runCli } from '../../../test/helpers/run-cli.js';
 import { printAnswer } from './failover.js';
 
 test('in a job of GitHub, the answer is added to the summary as code', async (context) => {

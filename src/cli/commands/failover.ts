@@ -5,7 +5,7 @@ import { DATABASES } from '../../vocabulary/databases.js';
 import type { Answer } from '../../workflows/failover/answer.js';
 import type { FailoverOptions } from '../../workflows/failover/failover.js';
 import { examples } from '../examples.js';
-import { reportBroken } from '../figures-broken.js';
+import { reportBroken } from '../figures/broken.js';
 import {
   type DefineCommand,
   LATE_AFTER,

@@ -5,7 +5,7 @@ import { CHOICE_OPTIONS, FIGURE_OPTIONS, flagOf } from '../../figures/parts/opti
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { addDataOption, addFileOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
-import type { FiguresOptions } from '../figures-options.js';
+import type { FiguresOptions } from '../figures/options.js';
 import { type DefineCommand, parseCommaList } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
@@ -48,10 +48,10 @@ export const figures: DefineCommand = (program) => {
       const run = async (): Promise<void> => {
         const { loadCanvas } = await import('../../figures/render/load-canvas.js');
         if (!options.list) loadCanvas().catch(() => {}); // the first figure reports an error
-        const { runFigures } = await import('../figures.js');
+        const { runFigures } = await import('../figures/figures.js');
         await runFigures(files, options);
       };
-      const { unlessRepeat } = await import('../figures-repeat.js');
+      const { unlessRepeat } = await import('../figures/repeat.js');
       await (options.check || options.watch ? run() : unlessRepeat(run));
     });
   addFigureOptions(command);

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { temporaryFolder, writeCapture } from '../../../test/helpers/data/made-up-runs.js';
+import { replaceInFile } from '../../../test/helpers/replace-in.js';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
-import { replaceInFile } from '../../tools/testing/replace-in.js';
 
 test('an error is one line without a stack trace', async (context) => {
   const folder = temporaryFolder(context);

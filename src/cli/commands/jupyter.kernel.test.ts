@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test, vi } from 'vitest';
 import { freePorts } from '../../../collect/runtimes/parts/free-ports.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../../common/paths.js';
 import { KERNEL } from '../../notebook/kernel/kernel-spec.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 
 test('Jupyter opens on the user’s plots, and serves the project’s kernel and the linked manual, until Ctrl-C stops it with its kernels', async (context) => {
   const cwd = temporaryFolder(context);

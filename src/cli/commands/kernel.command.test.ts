@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 
 test('the kernel is installed for VS Code, even where Jupyter cannot be', async (t) => {
   const folder = temporaryFolder(t);

@@ -6,7 +6,7 @@ import { DATABASES } from '../../vocabulary/databases.js';
 import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import type { ReproduceOptions } from '../../workflows/reproduce/reproduce.js';
 import { examples } from '../examples.js';
-import { reportBroken } from '../figures-broken.js';
+import { reportBroken } from '../figures/broken.js';
 import {
   choice,
   type DefineCommand,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { runCli } from '../../tools/testing/run-cli.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 
 async function summaryOfFault(context: TestContext, fault: string, format: string) {
   const file = join(temporaryFolder(context), 'runs.csv');

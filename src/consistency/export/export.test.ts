@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { historyOf } from '../attempts.js';
 import { attempt, writeAttempts } from '../fixtures/attempts-dataset.js';
 import { simulate } from '../fixtures/simulate.js';

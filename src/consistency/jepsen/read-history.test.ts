@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type TestContext, test } from 'vitest';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { checkHistory } from '../check.js';
 import { ednHistory, jsonHistory } from '../export/elle.js';
 import { listEvents, registerEvents } from '../export/events.js';

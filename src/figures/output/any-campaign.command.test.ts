@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { campaignShapes, openCampaign, type Role, type Shape } from '../../tools/testing/campaign-shapes.js';
+import {
+  campaignShapes,
+  openCampaign,
+  type Role,
+  type Shape,
+} from '../../../test/helpers/data/campaign-shapes.js';
 import { figuresOf } from '../index.js';
 import { drawFigures } from './draw.js';
 import { chooseFigures } from './figures.js';

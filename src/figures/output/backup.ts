@@ -1,13 +1,10 @@
 import { constants, copyFile } from 'node:fs/promises';
-import { basename, dirname, resolve } from 'node:path';
+import { basename } from 'node:path';
 import { UserError } from '../../common/errors.js';
-import { isCheckout, isInside, packagePath } from '../../common/paths.js';
 import { say } from '../../common/say.js';
-import { checksumOf, checksumOfFile } from './file-list.js';
 
 /** Copies a file to the first free name of `FILE.bak`, `FILE.2.bak` and so on. */
 export async function backUp(path: string): Promise<void> {
-  if (await isCommittedFigure(path)) return;
   for (let number = 1; ; number++) {
     const backup = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;
     try {
@@ -22,17 +19,4 @@ export async function backUp(path: string): Promise<void> {
       );
     }
   }
-}
-
-/** The figures that come with a clone are in no list, but git has them. */
-async function isCommittedFigure(path: string): Promise<boolean> {
-  if (!isCheckout || !isInside(packagePath('figures'), resolve(path))) return false;
-  const { execa } = await import('execa');
-  const { failed, stdout } = await execa('git', ['cat-file', 'blob', `HEAD:./${basename(path)}`], {
-    cwd: dirname(path),
-    encoding: 'buffer',
-    stripFinalNewline: false,
-    reject: false,
-  });
-  return !failed && checksumOf(stdout) === checksumOfFile(path);
 }

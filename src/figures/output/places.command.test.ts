@@ -4,9 +4,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { writeSyntheticDataset } from '../../../test/helpers/data/synthetic-dataset.js';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
 
 const PLACES = [
   { TZ: 'UTC', LANG: 'C', LC_ALL: 'C' },

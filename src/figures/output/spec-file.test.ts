@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
 import { drawSpecFile } from './spec-file.js';
 
-const SPEC = readFileSync(packagePath('figures/outage-anatomy.vl.json'), 'utf8');
+const SPEC = readFileSync(packagePath('test/figures/specs/outage-anatomy.vl.json'), 'utf8');
 
 test('an edited spec is drawn beside its file, in the style of the figures', async (context) => {
   const folder = temporaryFolder(context);

@@ -46,7 +46,7 @@ export interface Figure<Result = unknown> {
   name: string;
   /** The position on the index page. The figure with the smallest number comes first. */
   order: number;
-  /** The file in `src/figures/` that defines it, such as `faults`. Default: `name`. */
+  /** The name of the file below `src/figures/` that defines it, such as `faults`. Default: `name`. */
   file?: string;
   /** Its title on slides and pages, without a full stop. */
   title: string;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { copyableCharactersOf } from '../../tools/testing/pdf-letters.js';
+import { copyableCharactersOf } from '../../../test/helpers/figures/pdf-letters.js';
 import { renderSpec } from './render.js';
 import type { Spec } from './spec.js';
 import { svgSize } from './svg.js';

@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, test } from 'vitest';
+import { chromiumPath } from '../../../test/helpers/browser/chromium.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { packagePath } from '../../common/paths.js';
-import { chromiumPath } from '../../tools/testing/chromium.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { runCli } from '../../tools/testing/run-cli.js';
 
 let browser: Browser;
 beforeAll(async () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
 import { withDataset } from '../../open/dataset.js';
 import type { SystemRuns } from '../../results/derived/system-runs.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
 import { disagreementNotes } from './disagreements.js';
 
 /** Writes the keys a and b. Each final read is a key and what it found. */

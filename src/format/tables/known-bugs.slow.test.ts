@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpClient } from '../../../test/helpers/data/made-up-client.js';
+import { ingestInto } from '../../../test/helpers/data/made-up-dataset.js';
+import { START_NS, temporaryFolder, writeCapture } from '../../../test/helpers/data/made-up-runs.js';
 import { openDataset } from '../../open/dataset.js';
-import { madeUpClient } from '../../tools/testing/made-up-client.js';
-import { ingestInto } from '../../tools/testing/made-up-dataset.js';
-import { START_NS, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { KNOWN_BUGS } from '../../vocabulary/known-bugs.js';
 import { RELEASES } from '../../vocabulary/releases.js';
 import { FINDINGS_TABLES } from './index.js';

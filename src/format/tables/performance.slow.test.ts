@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
+import { SLOW_DISK } from '../../../test/helpers/data/slow-disk.js';
 import { csvHeader } from '../../compat/table-headings.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { SLOW_DISK } from '../../tools/testing/slow-disk.js';
 import { ratiosTable } from './performance.js';
 import { performanceText } from './performance-text.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { fiveLosses } from '../../../test/helpers/data/made-up-stacks.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { FINDINGS_TABLES } from './index.js';
 
 test('the verdicts tell a host failure from a crash, and say that the documentation allows a loss', async (context) => {

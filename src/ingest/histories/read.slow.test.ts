@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
 import { verify } from '../../sharing/verify/verify.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { ingest } from '../ingest.js';
 
 /** Each line has the time in s, the process, the type, the operation and its value. */

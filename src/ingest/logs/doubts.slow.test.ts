@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { readLog } from '../../tools/testing/logs.js';
+import { readLog } from '../../../test/helpers/data/logs.js';
 import type { IngestOptions } from '../ingest.js';
 
 const COUNT = 300;

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import { ingestLogs, readLog, writeFiles } from '../../../test/helpers/data/logs.js';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { withDataset } from '../../open/dataset.js';
-import { assertTells } from '../../tools/testing/facts.js';
-import { ingestLogs, readLog, writeFiles } from '../../tools/testing/logs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
-import { runCli } from '../../tools/testing/run-cli.js';
 import { writtenKeys } from './written-keys.js';
 
 const HEADER = 'due_s,latency_ms,outcome,kind,key,value,final\n';

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { test } from 'vitest';
-import { readLog, readRuns, writeFiles } from '../../tools/testing/logs.js';
-import { START_NS, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { readLog, readRuns, writeFiles } from '../../../test/helpers/data/logs.js';
+import { START_NS, temporaryFolder, writeCapture } from '../../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 
 /** A log whose only request takes so many ms. */
 const log = (ms: number) => `sent_s,latency_ms\n0,${ms}\n`;

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { test } from 'vitest';
+import { ingestLogs, readLog } from '../../../test/helpers/data/logs.js';
 import { UserError } from '../../common/errors.js';
 import { withDataset } from '../../open/dataset.js';
-import { ingestLogs, readLog } from '../../tools/testing/logs.js';
 import type { IngestOptions } from '../ingest.js';
 
 const [COUNT, STEP_MS, OUTAGE_REQUESTS] = [600, 50, 60];

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { readLog, writeFiles } from '../../tools/testing/logs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { readLog, writeFiles } from '../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { discoverRuns } from '../ingest.js';
 
 /** Each run is its workers, throughput, mean latency and parameters. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { readLog } from '../../tools/testing/logs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { readLog } from '../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 
 /** Reads a table with a row for each value in `column`, and asserts that each value means what it is listed under. */
 async function assertMeanings(

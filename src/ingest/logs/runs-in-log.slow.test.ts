@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { readLog, writeFiles } from '../../tools/testing/logs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { readLog, writeFiles } from '../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 
 const UNIX_S = 1_800_000_000;
 const SECONDS = Array.from({ length: 60 }, (_, i) => i / 10);

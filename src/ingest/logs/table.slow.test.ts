@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { test } from 'vitest';
+import { readLog, writeFiles } from '../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { literal, openDuck } from '../../dataset/duck.js';
-import { readLog, writeFiles } from '../../tools/testing/logs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
 
 const HEADER = 'sent_s,latency_ms,kind,outcome\n';
 const ROWS = '0,4.25,read,ok\n0.5,1000,write,unknown\n1.25,2,write,fail\n';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { literal, openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { addAttempts } from './write-attempts.js';
 
 test('the attempts of logs join those of captures, in the order of their runs', async (context) => {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { discoverRuns, ingest } from '../ingest.js';
 
 async function ratesOf(context: TestContext, text: string, query?: string) {

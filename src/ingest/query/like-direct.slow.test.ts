@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { readRuns, writeFiles } from '../../../test/helpers/data/logs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { createRandom } from '../../common/random.js';
-import { readRuns, writeFiles } from '../../tools/testing/logs.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { discoverRuns } from '../ingest.js';
 
 /** DuckDB's own sample has 20,480 rows. Only after those do the values have decimals, or words. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { readRuns, writeFiles } from '../../tools/testing/logs.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { readRuns, writeFiles } from '../../../test/helpers/data/logs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { eachPercentile } from '../../vocabulary/percentiles.js';
 import { discoverRuns, type IngestOptions } from '../ingest.js';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
 import { createRandom } from '../../common/random.js';
 import { withDataset } from '../../open/dataset.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
 
 const DURATION_S = 60;
 const UNIX_S = 1_760_000_000;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { groupBy } from '../../common/group.js';
 import { createRandom, shuffled } from '../../common/random.js';
-import { writeFiles } from '../../tools/testing/logs.js';
 import { discoverRuns } from '../ingest.js';
 import { UnclearFile } from '../unclear-file.js';
 

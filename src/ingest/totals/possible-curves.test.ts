@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { discoverRuns } from '../ingest.js';
 
 /** @param table its lines, between spaces */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { discoverRuns, type IngestOptions } from '../ingest.js';
 
 /** `numbers` has the kind, the throughput, the mean, the median and the 99th percentile of each total. */

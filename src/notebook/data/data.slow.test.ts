@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { relative } from 'node:path';
 import { afterAll, test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { listDatasets } from '../../dataset/places.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
 import { openDataset } from './data.js';
 
 const { data: folder } = await madeUpDataset(afterFile);

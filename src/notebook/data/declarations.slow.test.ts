@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { openDataset } from '../../open/dataset.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { declareQueries } from './declarations.js';
 
 test('a time has the type Date, and a list of times does not', async (context) => {

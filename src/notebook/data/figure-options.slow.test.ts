@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { barsIn } from '../../../test/helpers/figures/drawn-marks.js';
+import { captionOf, specOf } from '../../../test/helpers/figures/five-plots.js';
+import { layoutAt, textLayoutOf, textProblems } from '../../../test/helpers/figures/text-boxes.js';
+import { tickLabelsIn } from '../../../test/helpers/figures/tick-labels.js';
 import { packagePath } from '../../common/paths.js';
 import type { FigureOptions } from '../../figures/parts/figure.js';
-import { barsIn } from '../../tools/testing/drawn-marks.js';
-import { assertTells } from '../../tools/testing/facts.js';
-import { captionOf, specOf } from '../../tools/testing/five-plots.js';
-import { layoutAt, textLayoutOf, textProblems } from '../../tools/testing/text-boxes.js';
-import { tickLabelsIn } from '../../tools/testing/tick-labels.js';
 import { openDataset } from './data.js';
 
 const data = await openDataset(packagePath('data/shipped/2022'));

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { QUERY_BY_METHOD } from '../kernel/pandas-hints.js';
 import { openDataset } from './data.js';
 import { frame } from './frame.js';

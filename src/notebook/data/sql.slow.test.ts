@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { DuckDBInstance } from '@duckdb/node-api';
 import fc from 'fast-check';
 import { test, vi } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { sql } from './sql.js';
 
 /** Several spellings of few numbers, so that they meet in joins and groups. */

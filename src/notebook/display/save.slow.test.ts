@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, test, vi } from 'vitest';
+import { layoutAt } from '../../../test/helpers/figures/text-boxes.js';
 import { EXAMPLE } from '../../dataset/places.js';
 import { smallestFontPx, svgSize } from '../../figures/render/svg.js';
 import { danfojs } from '../../frames/danfo.js';
-import { layoutAt } from '../../tools/testing/text-boxes.js';
 import { openDataset } from '../data/data.js';
 import { plot } from '../plot/plot.js';
 import type { Savable } from './drawing.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeEach, test } from 'vitest';
+import { assertTells } from '../../../test/helpers/facts.js';
 import { svgSize } from '../../figures/render/svg.js';
-import { assertTells } from '../../tools/testing/facts.js';
 import { plot } from '../plot/plot.js';
 import { type MimeBundle, tslabJupyter } from './display.js';
 import { say, show, waitForOutputs } from './show.js';

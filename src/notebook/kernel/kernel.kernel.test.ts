@@ -5,14 +5,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, test } from 'vitest';
-import { packagePath } from '../../common/paths.js';
+import { writeSyntheticDataset } from '../../../test/helpers/data/synthetic-dataset.js';
 import {
   type CellReply,
   findJupyterPython,
   printedText,
   runCellsInJupyter,
-} from '../../tools/testing/jupyter-client.js';
-import { writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
+} from '../../../test/helpers/jupyter/jupyter-client.js';
+import { packagePath } from '../../common/paths.js';
 import { mergeStreams, type Output, readNotebook, sourceOf, withOutputs } from '../runner/ipynb.js';
 import { chooseNotebooks, runNotebook } from '../runner/run.js';
 import { installLocalKernel, KERNEL } from './kernel-spec.js';

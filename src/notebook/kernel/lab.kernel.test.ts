@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { onTestFinished, test, vi } from 'vitest';
-import { openInJupyterLab, PATIENCE } from '../../tools/testing/jupyter-lab.js';
-import { writeTestNotebook } from '../../tools/testing/write-notebook.js';
+import { openInJupyterLab, PATIENCE } from '../../../test/helpers/jupyter/jupyter-lab.js';
+import { writeTestNotebook } from '../../../test/helpers/jupyter/write-notebook.js';
 import { readNotebook, writeNotebook } from '../runner/ipynb.js';
 import { KERNEL } from './kernel-spec.js';
 

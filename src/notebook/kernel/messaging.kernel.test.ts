@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { beforeAll, test } from 'vitest';
-import { findJupyterPython } from '../../tools/testing/jupyter-client.js';
+import { findJupyterPython } from '../../../test/helpers/jupyter/jupyter-client.js';
 import { installLocalKernel, KERNEL } from './kernel-spec.js';
 
 const SESSION = `

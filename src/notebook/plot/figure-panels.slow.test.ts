@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
+import { textLayoutOf, textProblems } from '../../../test/helpers/figures/text-boxes.js';
 import { svgSize } from '../../figures/render/svg.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
-import { textLayoutOf, textProblems } from '../../tools/testing/text-boxes.js';
 import { openDataset } from '../data/data.js';
 import { panels } from './panels.js';
 import { plot } from './plot.js';

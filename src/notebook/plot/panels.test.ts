@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { textLayoutOf, textProblems } from '../../../test/helpers/figures/text-boxes.js';
+import { tickLabelsIn } from '../../../test/helpers/figures/tick-labels.js';
 import { svgSize } from '../../figures/render/svg.js';
-import { textLayoutOf, textProblems } from '../../tools/testing/text-boxes.js';
-import { tickLabelsIn } from '../../tools/testing/tick-labels.js';
 import { panels } from './panels.js';
 import { plot } from './plot.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import type { DataRow } from '../data/rows.js';
 import type { PlotOptions } from './options.js';
 import { panels } from './panels.js';

@@ -2,10 +2,13 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { openClientDataset } from '../../tools/testing/open-client.js';
-import { scaled } from '../../tools/testing/scaled.js';
-import { type SyntheticOptions, writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { openClientDataset } from '../../../test/helpers/data/open-client.js';
+import {
+  type SyntheticOptions,
+  writeSyntheticDataset,
+} from '../../../test/helpers/data/synthetic-dataset.js';
+import { scaled } from '../../../test/helpers/scaled.js';
 import type { Notebook } from './ipynb.js';
 import { chooseNotebooks, runNotebook, usesDefaultDataset } from './run.js';
 

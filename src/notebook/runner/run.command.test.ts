@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { afterAll, test } from 'vitest';
+import { writeTestNotebook } from '../../../test/helpers/jupyter/write-notebook.js';
 import { packagePath } from '../../common/paths.js';
 import { EXAMPLE } from '../../dataset/places.js';
-import { writeTestNotebook } from '../../tools/testing/write-notebook.js';
 import type { Notebook } from './ipynb.js';
 import { runNotebook } from './run.js';
 

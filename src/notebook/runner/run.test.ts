@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { writeTestNotebook } from '../../../test/helpers/jupyter/write-notebook.js';
 import { UserError } from '../../common/errors.js';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { writeTestNotebook } from '../../tools/testing/write-notebook.js';
 import { mergeStreams, readNotebook, sourceOf } from './ipynb.js';
 import { chooseNotebooks } from './run.js';
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { recording, runCli } from '../../tools/testing/run-cli.js';
-import { writeTestNotebook } from '../../tools/testing/write-notebook.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { writeTestNotebook } from '../../../test/helpers/jupyter/write-notebook.js';
+import { recording, runCli } from '../../../test/helpers/run-cli.js';
 import { startingNotebook } from './starting-notebook.js';
 
 test('the starting notebook follows the data until its cells are changed, and other runs leave it alone', async (context) => {

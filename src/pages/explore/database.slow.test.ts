@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { subset } from '../../sharing/rewrite/subset.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { openExplorerData } from './database.js';
 import { handleRequest } from './handlers.js';
 import { explorerPage } from './page.js';

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, test } from 'vitest';
-import { chromiumPath } from '../../tools/testing/chromium.js';
-import { dragSelection, waitForStableCount } from '../../tools/testing/drive-explorer.js';
-import { type Plan, writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
+import { chromiumPath } from '../../../test/helpers/browser/chromium.js';
+import { dragSelection, waitForStableCount } from '../../../test/helpers/browser/drive-explorer.js';
+import { type Plan, writeSyntheticDataset } from '../../../test/helpers/data/synthetic-dataset.js';
 import { type ExplorerData, openExplorerData } from './database.js';
 import { serve } from './server.js';
 

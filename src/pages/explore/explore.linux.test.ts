@@ -5,9 +5,9 @@ import { delimiter, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { packagePath } from '../../common/paths.js';
 import { readIfThere } from '../../common/read-if-there.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 
 test('a browser that runs in the foreground is neither awaited nor ended', async (context) => {
   const { folder, data } = await madeUpDataset(context);

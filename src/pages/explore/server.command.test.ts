@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { openExplorerData } from './database.js';
 import { serve } from './server.js';
 

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterEach, test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { pageInBrowser } from '../../tools/testing/page-in-browser.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { pageInBrowser } from '../../../test/helpers/browser/page-in-browser.js';
+import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { renderReport } from './report.js';
 
 const EVIL = '</script><img src=x>';

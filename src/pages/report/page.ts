@@ -2,7 +2,7 @@ import { Html, html, htmlPage } from '../../common/html.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
-import { exampleFindings } from '../../figures/every-request.js';
+import { exampleFindings } from '../../figures/diagnostics/every-request.js';
 import { cellsOf, downtimeMatrix } from '../../format/matrix/matrix.js';
 import { pageHeader } from '../../format/page/header.js';
 import { orEmpty } from '../../results/core/query.js';

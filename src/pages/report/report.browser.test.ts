@@ -3,12 +3,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { type PageInBrowser, pageInBrowser } from '../../../test/helpers/browser/page-in-browser.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { writeSyntheticDataset } from '../../../test/helpers/data/synthetic-dataset.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { withDataset } from '../../open/dataset.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { type PageInBrowser, pageInBrowser } from '../../tools/testing/page-in-browser.js';
-import { runCli } from '../../tools/testing/run-cli.js';
-import { writeSyntheticDataset } from '../../tools/testing/synthetic-dataset.js';
 import { renderReport } from './report.js';
 
 const EVIL = `<script>document.title = 'owned'</script>`;

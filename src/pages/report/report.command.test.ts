@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openClientDataset, openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { html } from '../../common/html.js';
 import { packagePath } from '../../common/paths.js';
-import everyRequest from '../../figures/every-request.js';
+import everyRequest from '../../figures/diagnostics/every-request.js';
 import { withDataset } from '../../open/dataset.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { reportSections } from './content.js';
 import { renderPage } from './page.js';
 import { renderReport } from './report.js';

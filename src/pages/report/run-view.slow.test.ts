@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { shownRun } from './browser/shown-run.js';
 import { runViews } from './run-view.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
 import { withDataset } from '../../open/dataset.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
 import { copiedRuns } from './copies.js';
 
 const requests = [1, 2].flatMap((trial) => Array.from({ length: 20 }, (_, i) => `${trial},${i / 10},2,ok\n`));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
 import { withDataset } from '../../open/dataset.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
 
 test('the longest gap is exact, whether requests are dense or sparse', async (context) => {
   const log = (dueMs: number[]) => `due_ms,latency_ms,outcome\n${dueMs.map((ms) => `${ms},0,ok\n`).join('')}`;

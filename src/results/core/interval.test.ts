@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { drawNormals } from '../../../test/helpers/data/normals.js';
 import { createRandom } from '../../common/random.js';
-import { drawNormals } from '../../tools/testing/normals.js';
 import { type Estimate, fractionEstimate, meanEstimate } from './interval.js';
 
 /** 97.5 % quantiles of Student's t by degrees of freedom, from a printed table. */

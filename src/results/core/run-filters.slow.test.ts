@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { ingestInto } from '../../../test/helpers/data/made-up-dataset.js';
+import {
+  type MadeUpCapture,
+  temporaryFolder,
+  writeCapture,
+} from '../../../test/helpers/data/made-up-runs.js';
 import { openDataset } from '../../open/dataset.js';
-import { ingestInto } from '../../tools/testing/made-up-dataset.js';
-import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { trials } from '../derived/trials.js';
 import { keepOneDatabase, mainSetup } from './run-filters.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openClientDataset } from '../../tools/testing/open-client.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openClientDataset } from '../../../test/helpers/data/open-client.js';
 import { baselineOf } from './baseline.js';
 import { type Configuration, configurations } from './configurations.js';
 import { trials } from './trials.js';

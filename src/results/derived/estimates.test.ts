@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../open/dataset.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { ESTIMATES, type EstimateRow } from './estimates.js';
 
 const data = await openDataset(packagePath('data/shipped/example'));

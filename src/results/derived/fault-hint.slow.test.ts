@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { assertTells } from '../../tools/testing/facts.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { SLOW_DISK } from '../../tools/testing/slow-disk.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
+import { SLOW_DISK } from '../../../test/helpers/data/slow-disk.js';
+import { assertTells } from '../../../test/helpers/facts.js';
 import { faultHint } from './fault-hint.js';
 
 const hit = (scenario: string, fault: string, toS: number, node_address: 'stays' | 'goes' = 'stays') => ({

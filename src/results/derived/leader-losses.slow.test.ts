@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
+import { openSynthetic } from '../../../test/helpers/data/synthetic-dataset.js';
 import { leaderLosses } from './leader-losses.js';
 
 const run = { fault: 'pause', target_role: 'leader' } as const;

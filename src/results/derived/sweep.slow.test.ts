@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openClientDataset } from '../../../test/helpers/data/open-client.js';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../open/dataset.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openClientDataset } from '../../tools/testing/open-client.js';
 import { sweeps } from './sweep.js';
 
 const all = await sweeps(await openClientDataset(afterFile));

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { ingestInto } from '../../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../../test/helpers/data/made-up-runs.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { openDataset } from '../../open/dataset.js';
-import { ingestInto } from '../../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { BLOCKS_SQL, trials } from './trials.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
+import { openSynthetic } from '../../../test/helpers/data/synthetic-dataset.js';
 import { published } from '../derived/published.js';
 import { comparePublished } from './beside-2022.js';
 

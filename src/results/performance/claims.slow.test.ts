@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { openSynthetic, type Plan } from '../../../test/helpers/data/synthetic-dataset.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
-import { openSynthetic, type Plan } from '../../tools/testing/synthetic-dataset.js';
 import { claims, judgeClaims } from './claims.js';
 
 /** A part that claims a ratio of at most 1. */

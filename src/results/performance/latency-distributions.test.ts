@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { confirmedConfigurations } from '../derived/configurations.js';
 import { CURVE_SHARES } from '../latencies.js';
 import { percentileFinder } from './latency-distributions.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openClientDataset } from '../../tools/testing/open-client.js';
+import { openClientDataset } from '../../../test/helpers/data/open-client.js';
 import { loadCurves } from './load-curve.js';
 
 test('the points of an open loop are in the order of their rates', async (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
-import { openTotals } from '../../tools/testing/five-plots.js';
+import { openTotals } from '../../../test/helpers/figures/five-plots.js';
 import { peakComparisons } from './peaks.js';
 
 const HEADER = 'fault,target_role,offered_per_s,throughput_per_s';

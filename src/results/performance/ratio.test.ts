@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { drawNormals } from '../../../test/helpers/data/normals.js';
 import { createRandom } from '../../common/random.js';
-import { drawNormals } from '../../tools/testing/normals.js';
 import { pValue, ratioOfMeans, withLogInterval } from './ratio.js';
 
 const inBlocks = (...values: number[]) => values.map((value, i) => ({ block: `${i}`, value }));

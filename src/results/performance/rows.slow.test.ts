@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../open/dataset.js';
-import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { countUnbounded, measuredSummaries } from './summaries.js';
@@ -140,7 +140,7 @@ test('a percentile that falls on failed requests has no value', async (context) 
 });
 
 test('a dataset in the oldest format has the performance table', async () => {
-  const folder = packagePath('src/tools/testing/fixtures/dataset-1');
+  const folder = packagePath('test/fixtures/dataset-1');
   const rows = await withDataset(folder, (data) =>
     data.query('SELECT kind FROM performance WHERE throughput_per_s > 0'),
   );

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
 import { openDataset } from '../../open/dataset.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
 import { runsOverTime } from './over-time.js';
 
 test('a run is thinned in less memory than its requests take, and keeps those that matter', async (context) => {

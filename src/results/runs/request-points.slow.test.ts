@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openClientDataset, openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { impactByRun } from '../derived/impacts.js';
 import { exampleRuns } from './examples.js';
 import { requestPoints } from './request-points.js';

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpClient } from '../../../test/helpers/data/made-up-client.js';
+import { ingestInto } from '../../../test/helpers/data/made-up-dataset.js';
+import { START_NS, temporaryFolder, writeCapture } from '../../../test/helpers/data/made-up-runs.js';
 import { withDataset } from '../../open/dataset.js';
-import { madeUpClient } from '../../tools/testing/made-up-client.js';
-import { ingestInto } from '../../tools/testing/made-up-dataset.js';
-import { START_NS, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { runByName } from './run.js';
 
 test('the window ends with the run if only one of two faults was lifted', async (context) => {

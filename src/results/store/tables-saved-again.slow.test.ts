@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
+import { assertUserError } from '../../../test/helpers/rejects.js';
 import { openDataset } from '../../open/dataset.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
 
 /** The formats in which other programs save a table. */
 const PROGRAMS: Record<string, (text: string) => string> = {

@@ -3,9 +3,9 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import jsonld from 'jsonld';
 import { type TestContext, test, vi } from 'vitest';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { literal, openDuck, runSql } from '../../dataset/duck.js';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { changeDescription } from '../describe.js';
 import { type DocumentName, documentsOf } from './documents.js';
 

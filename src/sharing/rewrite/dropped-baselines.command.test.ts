@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { runCli } from '../../tools/testing/run-cli.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 
 const { folder } = await openDatasetOfLoads(afterFile, {
   'calm-1': { run: { scenario: 'calm' } },

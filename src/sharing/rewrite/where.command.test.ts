@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { parse } from 'yaml';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { withDataset } from '../../open/dataset.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { runCli } from '../../tools/testing/run-cli.js';
 
 const RUNS = `run_id,fault,role,op,tps
 a,none,,read,100

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
-import { runCli } from '../../tools/testing/run-cli.js';
+import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { changesWarning } from './checksums.js';
 
 const COMMANDS = {

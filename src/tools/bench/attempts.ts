@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { madeUpClient } from '../testing/made-up-client.js';
-import { writeCapture } from '../testing/made-up-runs.js';
+import { madeUpClient } from '../../../test/helpers/data/made-up-client.js';
+import { writeCapture } from '../../../test/helpers/data/made-up-runs.js';
 import { compareCommands, ownCommand, PYTHON, reportMetric, type Usage } from './measure-commands.js';
 
 const RUNS = 90;

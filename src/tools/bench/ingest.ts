@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { mock } from 'node:test';
+import { madeUpClient } from '../../../test/helpers/data/made-up-client.js';
+import { madeUpOutput, writeCapture, writeOutputFiles } from '../../../test/helpers/data/made-up-runs.js';
+import { formatOutputFile } from '../../../test/helpers/data/output-file.js';
 import { duckdb } from '../../common/bundled/duckdb.js';
 import { ingest } from '../../ingest/ingest.js';
-import { madeUpClient } from '../testing/made-up-client.js';
-import { madeUpOutput, writeCapture, writeOutputFiles } from '../testing/made-up-runs.js';
-import { formatOutputFile } from '../testing/output-file.js';
 import { run as benchAttempts, compareWithPandas, READ_ATTEMPTS_SCRIPT } from './attempts.js';
 import { reportMetric } from './measure-commands.js';
 

@@ -9,9 +9,9 @@ import {
 } from '../../../collect/docker/containers.js';
 import { buildImage } from '../../../collect/image/build.js';
 import { bundleDriver, loadContainer } from '../../../collect/stacks/driver.js';
+import { loadConfig, stackFile } from '../../../test/helpers/fakes/memory-stack.js';
 import { say } from '../../common/say.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
-import { loadConfig, stackFile } from '../testing/memory-stack.js';
 import { reportMetric } from './measure-commands.js';
 
 const RATE_PER_S = 50_000;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { compareCommands, measureCommand } from './measure-commands.js';
 
 test('peak memory is in MB of 2^20 bytes, like memory limits', async (t) => {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { areasIn, silenceIn } from '../../../test/helpers/figures/drawn-steps.js';
 import { createRandom } from '../../common/random.js';
-import { areasIn, silenceIn } from '../testing/drawn-steps.js';
 import { compareCommands, ownCommand, PYTHON, reportMetric } from './measure-commands.js';
 
 const DAY_S = 86_400;

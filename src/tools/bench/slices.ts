@@ -10,6 +10,7 @@ import {
   type StudyConfiguration,
   withoutFault,
 } from '../../../collect/study/configurations.js';
+import { DEFAULT_STUDY } from '../../../test/helpers/data/default-study.js';
 import { groupBy } from '../../common/group.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../open/dataset.js';
@@ -20,7 +21,6 @@ import { measuredSummaries } from '../../results/performance/summaries.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { measureOnce } from '../../workflows/measure.js';
-import { DEFAULT_STUDY } from '../testing/default-study.js';
 
 const COMPARISONS = 40;
 const FAULT_WORKERS = DEFAULT_STUDY.design.workers;

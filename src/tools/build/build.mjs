@@ -96,7 +96,7 @@ function runCompiler() {
 async function stripTypes() {
   const esbuild = await import('esbuild');
   const entryPoints = filesToCompile().filter(
-    (file) => !file.endsWith('.d.ts') && !file.startsWith('src/tools/'),
+    (file) => !file.endsWith('.d.ts') && !/^(src\/tools|test)\//.test(file),
   );
   try {
     await esbuild.build({

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { test } from 'vitest';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { importPath, pathsBelow } from './portable.mjs';
 
 test('on Windows, the build names files with slashes', (t) => {

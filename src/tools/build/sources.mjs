@@ -29,7 +29,7 @@ export function buildInputs() {
 }
 
 export function filesToCompile() {
-  const files = ['src', 'collect'].flatMap(typescriptFiles);
+  const files = ['src', 'collect', 'test'].flatMap(typescriptFiles);
   return files.filter((file) => !file.startsWith('collect/examples/'));
 }
 

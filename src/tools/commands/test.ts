@@ -1,7 +1,7 @@
 import { Option } from 'commander';
+import { describeKind, KINDS, type TestOptions } from '../../../test/runner/kinds.js';
 import { examples } from '../../cli/examples.js';
 import { choice, type DefineCommand, positiveInteger } from '../../cli/options.js';
-import { describeKind, KINDS, type TestOptions } from '../testing/kinds.js';
 
 export const test: DefineCommand = (program) => {
   program
@@ -46,7 +46,7 @@ export const test: DefineCommand = (program) => {
       examples('npm test', 'npm test -- src/ingest', 'npm test -- --all', 'npm test -- --stress 20'),
     )
     .action(async (parts: string[], options: TestOptions & { lint?: true; stress?: number }) => {
-      const runner = await import('../testing/run.js');
+      const runner = await import('../../../test/runner/run.js');
       if (options.stress) return runner.stress(options.stress, parts);
       await (options.lint ? runner.lint() : runner.test(options, parts));
     });

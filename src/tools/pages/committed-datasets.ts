@@ -1,4 +1,4 @@
-/** The datasets that have a folder in `figures/`, as paths relative to `data/`. The five plots of `shipped/study` stand among those of `reference`. */
+/** The datasets whose pages show a figure, as paths relative to `data/`. */
 export const DATASETS_WITH_FIGURES: readonly string[] = [
   'reference',
   'leader-lost',

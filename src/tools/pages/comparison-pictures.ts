@@ -1,7 +1,7 @@
 import { packagePath } from '../../common/paths.js';
 import { readIfThere } from '../../common/read-if-there.js';
-import atAGlance from '../../figures/at-a-glance.js';
-import databases from '../../figures/databases.js';
+import atAGlance from '../../figures/diagnostics/at-a-glance.js';
+import databases from '../../figures/diagnostics/databases.js';
 import { renderSpec } from '../../figures/render/render.js';
 import { fixTextWidths } from '../../figures/render/text-widths.js';
 import { widthInPx } from '../../figures/render/width.js';

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
+import { closeCommitted, countRuns, openCommitted } from '../../../test/helpers/data/committed-datasets.js';
 import { packagePath } from '../../common/paths.js';
 import { downtimeMatrix } from '../../format/matrix/matrix.js';
 import { USABLE } from '../../results/core/run-filters.js';
 import { DATABASES } from '../../vocabulary/databases.js';
-import { closeCommitted, countRuns, openCommitted } from '../testing/committed-datasets.js';
 import { LOST_WITH_ETCD_LEADER, LOST_WITHOUT_ETCD_LEADER } from './numbers/databases.js';
 
 // Checks the claims of data/DATABASES.md that are not generated.

@@ -1,8 +1,13 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
+import {
+  closeCommitted,
+  countRuns,
+  openCommitted,
+  ratesDuringFault,
+} from '../../../test/helpers/data/committed-datasets.js';
 import { isZeroLevel } from '../../results/derived/baseline.js';
 import { measuredSummaries } from '../../results/performance/summaries.js';
-import { closeCommitted, countRuns, openCommitted, ratesDuringFault } from '../testing/committed-datasets.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { HAS_COUNTED_ROWS } from './numbers/datasets.js';
 

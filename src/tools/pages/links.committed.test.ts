@@ -3,14 +3,14 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { brokenLinks } from '../../../test/runner/links.js';
 import { packagePath } from '../../common/paths.js';
 import { readPage } from '../../pages/readme/dataset-page.js';
 import { MARKED_NUMBER } from '../../pages/readme/markdown.js';
 import { packedPage } from '../../pages/readme/packed-page.js';
 import { pack } from '../../sharing/pack.js';
-import { assertTells } from '../testing/facts.js';
-import { brokenLinks } from '../testing/links.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
 
 // `npm run lint` follows the links of the repository, and package.command.test.ts those in the npm package.
 // guides.command.test.ts packs the study, and follows its links.

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { barsIn, curvesIn } from '../../../test/helpers/figures/drawn-marks.js';
+import { writeTestNotebook } from '../../../test/helpers/jupyter/write-notebook.js';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../index.js';
 import { VEGA_TYPE } from '../../notebook/interactive/output.js';
 import { readNotebook } from '../../notebook/runner/ipynb.js';
 import { runNotebook } from '../../notebook/runner/run.js';
-import { barsIn, curvesIn } from '../testing/drawn-marks.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { writeTestNotebook } from '../testing/write-notebook.js';
 
 // The pictures of docs/notebooks.md are what its cells draw. To write them anew: npx vitest run notebook-plots -u
 

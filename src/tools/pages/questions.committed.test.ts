@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
 import { scenarioNames } from '../../../collect/reading/read-scenario.js';
-import { packagePath } from '../../common/paths.js';
 import {
   closeCommitted,
   countRuns,
@@ -10,7 +9,8 @@ import {
   openCommitted,
   queryNumber,
   ratesDuringFault,
-} from '../testing/committed-datasets.js';
+} from '../../../test/helpers/data/committed-datasets.js';
+import { packagePath } from '../../common/paths.js';
 
 // Holds the answers to users' questions in data/OPERATORS.md against the data. Their numbers are on the pages of the datasets.
 

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { inspect } from 'node:util';
+import { closeCommitted } from '../../../test/helpers/data/committed-datasets.js';
 import { packagePath, relativeWithSlashes } from '../../common/paths.js';
 import {
   CHOICE_OPTIONS,
@@ -19,7 +20,6 @@ import { fillMarkers } from '../../pages/readme/markdown.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
-import { closeCommitted } from '../testing/committed-datasets.js';
 import { commandReference } from './command-reference.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { comparisonTables } from './comparison.js';

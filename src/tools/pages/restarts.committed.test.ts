@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
+import { closeCommitted, openCommitted } from '../../../test/helpers/data/committed-datasets.js';
 import { packagePath } from '../../common/paths.js';
 import { losingSystems } from '../../format/failover/glance.js';
 import { cellsOf } from '../../format/matrix/matrix.js';
-import { closeCommitted, openCommitted } from '../testing/committed-datasets.js';
 import { readComparison } from './comparison-cells.js';
 
 afterAll(closeCommitted);

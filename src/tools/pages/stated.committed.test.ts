@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { closeCommitted, openCommitted, queryNumber } from '../testing/committed-datasets.js';
+import { closeCommitted, openCommitted, queryNumber } from '../../../test/helpers/data/committed-datasets.js';
 import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit, versions, withSlowDisk } from './numbers/readme.js';
 
 // Checks the claims of README.md that are not generated.

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
-import { groupBy } from '../../common/group.js';
-import { packagePath } from '../../common/paths.js';
-import { readDataPackage } from '../../dataset/datapackage.js';
-import { NOT_REPLACED } from '../../results/core/run-filters.js';
-import { claims } from '../../results/performance/claims.js';
 import {
   closeCommitted,
   countRuns,
   openCommitted,
   queryNumber,
   ratesDuringFault,
-} from '../testing/committed-datasets.js';
+} from '../../../test/helpers/data/committed-datasets.js';
+import { groupBy } from '../../common/group.js';
+import { packagePath } from '../../common/paths.js';
+import { readDataPackage } from '../../dataset/datapackage.js';
+import { NOT_REPLACED } from '../../results/core/run-filters.js';
+import { claims } from '../../results/performance/claims.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { versions } from './numbers/readme.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { ingestLogs } from '../../tools/testing/logs.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { compare } from './compare.js';
 
 /** Two trials of 20 writes for each fault, whose value says how many of them each trial loses. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertFits } from '../../tools/testing/text-boxes.js';
+import { assertFits } from '../../../test/helpers/figures/text-boxes.js';
 import { compareEffects } from './effects.js';
 import { formatReplication } from './format-replication.js';
 import { type Judgement, judge } from './judge.js';

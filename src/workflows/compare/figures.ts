@@ -1,6 +1,6 @@
+import type { Anatomy } from '../../figures/diagnostics/outage-anatomy.js';
 import { ROLE_FIGURES } from '../../figures/faults.js';
 import { figures } from '../../figures/index.js';
-import type { Anatomy } from '../../figures/outage-anatomy.js';
 import type { FaultItem, Faults } from '../../figures/parts/faults/choice.js';
 import { plotOf } from '../../figures/parts/faults/query.js';
 import type { Figure } from '../../figures/parts/figure.js';

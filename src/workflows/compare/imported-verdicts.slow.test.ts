@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
+import { comparePoints, type Form } from '../../../test/helpers/data/made-up-comparison.js';
+import { DAMAGES, drawTrials, type MadeUpTrial } from '../../../test/helpers/data/made-up-trials.js';
 import { createRandom } from '../../common/random.js';
 import { withDataset } from '../../open/dataset.js';
 import { runMetrics } from '../../results/performance/run-measures.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
-import { comparePoints, type Form } from '../../tools/testing/made-up-comparison.js';
-import { DAMAGES, drawTrials, type MadeUpTrial } from '../../tools/testing/made-up-trials.js';
 import { commonConditions, ofRelease, pointsUnder } from './sides.js';
 
 const [FAULT_S, LIFT_S, END_S] = [5, 25, 30];

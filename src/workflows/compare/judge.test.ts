@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { drawNormals } from '../../../test/helpers/data/normals.js';
 import { createRandom } from '../../common/random.js';
-import { drawNormals } from '../../tools/testing/normals.js';
 import { comparisonText } from './format.js';
 import { judge } from './judge.js';
 import type { Point } from './measures.js';

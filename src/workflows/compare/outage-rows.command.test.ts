@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
-import { runCli } from '../../tools/testing/run-cli.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 
 /** Three trials of 30 s, in which all requests fail for `outageS` from 10 s on. */
 function log(latencyMs: number, outageS: number): string {

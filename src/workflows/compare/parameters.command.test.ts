@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { writeFiles } from '../../tools/testing/logs.js';
-import { runCli } from '../../tools/testing/run-cli.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 
 const trials = (configuration: string, perS: number) =>
   [1, 1.01, 0.99].map((noise) => `${configuration},${perS * noise}\n`).join('');

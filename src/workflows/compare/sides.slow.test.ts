@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { openClientDataset } from '../../../test/helpers/data/open-client.js';
 import { runMetrics } from '../../results/performance/run-measures.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { openClientDataset } from '../../tools/testing/open-client.js';
 import { methodWarnings } from './methods.js';
 import { commonConditions, ofDataset, ofRelease } from './sides.js';
 

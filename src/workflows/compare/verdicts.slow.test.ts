@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { damageRepeatedly, FORMS, falseAlarmRate } from '../../tools/testing/made-up-comparison.js';
+import { damageRepeatedly, FORMS, falseAlarmRate } from '../../../test/helpers/data/made-up-comparison.js';
 
 test.for(FORMS)('damaging a trial never improves the verdict on %s', (form) => {
   const results = Array.from({ length: 200 }, (_, seed) => damageRepeatedly(seed, form));

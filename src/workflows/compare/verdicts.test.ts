@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { createRandom } from '../../common/random.js';
 import {
   compareStudies,
   damageRepeatedly,
@@ -8,8 +7,9 @@ import {
   FORMS,
   falseAlarmRate,
   type MadeUpStudy,
-} from '../../tools/testing/made-up-comparison.js';
-import { DAMAGES, type MadeUpTrial } from '../../tools/testing/made-up-trials.js';
+} from '../../../test/helpers/data/made-up-comparison.js';
+import { DAMAGES, type MadeUpTrial } from '../../../test/helpers/data/made-up-trials.js';
+import { createRandom } from '../../common/random.js';
 import { comparisonCsv, comparisonText } from './format.js';
 
 const A = drawStudy(createRandom(1), 7, 0.03);

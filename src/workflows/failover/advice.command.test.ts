@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
+import { fiveLosses } from '../../../test/helpers/data/made-up-stacks.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { EXAMPLE } from '../../dataset/places.js';
 import { withDataset } from '../../open/dataset.js';
-import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
-import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { answerOf } from './answer.js';
 
 const RUNS = fiveLosses({

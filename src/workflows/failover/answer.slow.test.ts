@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import { ingestLogs } from '../../../test/helpers/data/logs.js';
+import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
+import { fiveLosses } from '../../../test/helpers/data/made-up-stacks.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { failoverTables } from '../../format/failover/table.js';
 import type { Limits } from '../../format/limits.js';
 import { withDataset } from '../../open/dataset.js';
 import type { Queryable } from '../../results/core/query.js';
-import { ingestLogs } from '../../tools/testing/logs.js';
-import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
-import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { SERVERS_BACK } from '../../vocabulary/restarts.js';
 import { answerOf } from './answer.js';
 

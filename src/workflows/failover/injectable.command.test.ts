@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { type TestContext, test, vi } from 'vitest';
 import { StartError } from '../../../collect/capture/logs.js';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { runCli } from '../../tools/testing/run-cli.js';
-import { ScriptedRuntime } from '../../tools/testing/scripted-runtime.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { ScriptedRuntime } from '../../../test/helpers/fakes/scripted-runtime.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import { RUNTIMES } from '../../vocabulary/runtimes.js';
 
 /** The machine needs no setup, and each run ends at once. */

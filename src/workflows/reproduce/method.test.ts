@@ -11,11 +11,11 @@ import { systemOf } from '../../../collect/model/system.js';
 import { disksOf } from '../../../collect/planning/disks.js';
 import { valueTexts } from '../../../collect/stacks/agent/values.js';
 import { settingsOf } from '../../../collect/study/configurations.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { repeats2022 } from '../../results/core/run-filters.js';
 import { baselineOf } from '../../results/derived/baseline.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { draftCampaign } from '../measure.js';
 import { planReproduction } from './plan.js';
 

@@ -8,9 +8,9 @@ import { faultsOfStudy } from '../../../collect/campaign/study-columns.js';
 import { describeCampaign } from '../../../collect/campaign/study-preview.js';
 import { subjectsOf } from '../../../collect/campaign/subjects.js';
 import { systemOf } from '../../../collect/model/system.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../../common/paths.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { draftCampaign } from '../measure.js';
 import { planReproduction } from './plan.js';
 

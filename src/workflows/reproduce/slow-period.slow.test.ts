@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
+import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { captionOf, specOf } from '../../../test/helpers/figures/five-plots.js';
 import { packagePath } from '../../common/paths.js';
 import timeline from '../../figures/timeline.js';
 import { performanceText } from '../../format/tables/performance-text.js';
@@ -8,11 +13,6 @@ import { impacts } from '../../results/derived/impacts.js';
 import { configurationSummaries } from '../../results/performance/summaries.js';
 import { phaseRatesByRun } from '../../results/runs/phase-rates.js';
 import { typicalConfigurations } from '../../results/runs/timeline-choice.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { assertTells } from '../../tools/testing/facts.js';
-import { captionOf, specOf } from '../../tools/testing/five-plots.js';
-import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
-import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { summarise } from './summary.js';
 
 const DELAY = {

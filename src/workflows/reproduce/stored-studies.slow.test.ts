@@ -10,18 +10,16 @@ import { systemOf } from '../../../collect/model/system.js';
 import { configurationsOf, settingsOf, withFault } from '../../../collect/study/configurations.js';
 import { prepareRun } from '../../../collect/study/prepare-run.js';
 import { interleavedConfigurations, plannedUnbrokenRuns } from '../../../collect/study/trial.js';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { recording } from '../../../test/helpers/run-cli.js';
 import { packagePath } from '../../common/paths.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { recording } from '../../tools/testing/run-cli.js';
 import { planReproduction } from './plan.js';
 import type { PlanOptions } from './plan-types.js';
 import { warnAboutBias } from './reproduce.js';
 
 /** The study in campaign.json as each version stored it, and the runs with which 0.6.0 continues it: ID, cluster, and slices of reads and writes. */
-const STORED = JSON.parse(
-  readFileSync(packagePath('src/tools/testing/fixtures/stored-studies.json'), 'utf8'),
-);
+const STORED = JSON.parse(readFileSync(packagePath('test/fixtures/stored-studies.json'), 'utf8'));
 
 const STACK = { database: 'mydb', label: 'My database' };
 const SYSTEMS = [

@@ -4,8 +4,8 @@ import type { StackDescription } from '../../../collect/model/stack.js';
 import { systemOf } from '../../../collect/model/system.js';
 import { configurationsOf } from '../../../collect/study/configurations.js';
 import { resolveStudy, toStudy } from '../../../collect/study/resolve.js';
-import { DEFAULT_STUDY } from '../../tools/testing/default-study.js';
-import { runCli } from '../../tools/testing/run-cli.js';
+import { DEFAULT_STUDY } from '../../../test/helpers/data/default-study.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
 import type { FaultKind } from '../../vocabulary/faults.js';
 import { limitsOfStacks, selectionOf, studyPlan, systemsName } from './study.js';
 

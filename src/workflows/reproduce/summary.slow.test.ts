@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { afterFile } from '../../../test/helpers/after-file.js';
+import { madeUpClient } from '../../../test/helpers/data/made-up-client.js';
+import { ingestInto } from '../../../test/helpers/data/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../../test/helpers/data/made-up-runs.js';
+import { openClientDataset } from '../../../test/helpers/data/open-client.js';
 import { packagePath } from '../../common/paths.js';
 import { EXAMPLE } from '../../dataset/places.js';
 import { withDataset } from '../../open/dataset.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { madeUpClient } from '../../tools/testing/made-up-client.js';
-import { ingestInto } from '../../tools/testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
-import { openClientDataset } from '../../tools/testing/open-client.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
 import { summarise, whyNoFaultWasMeasured } from './summary.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { layoutAt, textProblems } from '../../../../test/helpers/figures/text-boxes.js';
 import { createRandom, shuffled } from '../../../common/random.js';
-import { layoutAt, textProblems } from '../../../tools/testing/text-boxes.js';
 import { PAGE_HEIGHT_PX, pagesOfSpec } from '../../render/fixed-layout.js';
 import { contentWidth, stackSpec } from '../layout/layout.js';
 import { barSeries, remarkCell, type TrialCell } from './trial-cell.js';

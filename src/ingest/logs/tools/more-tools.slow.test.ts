@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { readLog } from '../../../tools/testing/logs.js';
+import { readLog } from '../../../../test/helpers/data/logs.js';
 
 const T = 1_800_000_000_000;
 const text = (...lines: string[]) => `${lines.join('\n')}\n`;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { test } from 'vitest';
-import { readLog, readRuns, writeFiles } from '../../../tools/testing/logs.js';
+import { readLog, readRuns, writeFiles } from '../../../../test/helpers/data/logs.js';
 
 // a line has the client, the transaction, the latency in µs, the script, the end in s and µs, and with --rate the lag in µs
 

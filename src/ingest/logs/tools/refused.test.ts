@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { readLog } from '../../../tools/testing/logs.js';
-import { assertUserError } from '../../../tools/testing/rejects.js';
+import { readLog } from '../../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../../test/helpers/rejects.js';
 
 /** The beginning of a file, and what the refusal must name. */
 const FILES: [string | Buffer, RegExp][] = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { readLog } from '../../../tools/testing/logs.js';
-import { assertUserError } from '../../../tools/testing/rejects.js';
+import { readLog } from '../../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../../test/helpers/rejects.js';
 
 /** 2027-01-15T08:00:00.001Z */
 const START_MS = 1_800_000_000_001;

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { writeFiles } from '../../../tools/testing/logs.js';
-import { assertUserError } from '../../../tools/testing/rejects.js';
+import { writeFiles } from '../../../../test/helpers/data/logs.js';
+import { assertUserError } from '../../../../test/helpers/rejects.js';
 import { discoverRuns } from '../../ingest.js';
 
 const SHOWN = ['kind', 'throughput_per_s', 'failed_per_s', 'mean_ms', 'p50_ms', 'p99_ms', 'note'] as const;

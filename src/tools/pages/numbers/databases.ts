@@ -1,4 +1,4 @@
-import { queryNumber, rangeOf, rangeOfRuns } from '../../testing/committed-datasets.js';
+import { queryNumber, rangeOf, rangeOfRuns } from '../../../../test/helpers/data/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
 
 const FAILOVER = 'shipped/failover';

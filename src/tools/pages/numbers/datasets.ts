@@ -1,4 +1,3 @@
-import { UNAVAILABILITY_FAULTS } from '../../../vocabulary/faults.js';
 import {
   countRuns,
   countRunsReadingNewLeader,
@@ -11,7 +10,8 @@ import {
   ratesDuringFault,
   recoveryRange,
   studyMean,
-} from '../../testing/committed-datasets.js';
+} from '../../../../test/helpers/data/committed-datasets.js';
+import { UNAVAILABILITY_FAULTS } from '../../../vocabulary/faults.js';
 import type { PageNumbers } from './fill.js';
 import { SLOW_DISK_NUMBERS } from './readme.js';
 

@@ -1,4 +1,4 @@
-import { queryNumber, rangeOf } from '../../testing/committed-datasets.js';
+import { queryNumber, rangeOf } from '../../../../test/helpers/data/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
 
 export const OPERATORS_NUMBERS: PageNumbers = {

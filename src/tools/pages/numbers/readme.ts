@@ -1,8 +1,12 @@
+import {
+  openCommitted,
+  queryNumber,
+  recoveryRange,
+} from '../../../../test/helpers/data/committed-datasets.js';
 import { ratioText } from '../../../format/quote.js';
 import { USABLE } from '../../../results/core/run-filters.js';
 import type { PerformanceSummaryRow } from '../../../results/performance/summary-table.js';
 import { meanRate, phaseRatesByRun } from '../../../results/runs/phase-rates.js';
-import { openCommitted, queryNumber, recoveryRange } from '../../testing/committed-datasets.js';
 import type { PageNumbers } from './fill.js';
 
 const STUDY = 'shipped/study';

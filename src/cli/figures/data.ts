@@ -1,0 +1,56 @@
+import { join } from 'node:path';
+import type { Dataset } from '../../dataset/open.js';
+import { isQueryFile } from '../../dataset/places.js';
+import { TABLES } from '../../dataset/schema.js';
+import { contentChecksum } from '../../dataset/source.js';
+import { added } from '../../figures/parts/added.js';
+import { type ChosenData, chooseData, type DataOptions } from '../data-or-log.js';
+import { cancelRecording, recordInputs } from './repeat.js';
+
+export type DataPool = ReturnType<typeof dataPool>;
+
+/**
+ * Ingests, opens and hashes each input of `figures` once, when it is first needed.
+ * @param hasFigureFiles a user's figure may not round its sums, whose last digits differ from run to run with several threads
+ */
+export function dataPool(hasFigureFiles: boolean) {
+  const sources = new Map<string, Promise<ChosenData>>();
+  const datasets = new Map<string, Promise<Dataset>>();
+  const checksums = new Map<string, Promise<string>>();
+  return {
+    choose(options: DataOptions) {
+      recordInputs(options.data);
+      // these may name files anywhere
+      if ('mapping' in options || options.query || isQueryFile(options.data ?? '')) cancelRecording();
+      return once(sources, JSON.stringify(options), () => chooseData(options));
+    },
+    checksum(folder: string) {
+      recordInputs(folder);
+      return once(checksums, folder, () => contentChecksum(folder));
+    },
+    open: (folder: string, database?: string) =>
+      once(datasets, `${folder}\n${database}`, async () => {
+        const { openDataset } = await import('../../open/dataset.js');
+        const { SAME_BYTES, settingsFor } = await import('../../dataset/duck.js');
+        // one thread is enough for short queries, and leaves the other cores for drawing
+        const files = [TABLES.attempts, TABLES.operations, TABLES.series].map(({ file }) =>
+          join(folder, file),
+        );
+        return openDataset(
+          folder,
+          hasFigureFiles || added.length > 0 ? SAME_BYTES : settingsFor(files),
+          database,
+        );
+      }),
+    async [Symbol.asyncDispose]() {
+      await Promise.allSettled([...datasets.values()].map(async (dataset) => (await dataset).close()));
+      await Promise.allSettled([...sources.values()].map(async (source) => (await source)[Symbol.dispose]()));
+    },
+  };
+}
+
+function once<T>(known: Map<string, T>, key: string, make: () => T): T {
+  const value = known.get(key) ?? make();
+  known.set(key, value);
+  return value;
+}

@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { assertTells } from '../../../test/helpers/facts.js';
+import { runCli } from '../../../test/helpers/run-cli.js';
+
+const CRASH = ['--fault', 'crash', '--role', 'leader', '--inject-at', '10'];
+
+/** Returns a function that draws a file of 30 s, whose requests fail for some seconds from the tenth on. */
+function drawer(t: TestContext) {
+  const folder = temporaryFolder(t);
+  const [file, out] = [join(folder, 'results.csv'), join(folder, 'figures')];
+  const draw = async (outageS: number, ...options: string[]) => {
+    const rows = Array.from(
+      { length: 600 },
+      (_, i) => `${i / 20},2,${i >= 200 && i < 200 + 20 * outageS ? 'fail' : 'ok'}\n`,
+    );
+    writeFileSync(file, `due_s,latency_ms,outcome\n${rows.join('')}`);
+    const { exitCode, all } = await runCli(['figures', '--data', file, '--out', out, ...options]);
+    assert.equal(exitCode, 0, all);
+    return all;
+  };
+  return { out, draw };
+}
+
+test('an alias or a plot without bars links to the figure that replaces it', async (t) => {
+  const { out, draw } = drawer(t);
+  assertTells(await draw(5, ...CRASH), 'leader-latency', 'link', 'outage-anatomy');
+  const fileOf = (name: string) => lstatSync(join(out, name)).ino;
+  assert.equal(fileOf('timeline-pause.pdf'), fileOf('every-request.pdf'));
+  assert.equal(fileOf('leader-latency.svg'), fileOf('outage-anatomy.svg'));
+  assertTells(readFileSync(join(out, 'index.html'), 'utf8'), 'Data:', 'results.csv');
+});
+
+test('outdated figures are reported even if only other figures are drawn', async (t) => {
+  const { out, draw } = drawer(t);
+  assert.doesNotMatch(await draw(5, ...CRASH), /earlier/);
+  assert.doesNotMatch(await draw(5, ...CRASH, '--only', 'every-request'), /earlier/);
+  assertTells(
+    await draw(8, ...CRASH, '--only', 'every-request'),
+    'earlier data',
+    'outage-anatomy',
+    'timeline-pause',
+  );
+  assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /earlier data/);
+  assertTells(await draw(0), 'earlier data', 'outage-anatomy');
+  assert.ok(existsSync(join(out, 'outage-anatomy.pdf')));
+});
+
+test('a caption with characters that pdflatex cannot typeset gets a warning', async (t) => {
+  const { draw } = drawer(t);
+  const named = (name: string) => draw(5, ...CRASH, '--only', 'every-request', '--database', name);
+  assertTells(await named('Кэш α'), 'pdflatex', 'К э ш α', 'LuaLaTeX');
+  assert.doesNotMatch(await named('Größe “é”'), /pdflatex/);
+});
+
+test.for([
+  [
+    ['--font-size', 'big'],
+    ['--font-size', '4 to 24'],
+  ],
+  [
+    ['--font-size', '9', '--width', 'slide'],
+    ['--font-size', 'slide'],
+  ],
+] as const)('%j is refused', async ([options, facts]) => {
+  const { exitCode, all } = await runCli(['figures', ...options]);
+  assert.notEqual(exitCode, 0);
+  assertTells(all, ...facts);
+});
+
+test('a caption is available under its dataset’s name and its aliases', async (t) => {
+  const out = temporaryFolder(t);
+  for (const name of ['baseline', 'published', 'databases'])
+    await runCli(['figures', '--only', name, '--out', out]);
+  assertTells(
+    readFileSync(join(out, 'captions.tex'), 'utf8'),
+    '\\dqfigadd{study}{baseline}',
+    '\\dqfigalso{reference/baseline}',
+    '\\dqfigalso{2022/baseline}',
+    '\\dqfigadd{2022}{published}',
+    '\\dqfigalso{reference/published}',
+    '\\dqfigalso{study/published}',
+    '\\dqfigadd{reference}{databases}',
+  );
+});
+
+test('the terminal and the page present the main figures, and fold the diagnostics', async (t) => {
+  const { out, draw } = drawer(t);
+  const printed = await draw(5, ...CRASH);
+  assert.match(printed, /^timeline +svg/m);
+  assert.match(printed, /^Diagnostics: .*outage-anatomy/m);
+  const [presented = '', folded = ''] = readFileSync(join(out, 'index.html'), 'utf8').split(
+    '<details id="diagnostics">',
+  );
+  assert.match(presented, /id="main-figure"><section id="timeline"/);
+  assert.doesNotMatch(presented, /outage-anatomy/);
+  assert.match(folded, /<section id="outage-anatomy"/);
+});
+
+test('the outages of several systems are presented', async (t) => {
+  const out = temporaryFolder(t);
+  await runCli(['figures', '--data', 'data/shipped/three-systems', '--only', 'databases', '--out', out]);
+  assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /<a href="#databases">/);
+});
+
+test('the terminal and the page begin with the answer, in the user’s names, and only for its own data', async (t) => {
+  const { out, draw } = drawer(t);
+  const page = () => readFileSync(join(out, 'index.html'), 'utf8');
+  const answer = /A fault on the leader \(Kill\) causes an outage of 5\.0 s/;
+  assert.match(await draw(5, ...CRASH, '--labels', 'crash=Kill'), answer);
+  assert.match(page(), /id="main-result".*>5\.0\ss<.*Kill.*<\/header>/s);
+  await draw(8, ...CRASH, '--only', 'errors');
+  assert.doesNotMatch(page(), /id="main-result"/);
+});

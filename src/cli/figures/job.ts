@@ -1,0 +1,136 @@
+// Turns the command line's choices into the job that src/figures/output/ draws.
+
+import { basename, dirname, resolve } from 'node:path';
+import { UserError } from '../../common/errors.js';
+import { sourceOf } from '../../dataset/source.js';
+import { shippedDataOf } from '../../figures/index.js';
+import { cacheKey } from '../../figures/output/cache.js';
+import type { DrawOptions } from '../../figures/output/draw.js';
+import type { FigureJob } from '../../figures/output/figures.js';
+import { added } from '../../figures/parts/added.js';
+import type { Figure } from '../../figures/parts/figure.js';
+import { relabeller } from '../../figures/parts/text/remaining-labels.js';
+import type { RenderOptions } from '../../figures/render/render.js';
+import { pageTopOf } from '../../pages/page-top.js';
+import { presentedFigures } from '../../pages/presented.js';
+import { databasesOf } from '../../results/core/one-database.js';
+import type { ChosenData } from '../data-or-log.js';
+import type { DataPool } from './data.js';
+import { shippedPath } from './default-data.js';
+import { labelsWithBaseline } from './labels.js';
+import { type FiguresOptions, wantsAllFigures } from './options.js';
+import type { FigureSelection } from './select.js';
+
+/** What to draw into one output folder, and from which data. */
+export interface FolderPlan extends FigureSelection, Pick<ChosenData, 'data' | 'database' | 'resultsText'> {
+  out: string;
+  datasets: DataPool;
+  /** The folder of the shipped study. If it is set, `data` is only used for figures that the study lacks. */
+  study: string | undefined;
+  /** The files that define the user's own figures. */
+  files: readonly string[];
+  /** The style options, with their lengths parsed and their font and palette files read. */
+  style: RenderOptions;
+  /** Whether to print only notes and warnings. */
+  isBrief?: boolean;
+}
+
+export async function createFigureJob(plan: FolderPlan, options: FiguresOptions): Promise<FigureJob> {
+  const { datasets, data, database, study, files, style } = plan;
+  const checksums = new Map<string, string>();
+  for (const folder of datasetFolders(plan, options)) checksums.set(folder, await datasets.checksum(folder));
+  const resultsFile = plan.resultsText === undefined ? undefined : options.data;
+
+  const folderOf = (figure: Pick<Figure, 'name'>) => datasetFolderOf(figure, plan, options);
+  const datasetNameUnless = (mainFolder: string, figure: Pick<Figure, 'name'>) =>
+    folderOf(figure) === mainFolder ? undefined : datasetName(folderOf(figure), database);
+  // Beside the study's figures, a figure from the reference or the example shows that dataset's name.
+  const datasetNoteOf = (figure: Figure) =>
+    study && folderOf(figure) === data ? datasetNameUnless(study, figure) : undefined;
+  const presented = await presentedNames(plan, options);
+  const labels = labelsWithBaseline(options);
+  const answer = await labelledAnswer(datasets, study ?? data, { database, labels });
+
+  return {
+    ...options,
+    labels,
+    width: style.width,
+    fonts: style.fonts,
+    palette: style.palette,
+    out: plan.out,
+    answer: answer && { ...answer, source: sourceOf(study ?? data, resultsFile) },
+    chosen: plan.chosen,
+    dataset: datasetName(data, database),
+    parent: resultsFile ? undefined : parentName(data),
+    otherDatasetOf: (figure) => datasetNameUnless(data, figure),
+    isDiagnostic: ({ name, drawnAs, isMain }) => !isMain && !presented.includes(drawnAs ?? name),
+    hasAllFigures: wantsAllFigures(files, options),
+    includesAliases: files.length === 0 && !options.only,
+    sourceOf: (figure) => sourceOf(folderOf(figure), resultsFile),
+    open: (figure) => datasets.open(folderOf(figure), database),
+    optionsOf: (figure) => ({ datasetNote: datasetNoteOf(figure) }),
+    cacheKeyOf(figure) {
+      // The user's own code may read anything, so its figures are never cached.
+      if (files.length > 0 || added.flat().includes(figure)) return undefined;
+      const subject = [figure.name, datasetNoteOf(figure), checksums.get(folderOf(figure))];
+      return cacheKey(subject, optionsInCacheKey(options, style));
+    },
+  };
+}
+
+/** Undefined if the dataset is damaged: each figure then says what it lacks. */
+async function labelledAnswer(
+  datasets: DataPool,
+  folder: string,
+  { database, labels }: Pick<FolderPlan, 'database'> & Pick<FigureJob, 'labels'>,
+): Promise<FigureJob['answer']> {
+  try {
+    const data = await datasets.open(folder, database);
+    const relabel = labels && relabeller({ labels }, await databasesOf(data));
+    return await pageTopOf(data, relabel);
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+async function presentedNames(plan: FolderPlan, options: FiguresOptions): Promise<string[]> {
+  const ownFigures = [...plan.userFigures, ...added.flat()];
+  const comparison = plan.chosen.find(({ name }) => name === 'databases');
+  const outages =
+    comparison && (await plan.datasets.open(datasetFolderOf(comparison, plan, options), plan.database));
+  return [...(await presentedFigures(outages)), ...ownFigures.map(({ name }) => name)];
+}
+
+/** The folders of all datasets that the chosen figures are drawn from. */
+export function datasetFolders(plan: FolderPlan, options: FiguresOptions): string[] {
+  const folders = plan.chosen.map((figure) => datasetFolderOf(figure, plan, options));
+  return [...new Set(folders)];
+}
+
+export function datasetFolderOf(
+  figure: Pick<Figure, 'name'>,
+  plan: FolderPlan,
+  options: FiguresOptions,
+): string {
+  const shippedDataset = plan.study ? shippedDataOf(figure.name, options.run) : undefined;
+  if (!shippedDataset) return plan.data;
+  return shippedPath(shippedDataset) ?? plan.data;
+}
+
+function datasetName(folder: string, database: string | undefined): string {
+  const name = basename(resolve(folder));
+  return database === undefined ? name : `${name}/${database}`;
+}
+
+/** `reproduce --out` and `failover` call the folder of every dataset `dataset`. */
+function parentName(folder: string): string | undefined {
+  const path = resolve(folder);
+  return basename(path) === 'dataset' ? basename(dirname(path)) : undefined;
+}
+
+/** --only and --out do not change a figure. For --palette and --width, the parsed values in `style` count. */
+function optionsInCacheKey(options: FiguresOptions, style: RenderOptions): DrawOptions {
+  const { only: _only, out: _out, palette: _palette, width: _width, ...otherOptions } = options;
+  return { ...otherOptions, ...style };
+}

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { cpSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
+import { packagePath } from '../../common/paths.js';
+
+test('--watch notices changes in a dataset whose folder was replaced', async (context) => {
+  const folder = temporaryFolder(context);
+  const data = join(folder, 'data');
+  for (const copy of [data, `${data}.new`]) cpSync(packagePath('data/reference'), copy, { recursive: true });
+  const args = ['figures', '--watch', '--data', data, '--out', join(folder, 'figures'), '--only', 'baseline'];
+  const options = { reject: false, timeout: 60_000 };
+  const watching = execa(process.execPath, [packagePath('dist/src/cli/main.js'), ...args], options);
+  const changes = [
+    () => {
+      renameSync(data, `${data}.old`);
+      renameSync(`${data}.new`, data);
+    },
+    () => writeFileSync(join(data, 'README.md'), 'Notes'),
+    () => watching.kill(),
+  ];
+  for await (const line of watching) if (line.startsWith('watching for changes')) changes.shift()!();
+  assert.equal(changes.length, 0, 'each change causes a drawing');
+});

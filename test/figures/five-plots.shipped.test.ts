@@ -1,0 +1,212 @@
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, test, vi } from 'vitest';
+import { packagePath } from '../../src/common/paths.js';
+import type { Entry } from '../../src/figures/output/pages.js';
+import { smallestFontPx } from '../../src/figures/render/svg.js';
+import { openDataset as openInCell } from '../../src/index.js';
+import { closeCommitted, openCommitted, studyMean } from '../helpers/data/committed-datasets.js';
+import { temporaryFolder } from '../helpers/data/made-up-runs.js';
+import { barsIn } from '../helpers/figures/drawn-marks.js';
+import { assertMarksAreMeans, captionOf, specOf, WHOLE_SET } from '../helpers/figures/five-plots.js';
+import { runCli } from '../helpers/run-cli.js';
+
+afterAll(closeCommitted);
+const data = await openCommitted('shipped/2022');
+
+test('every mark of the shipped plots is the mean of its runs', async () => {
+  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 7 + 7 + 4 + 4 + 4 + 4);
+});
+
+test('the throughput and latency of a run are those of its reads, once all workers read', async () => {
+  const rows = await data.query<Record<'rate' | 'ms', number>>(
+    `WITH reads AS (FROM requests WHERE kind = 'read' AND outcome = 'ok'),
+       starts AS (SELECT run_id, max(first_s) AS start_s FROM (SELECT run_id, min(sent_s) AS first_s FROM reads GROUP BY run_id, client) GROUP BY run_id),
+       counted AS (SELECT run_id, count(*) / (max(sent_s) - min(start_s)) AS per_s, avg(latency_ms) AS ms FROM reads JOIN starts USING (run_id) WHERE sent_s >= start_s GROUP BY run_id)
+     SELECT per_s / (served / seconds) AS rate, ms / mean_ms AS ms FROM counted JOIN service_levels USING (run_id) WHERE kind = 'read' AND from_s = 0`,
+  );
+  assert.ok(rows.length >= 2);
+  for (const { rate, ms } of rows)
+    assert.ok(Math.abs(rate - 1) < 0.01 && Math.abs(ms - 1) < 0.01, `${rate}, ${ms}`);
+});
+
+test('on a quiet machine, a ratio within blocks is close to that of the plain means', async () => {
+  const rows = await data.query<{ fault: string; off: number }>(
+    `SELECT fault, ratio.value * ratio.without / mean.value AS off
+     FROM (FROM estimates WHERE baseline IS NOT NULL) ratio
+       JOIN (SELECT first(run_id ORDER BY run_id) AS configuration, avg(served / seconds) AS value
+         FROM runs JOIN service_levels USING (run_id)
+         WHERE fault <> 'none' AND kind = 'read' AND from_s = inject_at_s GROUP BY scenario, severity) mean USING (configuration)
+     WHERE kind = 'read' AND measure = 'served'`,
+  );
+  assert.ok(rows.length >= 5);
+  for (const { fault, off } of rows) assert.ok(Math.abs(off - 1) < 0.05, `${fault}: ${off}`);
+});
+
+test('the campaign has whole blocks of one plan on one machine, in at most 5 MB', async () => {
+  const blocks = await data.query(
+    `SELECT DISTINCT count(*)::INTEGER AS runs, list(DISTINCT (seed, host_cpu_model, dqlite_version, workload))::VARCHAR AS setting
+     FROM runs WHERE status = 'complete' AND repeated IS NOT TRUE GROUP BY block`,
+  );
+  assert.deepEqual(
+    blocks.map(({ runs }) => runs),
+    [2 * 16 + 10],
+  );
+  assert.ok(bytesOf(data.folder) < 5e6);
+});
+
+function bytesOf(folder: string): number {
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return files.reduce((sum, file) => sum + statSync(join(folder, file)).size, 0);
+}
+
+test('the study has the same settings in each trial, its bars are the means of its slices, and it takes at most 5 MB', async () => {
+  const study = await openCommitted('shipped/study');
+  const trials = await study.query(
+    `SELECT DISTINCT count(*)::INTEGER AS runs FROM runs WHERE workload = 'slices' AND status = 'complete' GROUP BY trial`,
+  );
+  assert.deepEqual(trials, [{ runs: 16 + 12 + 11 }]);
+  const [reads, writes] = barsIn(await specOf(study, 'follower-throughput'));
+  for (const [panel, kind] of [
+    [reads, 'read'],
+    [writes, 'write'],
+  ] as const) {
+    const { value = 0 } = panel?.rows.find(({ label }) => label === 'Crash') ?? {};
+    const mean = await studyMean('crash-follower', 'sum(ok) / sum(seconds)', kind);
+    assert.ok(Math.abs(value / mean - 1) < 1e-4, `${kind}s: drawn at ${value}, measured ${mean}`);
+  }
+  assert.ok(bytesOf(study.folder) < 5e6);
+});
+
+test('without --data, the five plots lead, and each figure names its dataset', async (t) => {
+  const out = temporaryFolder(t);
+  const { stdout } = await runCli([
+    'figures',
+    '--only',
+    'databases,published,baseline,overview',
+    '--out',
+    out,
+  ]);
+  assert.match(
+    stdout,
+    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/2022 .*\ndatabases +data\/reference /,
+  );
+  const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
+  assert.deepEqual(
+    entries.map(({ source }) => packagePath(source!.name)),
+    ['shipped/study', 'shipped/study', 'shipped/2022', 'reference'].map((name) => packagePath('data', name)),
+  );
+});
+
+test('another call without a dataset says which one it takes', async (t) => {
+  const { stderr } = await runCli(['report', '--out', join(temporaryFolder(t), 'report.html')]);
+  assert.match(stderr, /^note: the command uses data\/shipped\/study\./);
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  for (const folder of [undefined, 'data/reference']) (await openInCell(folder)).close();
+  assert.equal(warn.mock.calls.length, 1);
+  assert.match(warn.mock.calls[0]![0], /this is data\/reference/);
+});
+
+test('the caption says that the outage is of fewer runs than the bars, and what a limit is a fraction of', async () => {
+  assert.match(
+    await captionOf(await openCommitted('shipped/study'), 'leader-throughput', 'long'),
+    /20 trials.*relative to the node’s fault-free usage.*mean of 3 trials, at 1,000 requests\/s/,
+  );
+});
+
+test('without options, the command ends with the way to the five plots, and advises no campaign', async (t) => {
+  const out = temporaryFolder(t);
+  const { stdout, stderr } = await runCli(['figures', '--out', out]);
+  assert.doesNotMatch(stderr, /uses data\/reference/);
+  const paths = stdout
+    .trimEnd()
+    .split('\n')
+    .at(-1)!
+    .match(/\/\S+\w/g)!;
+  assert.deepEqual(paths, [join(out, 'overview.pdf'), join(out, 'index.html')]);
+  assert.ok(paths.every((path) => statSync(path).size > 0));
+  assert.doesNotMatch(stdout, /add .*scenario/);
+  assert.match(
+    stdout,
+    /^The worst fault on the leader .*\n.*\n.*\n\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*databases.*errors/,
+  );
+  const study = await openCommitted('shipped/study');
+  const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
+  for (const { name, source } of entries.filter(({ files }) => files.length > 0)) {
+    const svg = readFileSync(join(out, `${name}.svg`), 'utf8');
+    const isOfStudy = await specOf(study, name).then(
+      () => true,
+      () => false,
+    );
+    assert.deepEqual(
+      [name, source?.name.endsWith('study'), svg.includes('Dataset: reference')],
+      [name, isOfStudy && name !== 'published', !isOfStudy],
+    );
+    assert.ok(0.75 * smallestFontPx(svg) >= 7, `${name} has text below 7 pt`);
+  }
+});
+
+test('--only takes the levels of any fault, and suggests their names', async (t) => {
+  const out = temporaryFolder(t);
+  const draw = (name: string) => runCli(['figures', '--data', 'data/faults', '--only', name, '--out', out]);
+  await draw('slow-disk-follower-levels');
+  assert.match(readFileSync(join(out, 'slow-disk-follower-levels.svg'), 'utf8'), />20<.*\(ms\)/s);
+  assert.match((await draw('slow-disk-folower-levels')).all, /slow-disk-follower-levels/);
+});
+
+test('a stored dataset shows the present label of a fault, and its former label still names it', async (t) => {
+  const out = temporaryFolder(t);
+  const draw = async (figure: string, ...more: string[]) => {
+    const { exitCode, all } = await runCli([
+      'figures',
+      '--data',
+      'data/faults',
+      '--only',
+      figure,
+      '--out',
+      out,
+      ...more,
+    ]);
+    assert.equal(exitCode, 0, all);
+    return readFileSync(join(out, `${figure}.svg`), 'utf8');
+  };
+  const chosen = await draw('leader-throughput', '--faults', 'slow-disk:20');
+  assert.match(chosen, /Process stall.*20 ms/s);
+  assert.doesNotMatch(chosen, /Slow disk|Network delay/);
+  const renamed = await draw('slow-disk-leader-levels', '--labels', 'Slow disk=Traced');
+  assert.match(renamed, /Traced on the leader/);
+  assert.doesNotMatch(renamed, /Process stall/);
+});
+
+test('a scenario is found by the former label of its fault', async (t) => {
+  const out = join(temporaryFolder(t), 'part');
+  const { all } = await runCli([
+    'dataset',
+    'subset',
+    'data/releases',
+    '--scenario',
+    'slow-disk-leader',
+    '--out',
+    out,
+  ]);
+  assert.ok(existsSync(join(out, 'runs.csv')), all);
+  assert.match(readFileSync(join(out, 'runs.csv'), 'utf8'), /disk-slow-leader/);
+});
+
+test('the levels of the study of 0.5.0 still choose their bars', async (t) => {
+  const out = temporaryFolder(t);
+  const faults = 'memory-limit:36,cpu-contention:2,cpu-limit:0.096';
+  const { exitCode, all } = await runCli(['figures', '--only', 'overview', '--faults', faults, '--out', out]);
+  assert.equal(exitCode, 0, all);
+  const svg = readFileSync(join(out, 'overview.svg'), 'utf8');
+  assert.match(svg, /Memory limit, 1\/2.*2\sCPU\shogs.*On a follower.*CPU limit/s);
+  assert.doesNotMatch(svg, /Network delay/);
+});
+
+test('only a plot of the p99 warns that it has few requests', async () => {
+  const study = await openCommitted('shipped/study');
+  const warns = async (options: object) =>
+    /fewer than/.test(await captionOf(study, 'leader-latency', 'long', options));
+  assert.deepEqual([await warns({}), await warns({ statistic: 'p99' })], [false, true]);
+});

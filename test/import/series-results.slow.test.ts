@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import type { Dataset } from '../../src/dataset/open.js';
+import { judgeLimits } from '../../src/format/limits.js';
+import { formatRunResults } from '../../src/format/run-results.js';
+import { performanceText } from '../../src/format/tables/performance-text.js';
+import { ingest } from '../../src/ingest/ingest.js';
+import type { RunOptions } from '../../src/ingest/stated-run.js';
+import { openDataset } from '../../src/open/dataset.js';
+import { runViews } from '../../src/pages/report/run-view.js';
+import { SUMMARY_WITH_TOTALS_SQL } from '../../src/results/derived/summary.js';
+import { temporaryFolder } from '../helpers/data/made-up-runs.js';
+
+/** 2027-01-15T08:00:00Z */
+const START_S = 1_800_000_000;
+
+/** Imports one minute with a row for each second, and a fault at 20 s. A second without cells has no row. */
+async function importMinute(
+  context: TestContext,
+  cellsAt: (second: number) => number | number[] | undefined,
+  { header = 'throughput', ...options }: RunOptions & { header?: string } = {},
+): Promise<Dataset> {
+  const folder = temporaryFolder(context);
+  const [path, out] = [join(folder, 'minute.csv'), join(folder, 'data')];
+  const seconds = [...Array(60).keys()].filter((second) => cellsAt(second) !== undefined);
+  const rows = seconds.map((second) => `${START_S + second},${cellsAt(second)}\n`);
+  writeFileSync(path, `unix_ts,${header}\n${rows.join('')}`);
+  await ingest({ paths: [path], out, fault: 'backup', injectAt: 20, ...options });
+  const data = await openDataset(out);
+  context.onTestFinished(() => data.close());
+  return data;
+}
+
+const zeroBetween = (fromS: number, toS: number) => (second: number) =>
+  second >= fromS && second < toS ? 0 : 1000;
+
+test('a series is one trial, measured while its fault lasted, and has no requests', async (context) => {
+  const data = await importMinute(context, zeroBetween(20, 26), { liftAt: 40 });
+  assert.deepEqual(await data.query('SELECT seconds, throughput_per_s FROM performance'), [
+    { seconds: 20, throughput_per_s: 700 },
+  ]);
+  assert.deepEqual(await data.query('FROM requests'), []);
+  assert.deepEqual(await data.query('SELECT longest_gap_s, disruption_s FROM impact'), [
+    { longest_gap_s: 6, disruption_s: null },
+  ]);
+  assert.deepEqual(
+    await data.query(`SELECT throughput_per_s AS whole_run FROM (${SUMMARY_WITH_TOTALS_SQL})`),
+    [{ whole_run: 900 }],
+  );
+});
+
+test('a fault can be stated as a date and time', async (context) => {
+  const times = { injectAt: '2027-01-15T08:00:20Z', liftAt: START_S + 40 };
+  const text = await formatRunResults(await importMinute(context, zeroBetween(20, 26), times));
+  assert.match(text, /1,000\/s before the fault, 700\/s during it, 1,000\/s after it/);
+  assert.match(text, /at zero throughput: 6 s \(in steps of 1 s\), from 20 s/);
+});
+
+/** At zero for 7, 4 and 6 s after the fault, and for 2 s before it. */
+function threeOutages(second: number): number {
+  const outages = [zeroBetween(5, 7), zeroBetween(20, 27), zeroBetween(35, 39), zeroBetween(45, 51)];
+  return Math.min(...outages.map((rateAt) => rateAt(second)));
+}
+
+test('every outage from the fault on is counted', async (context) => {
+  const data = await importMinute(context, threeOutages);
+  assert.deepEqual(await data.query('SELECT gaps, total_gap_s, longest_gap_s FROM series_summary'), [
+    { gaps: 3, total_gap_s: 17, longest_gap_s: 7 },
+  ]);
+  assert.match(await formatRunResults(data), /is at zero 3 times, for 17 s in all \(longest 7 s\)/);
+});
+
+test('a missing row leaves the sum of several outages exact, so that no mean drops the trial', async (context) => {
+  const data = await importMinute(context, (second) => (second === 58 ? undefined : threeOutages(second)));
+  assert.match(await formatRunResults(data), /3 times, for 17 s in all \(longest 7 s\)/);
+});
+
+test('missing rows are reported, and are not zero', async (context) => {
+  const data = await importMinute(context, (second) => zeroBetween(20, 26)(second) || undefined);
+  assert.match(await formatRunResults(data), /1,000\/s during it.*Rows are missing for 6 s/s);
+  assert.deepEqual(await data.query('SELECT longest_gap_s FROM impact'), [{ longest_gap_s: null }]);
+  assert.deepEqual(await data.query('SELECT seconds, note FROM performance'), [
+    { seconds: 34, note: 'the mean leaves out missing rows of the time series' },
+  ]);
+});
+
+test('zeros do not join across a missing row, and give a lower bound', async (context) => {
+  const data = await importMinute(context, (second) =>
+    second === 24 ? undefined : zeroBetween(20, 28)(second),
+  );
+  assert.match(await formatRunResults(data), /at zero throughput: ≥ 4 s/);
+  assert.deepEqual(await data.query('SELECT gaps, total_gap_s FROM series_summary'), [
+    { gaps: 1, total_gap_s: 7 },
+  ]);
+});
+
+test('a series that ends at zero gives a lower bound', async (context) => {
+  const data = await importMinute(context, zeroBetween(50, 60));
+  assert.match(await formatRunResults(data), /≥ 10 s .* the series ends at zero/);
+  assert.deepEqual(await data.query('SELECT recovered FROM impact'), [{ recovered: false }]);
+});
+
+test('the time before and between two faults is not counted for them', async (context) => {
+  const rates = [0, 1000, 400, 1000, 200, 900];
+  const times = { injectAt: [20, 40], liftAt: [30, 50] };
+  const data = await importMinute(context, (second) => rates[Math.floor(second / 10)], times);
+  assert.deepEqual(await data.query('SELECT during_per_s, after_per_s, longest_gap_s FROM series_summary'), [
+    { during_per_s: 300, after_per_s: 900, longest_gap_s: 0 },
+  ]);
+});
+
+test('a fault within one interval has no throughput of its own', async (context) => {
+  const data = await importMinute(context, () => 1000, { injectAt: 20.3, liftAt: 20.7 });
+  assert.match(await formatRunResults(data), /not measured during it/);
+  assert.deepEqual(await data.query('SELECT throughput_per_s FROM performance'), [
+    { throughput_per_s: null },
+  ]);
+});
+
+test('mean latency is weighted by requests, and percentiles are not averaged', async (context) => {
+  const header = 'throughput,mean_ms,p99_ms';
+  const data = await importMinute(context, (second) => (second < 40 ? [900, 1, 5] : [100, 11, 50]), {
+    header,
+  });
+  assert.deepEqual(await data.query('SELECT mean_ms, p99_ms FROM performance'), [
+    { mean_ms: 2, p99_ms: null },
+  ]);
+  assert.match(await performanceText(data), /Percentiles of intervals do not give those of a run/);
+});
+
+test('reads that continue do not hide that writes stopped', async (context) => {
+  const cellsAt = (second: number) => [zeroBetween(20, 23)(second), zeroBetween(21, 29)(second)];
+  const data = await importMinute(context, cellsAt, { header: 'reads_per_s,writes_per_s' });
+  const { text } = await judgeLimits(data, { maxDisruptionS: 5 });
+  assert.match(text, /at zero write throughput: 8 s .* expected at most 5 s/);
+  assert.deepEqual(await data.query('SELECT longest_gap_s FROM impact'), [{ longest_gap_s: 2 }]);
+});
+
+test('a series without a zero passes no limit', async (context) => {
+  const data = await importMinute(context, () => 1000);
+  for (const limits of [{ maxDisruptionS: 5 }, { maxDowntimeS: 5 }, { maxLost: 0 }]) {
+    const { passed, text } = await judgeLimits(data, limits);
+    assert.equal(passed, false);
+    assert.match(text, /inconclusive, because a time series does not show/);
+  }
+});
+
+test('the page of a run says what its series shows', async (context) => {
+  const [view] = await runViews(await importMinute(context, zeroBetween(20, 26)), ['minute'], 100);
+  assert.match(view?.notes.join(' ') ?? '', /at zero throughput: 6 s .* no single requests to draw/);
+});
