@@ -83,16 +83,8 @@ export const MAIN_FIGURES: readonly string[] = [
   'timeline',
 ];
 
-/** The figures that are drawn from the shipped study. A test compares this list with the data. */
-const STUDY_FIGURES: readonly string[] = [
-  ...MAIN_FIGURES,
-  'load-curve',
-  'leader-or-follower',
-  'every-request',
-  'outage-anatomy',
-  'errors',
-  'evidence',
-];
+/** The built-in figures that the shipped study has no runs for. A test compares this list with the data. */
+const NOT_IN_STUDY: readonly string[] = ['at-a-glance', 'closed-loop', 'danger-zone', 'databases', 'witness'];
 
 /**
  * Returns the shipped dataset that a figure is drawn from if the user chooses none.
@@ -105,7 +97,7 @@ export function shippedDataOf(name: string, run?: string): string | undefined {
   if (isAddedByUser || showsChosenRun) return undefined;
   if (name === 'published') return CAMPAIGN_2022; // only it has that year's workload
 
-  const isInStudy = name.endsWith('-levels') || STUDY_FIGURES.includes(figure?.drawnAs ?? name);
+  const isInStudy = figure ? !NOT_IN_STUDY.includes(figure.drawnAs ?? name) : name.endsWith('-levels');
   return isInStudy ? STUDY : undefined;
 }
 
