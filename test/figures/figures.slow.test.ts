@@ -29,7 +29,10 @@ test('each figure has its own position on the index page', () => {
 
 test('each figure names an existing source file', () => {
   for (const { name, file = name } of [...figures, severityLevels])
-    assert.ok(existsSync(packagePath('src/figures', `${file}.ts`)), `${file}.ts`);
+    assert.ok(
+      ['.', 'diagnostics'].some((folder) => existsSync(packagePath('src/figures', folder, `${file}.ts`))),
+      `${file}.ts`,
+    );
 });
 
 test('a question ends with a question mark', () => {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
@@ -54,7 +54,7 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
     if (name === 'verdicts') return verdictsLine(data);
     if (storedTexts.has(name)) return storedTexts.get(name);
     if (name.startsWith(FIGURE_MARKER_PREFIX))
-      return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
+      return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data, before);
     if (Object.hasOwn(FINDINGS_TABLES, name))
       return tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend);
     // another tool, such as one that writes a table of contents, may have filled its own markers
@@ -153,7 +153,7 @@ async function verdictsLine(data: Dataset): Promise<string> {
   return `Consistency verdicts: ${counts.join(', ')}.${lost ? ` ${lost}; a run is still valid if its system allows that.` : ''}`;
 }
 
-async function figureSection(name: string, data: Dataset): Promise<string> {
+async function figureSection(name: string, data: Dataset, page: string): Promise<string> {
   const figure = await findFigure(name, data);
   // a package with some of the runs keeps the page of all, and may lack these curves
   if (!figure && name.endsWith('-levels')) return '';
@@ -161,7 +161,10 @@ async function figureSection(name: string, data: Dataset): Promise<string> {
   // `npm run figures` draws the five plots beside the figures of the reference
   const isOfStudy = shippedDataOf(name) === STUDY && resolve(data.folder) === resolve(STUDY);
   const drawnWith = isOfStudy ? REFERENCE : data.folder;
-  const file = join(figuresFolder(drawnWith), `${name}.png`);
+  const drawn = join(figuresFolder(drawnWith), `${name}.png`);
+  // the page of an included dataset shows the manual's copy
+  const copy = packagePath('docs/plots', relative('figures', drawn));
+  const file = page.includes(`src="${relativeWithSlashes(data.folder, copy)}"`) ? copy : drawn;
   if (!existsSync(file)) return '';
   return pictureWithCaption(figure, await figure.query(data, {}), relativeWithSlashes(data.folder, file));
 }
