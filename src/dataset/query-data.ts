@@ -20,10 +20,8 @@ const isData = (name: unknown): boolean => String(name).toLowerCase() === 'data'
 
 export function usesOfData(text: string, nodes: readonly SyntaxNode[]): DataUse[] {
   const hasFilename = usesFilename(nodes);
-  // after `with data as (…)`, the name is the query's own
-  const definition = nodes.find(({ cte_map }) => cte_map)?.cte_map?.map.find(({ key }) => isData(key));
-  const end = definition ? nodes.indexOf(definition) + nodesOf(definition).length : nodes.length;
-  const table = nodes.slice(0, end).find(({ table_name }) => isData(table_name));
+  const ofOwnData = new Set(nodes.flatMap(nodesAfterOwnData));
+  const table = nodes.find((node) => isData(node.table_name) && !ofOwnData.has(node));
   const calls = nodes.flatMap((node) => {
     const hasOptions = /^read_csv(_auto)?$/i.test(node.function?.function_name ?? '');
     const source = hasOptions ? node.function?.children?.[0] : node.function;
@@ -32,6 +30,14 @@ export function usesOfData(text: string, nodes: readonly SyntaxNode[]): DataUse[
     return { node, endings, options: hasOptions ? placeOf(text, node).options : '', hasFilename };
   });
   return table ? [{ node: table, endings: [], options: '', hasFilename }, ...calls] : calls;
+}
+
+/** In the rest of a `select` that begins `with data as (…)`, the name is the query's own. */
+function nodesAfterOwnData(select: SyntaxNode): SyntaxNode[] {
+  const definition = select.cte_map?.map.find(({ key }) => isData(key));
+  if (!definition) return [];
+  const nodes = nodesOf(select);
+  return nodes.slice(nodes.indexOf(definition) + nodesOf(definition).length);
 }
 
 /** The files of `data` are joined by their columns' names, so a file with other names would give only empty rows. */

@@ -40,6 +40,7 @@ test.for([
 test.for([
   "select version from read_csv('runs.csv', types = {'Version': 'VARCHAR'})",
   "select version from read_csv('runs.csv', types = {'Version': 'DOUBLE'})",
+  'select version::double as version from runs.csv',
   "select system, version, ms from runs.csv where system = 'b'",
   'select nodes, floor(ms) as second, 1.1 as timeout from runs.csv where version = 1.1',
   'select median(n) from (select try_cast(n as double) as n from gaps.csv)',

@@ -2,7 +2,7 @@
 
 import { literal, quoteName, runSql } from './duck.js';
 import { findTextCell, type QueryOverCsv, readSql } from './query-csv.js';
-import { columnOf, mayBeComputed, nodesOf, usesOf, withOrigins } from './query-syntax.js';
+import { columnOf, columnsCastTo, mayBeComputed, nodesOf, usesOf, withOrigins } from './query-syntax.js';
 
 /** Numbers that came from these columns, or were compared with them. */
 interface ColumnUse {
@@ -44,7 +44,7 @@ async function findRankedText({ duck, nodes, csvFiles }: QueryOverCsv): Promise<
   return undefined;
 }
 
-/** Names two values that are one number, as the versions 1.1 and 1.10 are, if it reaches the rows or is compared with a text. */
+/** Names two values that are one number, as the versions 1.1 and 1.10 are, if it reaches the rows or is used as text. */
 async function findPooledValues(
   query: QueryOverCsv,
   rows: readonly object[],
@@ -70,8 +70,11 @@ async function findPooledValues(
   const uses = [...inResult, ...withText].filter(
     ({ numbers }) => numbers?.size && numbers.size <= MAX_LABELS,
   );
-  if (keys.length > 0) uses.push({ names: withOrigins(keys, query.nodes) });
-  const pooled = (await spellingsOf(query, uses)).find(({ alias, number }) =>
+  const keptApart = [...keys, ...columnsCastTo(/^VARCHAR$/, query.nodes)];
+  if (keptApart.length > 0) uses.push({ names: withOrigins(keptApart, query.nodes) });
+  const statedNumbers = columnsCastTo(/^(DOUBLE|FLOAT|DECIMAL)$/, query.nodes);
+  const spellings = (await spellingsOf(query, uses)).filter(({ alias }) => !statedNumbers.includes(alias));
+  const pooled = spellings.find(({ alias, number }) =>
     uses.some(({ names, numbers }) => names.has(alias) && (numbers?.has(Math.abs(number)) ?? true)),
   );
   if (!pooled) return undefined;

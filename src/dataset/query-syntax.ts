@@ -21,10 +21,10 @@ export interface SyntaxNode {
   rename_list?: { key: { column: string }; value: string }[];
   select_list?: SyntaxNode[];
   group_expressions?: SyntaxNode[];
-  aggregate_handling?: string;
-  from_table?: SyntaxNode;
   using_columns?: string[];
   condition?: SyntaxNode;
+  child?: SyntaxNode;
+  cast_type?: { id: string };
   cte_map?: { map: (SyntaxNode & { key: string })[] };
 }
 
@@ -67,17 +67,23 @@ export function withOrigins(names: readonly string[], nodes: readonly SyntaxNode
   return all;
 }
 
-/** Returns the columns that decide which rows the outermost `select` has: those of its groups, or else of its joins. */
-export function keysOf(nodes: readonly SyntaxNode[], withJoins: boolean): string[] {
-  const {
-    group_expressions = [],
-    aggregate_handling,
-    from_table,
-  } = nodes.find(({ select_list }) => select_list) ?? {};
-  if (!withJoins || group_expressions.length > 0 || aggregate_handling === 'FORCE_AGGREGATES')
-    return group_expressions.map(columnOf);
-  const { using_columns = [], condition } = from_table ?? {};
-  return [...using_columns.map((name) => name.toLowerCase()), ...nodesOf(condition).map(columnOf)];
+/** Returns the columns by which the outermost `select` groups. */
+export function groupKeysOf(nodes: readonly SyntaxNode[]): string[] {
+  return nodes.find(({ select_list }) => select_list)?.group_expressions?.map(columnOf) ?? [];
+}
+
+export function joinKeysOf(nodes: readonly SyntaxNode[]): string[] {
+  return nodes.flatMap(({ using_columns = [], condition }) => [
+    ...using_columns.map((name) => name.toLowerCase()),
+    ...nodesOf(condition).map(columnOf),
+  ]);
+}
+
+/** Returns the columns that the query casts directly to a type that matches. */
+export function columnsCastTo(type: RegExp, nodes: readonly SyntaxNode[]): string[] {
+  return nodes.flatMap(({ cast_type, child }) =>
+    child && type.test(cast_type?.id ?? '') ? columnOf(child) : [],
+  );
 }
 
 /** A node can give a name with `as`, with `rename`, or in a list such as `t(a, b)`. */

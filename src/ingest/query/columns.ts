@@ -121,6 +121,6 @@ function standardNameNear(heading: string, shape: Shape): string | undefined {
   if (meaning && meaning.form !== 'count' && known.includes(meaning.measure)) return meaning.measure;
   if ((meaning && meaning.form !== 'count') || /^p\d+$/.test(stem)) return 'to leave it out';
   // `faulty` and `node` are words of their own
-  const longNames = known.filter((other) => other.includes('_') || other === 'severity');
+  const longNames = known.filter((other) => other.includes('_') || other.length > 7);
   return closestName(name, longNames, name.length < 8 ? 1 : 2);
 }

@@ -121,6 +121,18 @@ test('faulty and node are parameters, and no misspellings', async (context) => {
   assert.deepEqual(await ratesOf(context, 'faulty,node,speed\n0,a,900\n1,b,400\n', query), [900, 400]);
 });
 
+test('a misspelt database is refused', async (context) => {
+  const query = 'select db as databse, speed as throughput_per_s from data';
+  await assertUserError(ratesOf(context, 'db,speed\na,900\n', query), /databse.*database/);
+});
+
+test('an inner query may define its own data', async (context) => {
+  const paths = [writeFiles(context, { 'a.csv': 'n\n7\n', 'b.json': '{}' })];
+  const query = `from (with data as (select n as throughput_per_s from '${paths[0]}/a.csv') from data)`;
+  const { runs } = await discoverRuns({ paths, query }, temporaryFolder(context));
+  assert.equal(runs[0]?.totals?.[0]?.throughput_per_s, 7);
+});
+
 test.for([10_001, 200_000])('a table of %i runs is refused', async (length, context) => {
   const rows = Array.from({ length }, (_, i) => `${i},${900 + (i % 7)}\n`);
   await assertUserError(ratesOf(context, `id,ops_per_sec\n${rows.join('')}`), /over 10000 runs/);

@@ -237,11 +237,21 @@ test.for([
   "select name as database, tps as throughput_per_s from 'runs.csv' join 'names.csv' using (version)",
   "select name as database, tps as throughput_per_s from 'runs.csv' r join 'names.csv' n on r.version = n.version",
   "select avg(tps) as throughput_per_s from 'runs.csv' group by version",
+  "select name as database, avg(tps) as throughput_per_s from 'runs.csv' join 'names.csv' using (version) group by all",
+  "select name as database, trial as sent_s, tps as latency_ms from 'runs.csv' join 'names.csv' using (version)",
+  "select replace(version::varchar, '.', '_') as variant, tps as throughput_per_s from 'runs.csv'",
+  "select tps as throughput_per_s from 'runs.csv' where version::varchar like '%.1'",
 ])('an import stops if 1.1 and 1.10 are keys of its runs: %s', async (query, context) => {
   const queryFolders = [
     writeFiles(context, { ...VERSIONS, 'names.csv': 'version,name\n1.1,old\n1.10,new\n' }),
   ];
   await assertUserError(runsOf(context, query, { queryFolders }), /column version: 1\.1 and 1\.10/);
+});
+
+test('two spellings of a time do not stop a join of logs', async (context) => {
+  const files = { 'a.csv': 'db,t\na,0.5\nb,0.50\n', 'b.csv': 't,ms\n0.5,3\n' };
+  const query = "select db as database, t as sent_s, ms as latency_ms from 'a.csv' join 'b.csv' using (t)";
+  assert.equal((await runsOf(context, query, { queryFolders: [writeFiles(context, files)] })).length, 2);
 });
 
 test('two spellings of a level or of a time are one group', async (context) => {

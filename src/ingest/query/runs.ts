@@ -5,7 +5,7 @@ import { groupBy } from '../../common/group.js';
 import { literal, quoteName, runSql } from '../../dataset/duck.js';
 import type { QueryOverCsv } from '../../dataset/query-csv.js';
 import { findDoubt } from '../../dataset/query-doubts.js';
-import { keysOf, withOrigins } from '../../dataset/query-syntax.js';
+import { groupKeysOf, joinKeysOf, withOrigins } from '../../dataset/query-syntax.js';
 import type { RunLocation } from '../find-runs.js';
 import { readHead } from '../logs/head.js';
 import { namePart } from '../logs/log.js';
@@ -76,9 +76,11 @@ async function requireNoDoubt(result: QueryResult): Promise<void> {
     result.names.filter((name) => isNumberColumn(name) && !MEASURES.runs.includes(name)),
     result.nodes,
   );
-  // Only in a table of runs is each row a run. A join separates none if all are described alike.
-  const keys =
-    result.shape === 'runs' ? keysOf(result.nodes, rows.length > 1).filter((key) => !numbers.has(key)) : [];
+  // Only in a table of runs is each group a run. A join separates none if all are described alike.
+  const keys = [
+    ...(result.shape === 'runs' ? groupKeysOf(result.nodes) : []),
+    ...(rows.length > 1 ? joinKeysOf(result.nodes) : []),
+  ].filter((key) => !numbers.has(key));
   const doubt = await findDoubt(result, rows, keys);
   if (doubt) throw new UserError(doubt);
 }
