@@ -54,3 +54,10 @@ test.for([
   assert.match(notes, /add --columns ignore=folder\./);
   assert.doesNotMatch(notes, /read as trials/);
 });
+
+test.for([
+  ['10-45-45', '20-40-40', '50-25-25'],
+  ['1500000000', '1800000000', '2400000000'],
+])('%s and %s are no times beside %s', async (folders, context) => {
+  for (const text of [TABLE, SERIES]) assert.equal((await read(context, folders, text)).configurations, 3);
+});

@@ -14,5 +14,13 @@ const DATES_AND_TIMES = [
 /** A size in bytes, such as 1610612736, has as many digits as a Unix time. */
 const MIB = 2 ** 20;
 
-export const isDated = (folder: string): boolean =>
+const looksDated = (folder: string): boolean =>
   DATES_AND_TIMES.some((form) => form.test(folder)) && Number(folder) % MIB !== 0;
+
+const formOf = (folder: string): string => folder.replace(/\d/g, '0');
+
+/** Returns the names that are dates or times. 10-45-45 is none if 50-25-25 is among them. */
+export function datedAmong(folders: readonly string[]): Set<string> {
+  const otherForms = new Set(folders.filter((folder) => !looksDated(folder)).map(formOf));
+  return new Set(folders.filter((folder) => !otherForms.has(formOf(folder))));
+}

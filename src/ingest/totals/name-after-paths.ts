@@ -3,7 +3,7 @@
 import { dirname, resolve, sep } from 'node:path';
 import { groupBy } from '../../common/group.js';
 import type { RunToIngest } from '../run.js';
-import { isDated } from './dated-folders.js';
+import { datedAmong } from './dated-folders.js';
 import { withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 
@@ -21,7 +21,11 @@ function addSetting({ told }: RunToIngest, name: string, value: string): void {
 
 /** For runs that have been named after their paths. Versions such as 2024.01.15 look like dates. */
 export function datedTrialsNotes(runs: readonly RunToIngest[]): string[] {
-  const datesOf = (run: RunToIngest) => foldersAbove(run).filter(isDated).join('/');
+  const dated = datedAmong(runs.flatMap(foldersAbove));
+  const datesOf = (run: RunToIngest) =>
+    foldersAbove(run)
+      .filter((name) => dated.has(name))
+      .join('/');
   const datesOfGroups = alikeGroups(runs).map((alike) => [...new Set(alike.map(datesOf))].filter(Boolean));
   const [first, second] = datesOfGroups.find(({ length }) => length > 1) ?? [];
   if (!second) return [];
@@ -36,9 +40,10 @@ export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly
   const fileNames = new Map(
     locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
   );
+  const dated = datedAmong([...fileNames.values()].flatMap((name) => name.split('/')));
   const nameOf = ({ row }: RunToIngest) => {
     const parts = (fileNames.get(row.run_id) ?? '').split('/');
-    return withoutTrial(parts.filter((part) => !isDated(part)).join('/'));
+    return withoutTrial(parts.filter((part) => !dated.has(part)).join('/'));
   };
   for (const alike of alikeGroups(runs).filter((own) => own.some(({ folder }) => folder !== own[0]?.folder)))
     for (const run of alike) addSetting(run, 'file', nameOf(run));
@@ -46,8 +51,9 @@ export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly
 
 /** For totals. Only the levels of folders in which alike runs differ are named, so that a fault keeps its baseline. */
 export function nameAfterFolders(runs: readonly RunToIngest[]): void {
+  const dated = datedAmong(runs.flatMap(foldersAbove));
   const foldersOf = (run: RunToIngest) =>
-    foldersAbove(run).map((name) => (isDated(name) ? '' : withoutTrial(name)));
+    foldersAbove(run).map((name) => (dated.has(name) ? '' : withoutTrial(name)));
   const levels = new Set(
     alikeGroups(runs).flatMap((alike) => {
       const paths = alike.map(foldersOf);
