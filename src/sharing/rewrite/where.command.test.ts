@@ -55,7 +55,7 @@ test('in a merged dataset, --where asks which source is meant, and each answer w
   assert.equal(await runCount("campaign <> 'theirs'", both), 5);
   assert.equal(await runCount("performance.source = 'theirs'", both), 1);
   assert.equal(await runCount("runs.source = 'imported' and run_id <> 'source'", both), 6);
-  assert.equal(await runCount("source = 'imported'", parent), 5);
+  assert.equal(await runCount("source = 'imported'", both), 6);
 });
 
 test('the package of a subset has its own name, and cites its parent once, even if it is packed again', async () => {

@@ -12,10 +12,10 @@ const FURTHER_COLUMNS = PERFORMANCE.columns
   .map(({ name }) => name)
   .filter((name) => !RUN_COLUMNS.includes(name));
 
-/** Older runs leave `database` empty for dqlite. With several campaigns, `source` is ambiguous on purpose. */
-const candidatesSql = (hasCampaigns: boolean): string => `
+/** Older runs leave `database` empty for dqlite. With `hasBothSources`, `source` is ambiguous on purpose. */
+const candidatesSql = (hasBothSources: boolean): string => `
   (SELECT * REPLACE (coalesce(database, 'dqlite') AS database) FROM runs) runs LEFT JOIN
-  (SELECT run_id, ${hasCampaigns ? 'source, ' : ''}${FURTHER_COLUMNS.join(', ')} FROM performance) performance USING (run_id)`;
+  (SELECT run_id, ${hasBothSources ? 'source, ' : ''}${FURTHER_COLUMNS.join(', ')} FROM performance) performance USING (run_id)`;
 
 function adviceOn({ message }: Error): string {
   if (/Ambiguous reference to column name "source"/i.test(message))
@@ -27,9 +27,10 @@ function adviceOn({ message }: Error): string {
 export async function runsWhere(folder: string, condition: string): Promise<string[]> {
   const runs = await withDataset(folder, async (data) => {
     const campaigns = await data.query('SELECT DISTINCT campaign FROM runs');
+    const meansRunsSource = /'(measured|imported)'/.test(condition) && !/performance\./i.test(condition);
     // the line break ends a comment in the condition
     const sql = `SELECT run_id, bool_or(${condition}\n) AS matches, count(kind) = 0 AS is_unmeasured
-      FROM ${candidatesSql(campaigns.length > 1)} GROUP BY run_id`;
+      FROM ${candidatesSql(campaigns.length > 1 && !meansRunsSource)} GROUP BY run_id`;
     return await data
       .query<{ run_id: string; matches: boolean | null; is_unmeasured: boolean }>(sql)
       .catch((cause: Error) => {
