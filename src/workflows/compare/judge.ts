@@ -119,7 +119,8 @@ function plannedRows(all: readonly Point[]) {
 function findWorse(suspect: Point['side'], tests: readonly Test[], margin: number): TestResults {
   const testable = tests.filter((test) => !test.isLeftToOutage && !losesNone(test, 'A'));
   const { worse, detectable } = testWorse(suspect, testable, margin);
-  const plainlyWorse = tests.filter((test) => suspect === 'B' && (losesAlone(test) || staysDownAlone(test)));
+  const isPlain = (test: Test) => losesAlone(test) || staysDownAlone(test) || isFarSlower(test);
+  const plainlyWorse = suspect === 'B' ? tests.filter(isPlain) : [];
   return { worse: new Set([...worse, ...plainlyWorse]), detectable };
 }
 
@@ -147,6 +148,16 @@ function staysDownAlone(test: Test): boolean {
       run.failure || isEndless(run, measure) || (isCensored(run, measure) && (run[measure] ?? 0) > limit),
   );
   return 3 * down.length >= 2 * ofB.length;
+}
+
+/** Downtime does not see requests below the latency threshold. So an untested median still counts if each of B's is over three times any of A's. */
+function isFarSlower(test: Test): boolean {
+  const { points, measure, isLeftToOutage } = test;
+  const [ofA, ofB] = [valuesOf(test, 'A'), runsOf(points, 'B')];
+  if (!isLeftToOutage || measure !== 'median_ms' || Math.min(ofA.length, ofB.length) < 3) return false;
+  if (runsOf(points, 'A').some((run) => run.failure || isCensored(run, measure))) return false;
+  const limit = 3 * Math.max(...ofA.map(({ value }) => value));
+  return ofB.every((run) => run.failure || (run.median_ms ?? 0) > limit);
 }
 
 const failureRate = (points: readonly Point[], side: Point['side']): number =>

@@ -16,13 +16,14 @@ function log(latencyMs: number, outageS: number): string {
 }
 
 test.for([
-  { role: 'leader', outageS: 3, verdict: 'worse', exitCode: 1 },
-  { role: 'leader', outageS: 8, verdict: 'see outage', exitCode: 0 },
-  { role: 'follower', outageS: 8, verdict: 'worse', exitCode: 1 },
+  { role: 'leader', factor: 2, outageS: 3, verdict: 'worse', exitCode: 1 },
+  { role: 'leader', factor: 2, outageS: 8, verdict: 'see outage', exitCode: 0 },
+  { role: 'leader', factor: 10, outageS: 8, verdict: 'worse', exitCode: 1 },
+  { role: 'follower', factor: 2, outageS: 8, verdict: 'worse', exitCode: 1 },
 ])(
-  'requests that take ten times as long around a $role crash with an outage of $outageS s: $verdict',
-  async ({ role, outageS, verdict, exitCode }, context) => {
-    const cwd = writeFiles(context, { 'a.csv': log(5, outageS), 'b.csv': log(50, outageS) });
+  'requests that take $factor times as long around a $role crash with an outage of $outageS s: $verdict',
+  async ({ role, factor, outageS, verdict, exitCode }, context) => {
+    const cwd = writeFiles(context, { 'a.csv': log(5, outageS), 'b.csv': log(5 * factor, outageS) });
     const fault = ['--fault', 'crash', '--role', role, '--inject-at', '10'];
     const compared = await runCli(['compare', 'a.csv', 'b.csv', ...fault, '--fail-if-worse'], { cwd });
     assert.match(compared.stdout, new RegExp(`writes .* ${verdict}`));

@@ -81,9 +81,14 @@ test.for([
   { onTime: 0.99, tested: ['median_ms'] },
   { onTime: 0.998, tested: ['median_ms', 'p99_ms'] },
 ])('if $onTime of the requests of A are on time, slower requests show in $tested', ({ onTime, tested }) => {
-  assert.deepEqual(worseMeasures({ onTime }, { ...SLOWER, median_ms: 50 }), tested);
+  assert.deepEqual(worseMeasures({ onTime }, { ...SLOWER, median_ms: 10 }), tested);
 });
 
 test('failed requests count as an outage, even if no second had enough of them to be one', () => {
   assert.deepEqual(worseMeasures({ disruption_s: 0 }, SLOWER), []);
+});
+
+test('where the outage hits a third of the requests, only a far slower median is worse', () => {
+  assert.deepEqual(worseMeasures({ onTime: 0.65 }, { median_ms: 10 }), []);
+  assert.deepEqual(worseMeasures({ onTime: 0.65 }, { median_ms: 150 }), ['median_ms']);
 });
