@@ -22,6 +22,7 @@ export function toLatex(table: TableLike, { bold }: LatexOptions = {}): string {
     const formatNumber = numberFormat(numbers, name === 'p' ? 3 : decimalsFor(numbers));
     const texts = values.map((value) => {
       if (isMissing(value)) return '–';
+      if (name === 'p' && value === 0) return '< 0.001';
       return typeof value === 'number' ? formatNumber(value) : String(dateToJson(value));
     });
     // a text such as `93% (78 to 107)` is a number to its reader
@@ -67,7 +68,7 @@ function decimalsFor(numbers: readonly number[]): number {
   const exponentOf = (size: number): number => Math.floor(Math.log10(size));
   // ratios just below 1 get the decimals of those above
   const ofLargest = exponentOf(largest) === -1 ? 2 : 2 - exponentOf(largest);
-  const areShort = sizes.every((size) => Number(size.toPrecision(3)) === size);
+  const areShort = sizes.every((size) => Number.isInteger(size) || Number(size.toPrecision(3)) === size);
   const ofSmallest = areShort ? 2 - exponentOf(smallest) : Math.min(3, 1 - exponentOf(smallest));
   let decimals = Math.min(20, Math.max(0, ofLargest, ofSmallest));
   while (decimals > 0 && numbers.every((value) => Number(value.toFixed(decimals - 1)) === value))
@@ -80,5 +81,8 @@ function numberFormat(numbers: readonly number[], decimals: number): (value: num
   const useGrouping = numbers.some((value) => Math.abs(value) >= 10_000);
   const { format } = new Intl.NumberFormat('en', { ...digits, useGrouping });
   const step = 10 ** -decimals;
-  return (value) => (value > 0 && value < step / 2 ? `< ${format(step)}` : format(value).replace('-', '−'));
+  return (value) => {
+    if (value === 0 || Math.abs(value) >= step / 2) return format(value).replace('-', '−');
+    return value > 0 ? `< ${format(step)}` : `> −${format(step)}`;
+  };
 }

@@ -210,3 +210,10 @@ test('a long note wraps, so that its plot fits a column', async () => {
   assert.match(drawing.svg, /may mix configurations/);
   assert.match(drawing.svg, /^<svg[^>]* width="320"/);
 });
+
+test('a setting gets a note until kind is selected', async () => {
+  const svgOf = async (query: string) =>
+    (await plot(await data.sql(query), { ...BARS, y: 'setting', x: 'throughput_per_s' })).svg;
+  assert.match(await svgOf('select setting, throughput_per_s from performance'), /may mix reads and writes/);
+  assert.doesNotMatch(await svgOf('select setting, kind, throughput_per_s from performance'), /may mix/);
+});

@@ -1,6 +1,7 @@
 // Notes on means and boxes whose rows may not be trials of the same configuration.
 
 import { isMissing } from '../../frames/values.js';
+import { METRICS } from '../../results/performance/table.js';
 import type { Columns } from '../data/rows.js';
 import type { DrawnRows } from './drawn-rows.js';
 
@@ -18,10 +19,13 @@ export function mixedNotes(marks: string, groups: Groups, columns: Columns, show
   const names = CONFIGURATION_COLUMNS.filter((name) => differing.has(name));
   if (names.length > 0) return [`Some ${marks} mix rows that differ in ${names.join(' and ')}.`];
 
+  if (groups.every(({ length }) => length < 2)) return [];
   const isByLabelAlone = shown.includes('label') && !(columns.has('setting') && columns.has('kind'));
-  if (isByLabelAlone && groups.some(({ length }) => length > 1))
+  if (isByLabelAlone)
     return [`Some ${marks} may mix configurations that share a label: select setting and kind.`];
-  return [];
+  const lacksKind =
+    shown.includes('setting') && !columns.has('kind') && METRICS.some((name) => columns.has(name));
+  return lacksKind ? [`Some ${marks} may mix reads and writes: select kind.`] : [];
 }
 
 export function repeatedRunNotes(groups: Groups, columns: Columns): string[] {

@@ -255,3 +255,11 @@ test('a bold cell is escaped, and keeps the decimals and the alignment of its co
   const latex = toLatex(rows, { bold: (row, column) => (row['Ours'] === 1) === (column === 'Ours') });
   assert.match(latex, /\{@\{\}rr@\{\}\}.*2\.5 & \\textbf\{1.*5\\%\} .*\\textbf\{1\.0\} & 2/s);
 });
+
+test('a table keeps short levels exact beside large ones, and prints no false zero', () => {
+  const rows = [
+    { level: 0.125, change: -0.00041234, p: 0 },
+    { level: 1024, change: 12.345, p: 0.5 },
+  ];
+  assert.match(toLatex(rows), /0\.125 & \\textgreater\{\} \S+0\.001 & \\textless\{\}~0\.001/);
+});
