@@ -1,6 +1,7 @@
 // Converts the copy of a dataset, so that an earlier release unpacks it.
 
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { checksum } from '../common/checksum.js';
@@ -15,9 +16,10 @@ import {
   parseDataPackage,
   readDataPackage,
 } from '../dataset/datapackage.js';
-import { PACKAGE_FILE } from '../dataset/files.js';
+import { type Attachments, PACKAGE_FILE } from '../dataset/files.js';
 import { formatFor } from '../dataset/format.js';
 import { withDataset } from '../open/dataset.js';
+import { TIDY_TABLES } from '../open/tables.js';
 import { RESULTS } from '../results/index.js';
 
 type Resource = DataPackage['resources'][number];
@@ -69,7 +71,7 @@ export async function requireReadableBy(release: EarlierRelease, folder: string)
     }
 }
 
-/** Removes what the release does not know from the folder that `copyForSharing` made, and says what that was. */
+/** Removes what the release does not know from the description of the folder that `copyForSharing` made, and says what that was. */
 export async function convertFor(release: EarlierRelease, copy: string): Promise<DataPackage> {
   const content: DataPackage = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
   const unknownTables = content.resources.map(({ name }) => name).filter(unknownTo(release).table);
@@ -78,10 +80,8 @@ export async function convertFor(release: EarlierRelease, copy: string): Promise
   for (const what of unknownTables.map((name) => MAY_BE_LEFT_OUT[name]))
     say(`note: left out for ${release}: ${what}. The runs keep their totals`);
   const resources: Resource[] = [];
-  for (const resource of content.resources) {
-    if (leftOut.includes(resource.name)) await rm(join(copy, resource.path));
-    else resources.push(await withoutUnknown(release, copy, resource));
-  }
+  for (const resource of content.resources)
+    if (!leftOut.includes(resource.name)) resources.push(await withoutUnknown(release, copy, resource));
   const format = Math.min(content.format, isUpTo(release, '0.5.0') ? 2 : formatFor(resources));
   const text = dataPackageText({ ...content, format, resources });
   await writeFile(join(copy, PACKAGE_FILE), text);
@@ -99,6 +99,16 @@ function tablesRecomputedBy(release: EarlierRelease, { resources, systems }: Dat
     ...(hasStatedOutages && unknownTo(release).table('stated_outages') ? ['impact'] : []),
     ...(release === '0.2.0' && hasCurrentResults ? Object.keys(FORMER_RESULTS) : []),
   ];
+}
+
+/** Returns the tidy files that `convertFor` no longer lists as tables. Other tools still need them, and the release checks no attachment. */
+export async function unlistedTidyFiles(copy: string, { resources }: DataPackage): Promise<Attachments> {
+  const files: Attachments = new Map();
+  for (const { file } of TIDY_TABLES) {
+    const isListed = resources.some(({ path }) => path === file);
+    if (!isListed && existsSync(join(copy, file))) files.set(file, await readFile(join(copy, file)));
+  }
+  return files;
 }
 
 async function withoutUnknown(release: EarlierRelease, copy: string, resource: Resource): Promise<Resource> {

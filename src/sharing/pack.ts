@@ -20,7 +20,7 @@ import { readStudyFiles } from '../dataset/study-files.js';
 import { copyForSharing } from './copy-for-sharing.js';
 import { attach } from './documents/attach.js';
 import { documentsOf, type Writer } from './documents/documents.js';
-import { convertFor, requireReadableBy } from './for-release.js';
+import { convertFor, requireReadableBy, unlistedTidyFiles } from './for-release.js';
 import { requireValid } from './verify/verify.js';
 
 export interface PackageOptions {
@@ -98,7 +98,7 @@ export async function pack(
     const copy = join(temporary, 'copy');
     const copied = await copyForSharing(dated, copy);
     const converted = release ? await convertFor(release, copy) : copied;
-    const attachments: Attachments = new Map();
+    const attachments: Attachments = takesAttachments ? await unlistedTidyFiles(copy, converted) : new Map();
     if (separateStudies.length > 0) await updateDataPackage(copy, { studies: [] });
     else for (const { path, content } of studyFiles) attachments.set(path, content);
     const readme = await makeReadme(dated, takesAttachments ? attachments : undefined);

@@ -49,7 +49,9 @@ async function drawFromData(
 ): Promise<void> {
   await using datasets = dataPool(files.length > 0);
   const { data, database, resultsText } = await chooseDataOrDefault(datasets, files, options);
-  const out = options.out ?? join(figuresFolder(data), database ?? '');
+  // the figures of a results file are named after that file alone
+  const namedDatabase = resultsText === undefined ? database : undefined;
+  const out = options.out ?? join(figuresFolder(data), namedDatabase ?? '');
   const usesDefaults = options.data === undefined && files.length === 0;
   const study = usesDefaults ? studyBeside(data) : undefined;
 

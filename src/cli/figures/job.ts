@@ -60,7 +60,7 @@ export async function createFigureJob(plan: FolderPlan, options: FiguresOptions)
     out: plan.out,
     answer: answer && { ...answer, source: sourceOf(study ?? data, resultsFile) },
     chosen: plan.chosen,
-    dataset: datasetName(data, database),
+    dataset: datasetName(data, plan.resultsText === undefined ? database : undefined),
     parent: resultsFile ? undefined : parentName(data),
     otherDatasetOf: (figure) => datasetNameUnless(data, figure),
     isDiagnostic: ({ name, drawnAs, isMain }) => !isMain && !presented.includes(drawnAs ?? name),
