@@ -1,4 +1,4 @@
-import { cp } from 'node:fs/promises';
+import { chmod, cp, readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { scratchFolder } from '../common/files.js';
 import { say } from '../common/say.js';
@@ -33,8 +33,10 @@ export async function runPack(dir: string, file: string | undefined, options: Pa
   // the toolkit's own files are not changed, so a copy gets the new description
   using scratch = hasChanges && found !== dir ? await scratchFolder() : undefined;
   const folder = scratch ? join(scratch.path, name) : found;
-  if (scratch) await cp(found, folder, { recursive: true }).then(() => changeDescription(folder, changes));
-  else if (hasChanges) await runDescribe(folder, changes);
+  if (scratch) {
+    await copyWritable(found, folder);
+    await changeDescription(folder, changes);
+  } else if (hasChanges) await runDescribe(folder, changes);
   const target = file ?? `${name}.tar`;
   const { files, bytes, pageFile, rootFolder } = await pack(folder, target, packedPage, pageForPackage, {
     release,
@@ -65,4 +67,10 @@ function sayWhatToDescribe(dir: string, { licenses, id, contributors }: DataPack
     say(
       'note: the dataset names no author, so its citation says “anonymous”. To name one, pack again under a new name with --by "Your Name"',
     );
+}
+
+/** A plain copy would keep the modes of a read-only installation. */
+async function copyWritable(from: string, to: string): Promise<void> {
+  await cp(from, to, { recursive: true });
+  for (const path of ['.', ...(await readdir(to, { recursive: true }))]) await chmod(join(to, path), 0o700);
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -156,6 +156,20 @@ test('the README’s `pack` works, and no command changes a shipped dataset', as
   for (const command of ['describe --title Borrowed', 'upgrade', 'page'])
     assertTells(await run(`dataset ${command} data/shipped/2022`, 1), 'copy', '--out');
   assert.doesNotMatch(read('node_modules/dqlite-reliability/data/shipped/2022/datapackage.json'), /Borrowed/);
+});
+
+test('a read-only installation runs a notebook, and packs a dataset under another title', async (context) => {
+  const own = join(installed.folder, 'node_modules/dqlite-reliability');
+  await execa('chmod', ['-R', 'a-w', own]);
+  context.onTestFinished(async () => void (await execa('chmod', ['-R', 'u+w', own])));
+  const folder = join(installed.folder, 'read-only');
+  await mkdir(folder);
+  for (const line of ['notebooks 00', 'dataset pack data/shipped/example e.tar --title Mine']) {
+    const { exitCode, all } = await runInstalled({ ...installed, folder }, ...line.split(' '));
+    assert.equal(exitCode, 0, all);
+  }
+  // root could write to it anyway
+  assert.ok(statSync(join(folder, 'notebooks/00-first-steps.ipynb')).mode & 0o200);
 });
 
 test('the README’s cell runs', async () => {

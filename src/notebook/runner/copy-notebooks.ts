@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { packagePath, packageRoot } from '../../common/paths.js';
 
@@ -6,11 +6,12 @@ const LINK_NAME = 'toolkit';
 
 /** Copies the example notebooks to a new folder, and points their links to the package's manual. */
 export function copyNotebooks(folder: string): void {
-  cpSync(packagePath('notebooks'), folder, { recursive: true });
+  mkdirSync(folder, { recursive: true });
   const packageUrl = exposePackage(folder);
-  for (const name of readdirSync(folder).filter((file) => file.endsWith('.ipynb'))) {
-    const path = join(folder, name);
-    writeFileSync(path, readFileSync(path, 'utf8').replaceAll('](../', `](${packageUrl}/`));
+  // a plain copy would keep the modes of a read-only installation
+  for (const name of readdirSync(packagePath('notebooks')).filter((file) => file.endsWith('.ipynb'))) {
+    const text = readFileSync(packagePath('notebooks', name), 'utf8');
+    writeFileSync(join(folder, name), text.replaceAll('](../', `](${packageUrl}/`));
   }
 }
 
