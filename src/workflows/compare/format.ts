@@ -44,7 +44,7 @@ export function comparisonText(
     judgements.some(({ ratios }) => ratios.some(isDecidedDespiteInterval)) &&
       'An extreme trial widens an interval, and a failed one is not in it. Verdicts count both as bad trials, so they can be clearer than the interval.',
     judgements.some(isJudgedByOutage) &&
-      `"${BY_OUTAGE}": the leader was lost, so the outage is tested in place of throughput and latency. Its downtime counts the requests that failed or exceeded the latency threshold. p50 is still tested if those are at most 25% in each trial of A, and p99 if at most 0.5%. Otherwise p50 only counts if it triples in every trial.`,
+      `"${BY_OUTAGE}": the leader was lost, so the outage is tested in place of throughput and latency. Its downtime counts the requests that failed or exceeded the latency threshold. p50 is still tested if those are at most 25% in each trial of A, and p99 if at most 0.5%. Otherwise p50 only counts if it triples in each of at least five trials.`,
     unmeasuredNote(judgements),
     sensitivityNote(judgements, margin),
   ];

@@ -150,11 +150,15 @@ function staysDownAlone(test: Test): boolean {
   return 3 * down.length >= 2 * ofB.length;
 }
 
+/** With three trials, the outage alone decides the medians of one side in a quarter of all comparisons. */
+const FAR_SLOWER_TRIALS = 5;
+
 /** Downtime does not see requests below the latency threshold. So an untested median still counts if each of B's is over three times any of A's. */
 function isFarSlower(test: Test): boolean {
   const { points, measure, isLeftToOutage } = test;
   const [ofA, ofB] = [valuesOf(test, 'A'), runsOf(points, 'B')];
-  if (!isLeftToOutage || measure !== 'median_ms' || Math.min(ofA.length, ofB.length) < 3) return false;
+  if (!isLeftToOutage || measure !== 'median_ms' || Math.min(ofA.length, ofB.length) < FAR_SLOWER_TRIALS)
+    return false;
   if (runsOf(points, 'A').some((run) => run.failure || isCensored(run, measure))) return false;
   const limit = 3 * Math.max(...ofA.map(({ value }) => value));
   return ofB.every((run) => run.failure || (run.median_ms ?? 0) > limit);

@@ -3,9 +3,9 @@ import { test } from 'vitest';
 import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { runCli } from '../../../test/helpers/run-cli.js';
 
-/** Three trials of 30 s, in which all requests fail for `outageS` from 10 s on. */
+/** Five trials of 30 s, in which all requests fail for `outageS` from 10 s on. */
 function log(latencyMs: number, outageS: number): string {
-  const rows = [1, 2, 3].flatMap((trial) =>
+  const rows = [1, 2, 3, 4, 5].flatMap((trial) =>
     Array.from({ length: 600 }, (_, i) => {
       const dueS = i / 20;
       const outcome = dueS >= 10 && dueS < 10 + outageS ? 'fail' : 'ok';

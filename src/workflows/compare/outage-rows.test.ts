@@ -17,9 +17,9 @@ const CRASH = {
 };
 
 /** Five equal trials a side. As in a dataset, only the writes have the outage. */
-function compared(ofA: Partial<Point>, changeInB: Partial<Point>) {
+function compared(ofA: Partial<Point>, changeInB: Partial<Point>, trials = [1, 2, 3, 4, 5]) {
   const points = ['A', 'B'].flatMap((side) =>
-    [1, 2, 3, 4, 5].flatMap((trial) => {
+    trials.flatMap((trial) => {
       const run = {
         ...CRASH,
         ...ofA,
@@ -91,4 +91,24 @@ test('failed requests count as an outage, even if no second had enough of them t
 test('where the outage hits a third of the requests, only a far slower median is worse', () => {
   assert.deepEqual(worseMeasures({ onTime: 0.65 }, { median_ms: 10 }), []);
   assert.deepEqual(worseMeasures({ onTime: 0.65 }, { median_ms: 150 }), ['median_ms']);
+  const ofFour = compared({ onTime: 0.65 }, { median_ms: 150 }, [1, 2, 3, 4]);
+  assert.ok(ofFour.every(({ verdict }) => verdict !== 'worse'));
+});
+
+test('one far slower median beside an outage is not enough', () => {
+  const points = ['A', 'B'].flatMap((side) =>
+    [1, 2, 3, 4, 5].map((trial) => {
+      const median_ms = side === 'B' && trial === 1 ? 900 : 5;
+      return {
+        ...CRASH,
+        onTime: 0.65,
+        median_ms,
+        side,
+        kind: 'write',
+        condition: 'crash',
+        block: side + trial,
+      };
+    }),
+  );
+  assert.ok(judge(points as Point[], 0.1).every(({ verdict }) => verdict !== 'worse'));
 });
