@@ -28,6 +28,8 @@ test.for([
   "select system from runs.csv where version = '1.10'",
   "select system from runs.csv where version in ('1.10', '2.5')",
   "select version from read_csv('runs.csv', types = {'ms': 'DOUBLE'})",
+  'select version from runs.csv order by version::double',
+  'select * exclude (ms) from runs.csv where version::double < 2',
   'from old.csv union all from new.csv',
   "from read_csv(['old.csv', 'new.csv'])",
   "from read_csv('german.csv', decimal_separator = ',')",

@@ -2,16 +2,35 @@
 
 import { literal, quoteName, runSql } from './duck.js';
 import { findTextCell, type QueryOverCsv, readSql } from './query-csv.js';
-import { columnOf, columnsCastTo, mayBeComputed, nodesOf, usesOf, withOrigins } from './query-syntax.js';
+import {
+  columnOf,
+  isAlwaysCast,
+  mayBeComputed,
+  nodesOf,
+  operandsCastTo,
+  usesOf,
+  withOrigins,
+} from './query-syntax.js';
 
 /** Numbers that came from these columns, or were compared with them. */
 interface ColumnUse {
   names: ReadonlySet<string>;
   /** Undefined stands for all. */
   numbers?: ReadonlySet<number>;
+  /** Two files may well spell a time differently, so for a join only the spellings of one file count. */
+  isJoin?: boolean;
 }
 
-type Spellings = { number: number } & Record<'file' | 'name' | 'alias' | 'first' | 'last', string>;
+/** The columns by which a query groups or joins different runs. */
+interface Keys {
+  groups?: readonly string[];
+  joins?: readonly string[];
+}
+
+type Spellings = { number: number; areInOneFile: boolean } & Record<
+  'file' | 'name' | 'alias' | 'first' | 'last',
+  string
+>;
 
 /** These also accept text, which they sort by its letters. */
 const RANKING_FUNCTION = /^(min|max|median|quantile\w*)$/;
@@ -21,12 +40,11 @@ const NUMBER = /\d+(\.\d+)?(e[-+]?\d+)?/g;
 
 /**
  * @param rows the query's result, or those of its columns whose values must stay apart
- * @param keys further columns whose values must stay apart
  */
 export async function findDoubt(
   query: QueryOverCsv,
   rows: readonly object[],
-  keys: readonly string[] = [],
+  keys: Keys = {},
 ): Promise<string | undefined> {
   return (await findRankedText(query)) ?? (await findPooledValues(query, rows, keys));
 }
@@ -48,7 +66,7 @@ async function findRankedText({ duck, nodes, csvFiles }: QueryOverCsv): Promise<
 async function findPooledValues(
   query: QueryOverCsv,
   rows: readonly object[],
-  keys: readonly string[],
+  { groups = [], joins = [] }: Keys,
 ): Promise<string | undefined> {
   const useOf = (names: readonly string[], values: readonly unknown[]): ColumnUse => ({
     names: withOrigins(names, query.nodes),
@@ -70,15 +88,19 @@ async function findPooledValues(
   const uses = [...inResult, ...withText].filter(
     ({ numbers }) => numbers?.size && numbers.size <= MAX_LABELS,
   );
-  const keptApart = [...keys, ...columnsCastTo(/^VARCHAR$/, query.nodes)];
+  const keptApart = [...groups, ...operandsCastTo(/^VARCHAR$/, query.nodes).map(columnOf)];
   if (keptApart.length > 0) uses.push({ names: withOrigins(keptApart, query.nodes) });
-  const statedNumbers = columnsCastTo(/^(DOUBLE|FLOAT|DECIMAL)$/, query.nodes);
-  const spellings = (await spellingsOf(query, uses)).filter(({ alias }) => !statedNumbers.includes(alias));
-  const pooled = spellings.find(({ alias, number }) =>
-    uses.some(({ names, numbers }) => names.has(alias) && (numbers?.has(Math.abs(number)) ?? true)),
+  if (joins.length > 0) uses.push({ names: withOrigins(joins, query.nodes), isJoin: true });
+  const pooled = (await spellingsOf(query, uses)).find(
+    (spellings) => !isAlwaysCast(spellings.alias, query.nodes) && uses.some((use) => pools(use, spellings)),
   );
   if (!pooled) return undefined;
   return `${pooled.file}, column ${pooled.name}: ${pooled.first} and ${pooled.last} are read as one number. If they differ, as versions do, use read_csv(…, types = {${literal(pooled.name)}: 'VARCHAR'}). If they are the same, use 'DOUBLE' there`;
+}
+
+function pools({ names, numbers, isJoin }: ColumnUse, { alias, number, areInOneFile }: Spellings): boolean {
+  if (isJoin && !areInOneFile) return false;
+  return names.has(alias) && (numbers?.has(Math.abs(number)) ?? true);
 }
 
 /** Returns the numbers that a column spells in several ways. 2 and 2.0 count as one way, and so do 0 and -0. */
@@ -104,9 +126,11 @@ async function spellingsOf(
   const isWanted = uses.every(({ numbers }) => numbers)
     ? `abs(number) IN (SELECT unnest([${wanted}])::DOUBLE)`
     : 'true';
+  const spelling = "regexp_replace(text, '[.,]0*$', '')";
   const sql = `SELECT alias, try_cast(replace(text, ',', '.') AS DOUBLE) AS number, min(text) AS first, max(text) AS last,
-      arg_max(file, text) AS file, arg_max(name, text) AS name
+      arg_max(file, text) AS file, arg_max(name, text) AS name,
+      count(DISTINCT (file, ${spelling})) > count(DISTINCT file) AS "areInOneFile"
     FROM (${tables.join(' UNION ALL ')}) WHERE number <> 0 AND ${isWanted}
-    GROUP BY alias, number HAVING count(DISTINCT regexp_replace(text, '[.,]0*$', '')) > 1 ORDER BY ALL`;
+    GROUP BY alias, number HAVING count(DISTINCT ${spelling}) > 1 ORDER BY ALL`;
   return await runSql<Spellings>(duck, sql).catch(() => []);
 }

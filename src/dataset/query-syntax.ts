@@ -72,18 +72,27 @@ export function groupKeysOf(nodes: readonly SyntaxNode[]): string[] {
   return nodes.find(({ select_list }) => select_list)?.group_expressions?.map(columnOf) ?? [];
 }
 
+/** Returns the columns that a join compares for equality. */
 export function joinKeysOf(nodes: readonly SyntaxNode[]): string[] {
-  return nodes.flatMap(({ using_columns = [], condition }) => [
-    ...using_columns.map((name) => name.toLowerCase()),
-    ...nodesOf(condition).map(columnOf),
-  ]);
+  return nodes.flatMap(({ using_columns = [], condition }) => {
+    const equalities = nodesOf(condition).filter(({ type }) => type === 'COMPARE_EQUAL');
+    return [...using_columns.map((name) => name.toLowerCase()), ...equalities.flatMap(nodesOf).map(columnOf)];
+  });
 }
 
-/** Returns the columns that the query casts directly to a type that matches. */
-export function columnsCastTo(type: RegExp, nodes: readonly SyntaxNode[]): string[] {
-  return nodes.flatMap(({ cast_type, child }) =>
-    child && type.test(cast_type?.id ?? '') ? columnOf(child) : [],
+/** Returns what the query casts to a type that matches. */
+export function operandsCastTo(type: RegExp, nodes: readonly SyntaxNode[]): SyntaxNode[] {
+  return nodes.flatMap(({ cast_type, child }) => (child && type.test(cast_type?.id ?? '') ? child : []));
+}
+
+/** Whether the query casts a column to a number wherever it reads that column. */
+export function isAlwaysCast(column: string, nodes: readonly SyntaxNode[]): boolean {
+  const cast = operandsCastTo(/^(DOUBLE|FLOAT|DECIMAL)$/, nodes);
+  const uses = nodes.filter((node) => columnOf(node) === column || node.type === 'STAR');
+  const isKey = nodes.some(({ using_columns = [] }) =>
+    using_columns.some((name) => name.toLowerCase() === column),
   );
+  return !isKey && uses.length > 0 && uses.every((use) => cast.includes(use));
 }
 
 /** A node can give a name with `as`, with `rename`, or in a list such as `t(a, b)`. */

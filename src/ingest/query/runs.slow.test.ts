@@ -248,9 +248,16 @@ test.for([
   await assertUserError(runsOf(context, query, { queryFolders }), /column version: 1\.1 and 1\.10/);
 });
 
-test('two spellings of a time do not stop a join of logs', async (context) => {
-  const files = { 'a.csv': 'db,t\na,0.5\nb,0.50\n', 'b.csv': 't,ms\n0.5,3\n' };
-  const query = "select db as database, t as sent_s, ms as latency_ms from 'a.csv' join 'b.csv' using (t)";
+test.for([
+  "select db as database, t as sent_s, ms as latency_ms from 'mixed.csv' join 'short.csv' using (t)",
+  "select db as database, avg(ms) as mean_ms from 'long.csv' join 'short.csv' using (t) group by all",
+  "select db as database, avg(ms) as mean_ms from 'mixed.csv' a join 'short.csv' b on a.t >= b.t group by all",
+])('two spellings of a time do not stop a join: %s', async (query, context) => {
+  const files = {
+    'mixed.csv': 'db,t\na,0.5\nb,0.50\n',
+    'long.csv': 'db,t\na,0.50\nb,0.50\n',
+    'short.csv': 't,ms\n0.5,3\n',
+  };
   assert.equal((await runsOf(context, query, { queryFolders: [writeFiles(context, files)] })).length, 2);
 });
 

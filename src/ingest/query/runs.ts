@@ -77,11 +77,10 @@ async function requireNoDoubt(result: QueryResult): Promise<void> {
     result.nodes,
   );
   // Only in a table of runs is each group a run. A join separates none if all are described alike.
-  const keys = [
-    ...(result.shape === 'runs' ? groupKeysOf(result.nodes) : []),
-    ...(rows.length > 1 ? joinKeysOf(result.nodes) : []),
-  ].filter((key) => !numbers.has(key));
-  const doubt = await findDoubt(result, rows, keys);
+  const isLabel = (key: string) => !numbers.has(key);
+  const groups = result.shape === 'runs' ? groupKeysOf(result.nodes).filter(isLabel) : [];
+  const joins = rows.length > 1 ? joinKeysOf(result.nodes).filter(isLabel) : [];
+  const doubt = await findDoubt(result, rows, { groups, joins });
   if (doubt) throw new UserError(doubt);
 }
 

@@ -55,6 +55,11 @@ test.for([
   assert.doesNotMatch(notes, /read as trials/);
 });
 
+test('a number at another level says nothing about a date', async (context) => {
+  const folders = ['1000000/20270101', '1000000/20270102', '10000000/20270101', '10000000/20270102'];
+  assert.equal((await read(context, folders)).configurations, 2);
+});
+
 test.for([
   ['10-45-45', '20-40-40', '50-25-25'],
   ['1500000000', '1800000000', '2400000000'],

@@ -17,10 +17,14 @@ const MIB = 2 ** 20;
 const looksDated = (folder: string): boolean =>
   DATES_AND_TIMES.some((form) => form.test(folder)) && Number(folder) % MIB !== 0;
 
-const formOf = (folder: string): string => folder.replace(/\d/g, '0');
+const formOf = (folder: string, level: number): string => `${level} ${folder.replace(/\d/g, '0')}`;
 
-/** Returns the names that are dates or times. 10-45-45 is none if 50-25-25 is among them. */
-export function datedAmong(folders: readonly string[]): Set<string> {
-  const otherForms = new Set(folders.filter((folder) => !looksDated(folder)).map(formOf));
-  return new Set(folders.filter((folder) => !otherForms.has(formOf(folder))));
+/** Returns a test for the folders in these paths. 10-45-45 is no time if 50-25-25 is at the same level. */
+export function datedAmong(paths: readonly string[][]): (folder: string, level: number) => boolean {
+  const otherForms = new Set(
+    paths.flatMap((path) =>
+      path.flatMap((folder, level) => (looksDated(folder) ? [] : formOf(folder, level))),
+    ),
+  );
+  return (folder, level) => !otherForms.has(formOf(folder, level));
 }

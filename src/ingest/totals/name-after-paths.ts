@@ -21,11 +21,8 @@ function addSetting({ told }: RunToIngest, name: string, value: string): void {
 
 /** For runs that have been named after their paths. Versions such as 2024.01.15 look like dates. */
 export function datedTrialsNotes(runs: readonly RunToIngest[]): string[] {
-  const dated = datedAmong(runs.flatMap(foldersAbove));
-  const datesOf = (run: RunToIngest) =>
-    foldersAbove(run)
-      .filter((name) => dated.has(name))
-      .join('/');
+  const isDated = datedAmong(runs.map(foldersAbove));
+  const datesOf = (run: RunToIngest) => foldersAbove(run).filter(isDated).join('/');
   const datesOfGroups = alikeGroups(runs).map((alike) => [...new Set(alike.map(datesOf))].filter(Boolean));
   const [first, second] = datesOfGroups.find(({ length }) => length > 1) ?? [];
   if (!second) return [];
@@ -40,10 +37,10 @@ export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly
   const fileNames = new Map(
     locations.map(({ name, run }) => [name, run.runName ? name.slice(0, -run.runName.length - 1) : name]),
   );
-  const dated = datedAmong([...fileNames.values()].flatMap((name) => name.split('/')));
+  const isDated = datedAmong([...fileNames.values()].map((name) => name.split('/')));
   const nameOf = ({ row }: RunToIngest) => {
     const parts = (fileNames.get(row.run_id) ?? '').split('/');
-    return withoutTrial(parts.filter((part) => !dated.has(part)).join('/'));
+    return withoutTrial(parts.filter((part, level) => !isDated(part, level)).join('/'));
   };
   for (const alike of alikeGroups(runs).filter((own) => own.some(({ folder }) => folder !== own[0]?.folder)))
     for (const run of alike) addSetting(run, 'file', nameOf(run));
@@ -51,9 +48,9 @@ export function nameAfterFiles(runs: readonly RunToIngest[], locations: readonly
 
 /** For totals. Only the levels of folders in which alike runs differ are named, so that a fault keeps its baseline. */
 export function nameAfterFolders(runs: readonly RunToIngest[]): void {
-  const dated = datedAmong(runs.flatMap(foldersAbove));
+  const isDated = datedAmong(runs.map(foldersAbove));
   const foldersOf = (run: RunToIngest) =>
-    foldersAbove(run).map((name) => (dated.has(name) ? '' : withoutTrial(name)));
+    foldersAbove(run).map((name, level) => (isDated(name, level) ? '' : withoutTrial(name)));
   const levels = new Set(
     alikeGroups(runs).flatMap((alike) => {
       const paths = alike.map(foldersOf);

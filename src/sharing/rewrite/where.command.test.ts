@@ -56,6 +56,11 @@ test('in a merged dataset, --where asks which source is meant, and each answer w
   assert.equal(await runCount("performance.source = 'theirs'", both), 1);
   assert.equal(await runCount("runs.source = 'imported' and run_id <> 'source'", both), 6);
   assert.equal(await runCount("source = 'imported'", both), 6);
+  assert.equal(await runCount("runs.source = 'imported' and performance.source = 'theirs'", both), 1);
+
+  const named = join(temporaryFolder(afterFile), 'named');
+  await runCli(['dataset', 'merge', parent, theirs, '--names', 'ours,measured', '--out', named]);
+  assert.match((await subset("source <> 'measured'", named)).stderr, /which source/);
 });
 
 test('the package of a subset has its own name, and cites its parent once, even if it is packed again', async () => {

@@ -26,8 +26,10 @@ function adviceOn({ message }: Error): string {
 /** Returns the IDs of the runs for which a condition on the columns of `runs` and `performance` holds. */
 export async function runsWhere(folder: string, condition: string): Promise<string[]> {
   const runs = await withDataset(folder, async (data) => {
-    const campaigns = await data.query('SELECT DISTINCT campaign FROM runs');
-    const meansRunsSource = /'(measured|imported)'/.test(condition) && !/performance\./i.test(condition);
+    const campaigns = await data.query<{ campaign: string }>('SELECT DISTINCT campaign FROM runs');
+    const [, source] = /'(measured|imported)'/.exec(condition) ?? [];
+    const isCampaign = campaigns.some(({ campaign }) => campaign === source);
+    const meansRunsSource = source !== undefined && !isCampaign && !/performance\./i.test(condition);
     // the line break ends a comment in the condition
     const sql = `SELECT run_id, bool_or(${condition}\n) AS matches, count(kind) = 0 AS is_unmeasured
       FROM ${candidatesSql(campaigns.length > 1 && !meansRunsSource)} GROUP BY run_id`;
