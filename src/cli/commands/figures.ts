@@ -19,7 +19,7 @@ export const figures: DefineCommand = (program) => {
   )
     .option(
       '--out <dir>',
-      'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. Without --data, and for data/reference: figures/. With --database, a folder of that name in it',
+      'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. Without --data, and for data/reference: figures/. With --database and a dataset, a folder of that name in it',
     )
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', parseCommaList)
     .option('--list', 'list the figures and the question that each answers')

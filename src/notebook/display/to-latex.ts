@@ -58,6 +58,9 @@ export function toLatex(table: TableLike, { bold }: LatexOptions = {}): string {
 
 const latexOf = (text: string): string => withGreekAsMath(escapeLatex(text));
 
+const isShort = (size: number): boolean => Number(size.toPrecision(3)) === size;
+const isShortLevel = (size: number): boolean => isShort(size) && Number(size.toFixed(3)) === size;
+
 /** Short numbers, such as the levels of a fault, stay exact. Others show three digits of the largest, and two of the smallest if three decimals allow that. */
 function decimalsFor(numbers: readonly number[]): number {
   const sizes = numbers
@@ -68,7 +71,8 @@ function decimalsFor(numbers: readonly number[]): number {
   const exponentOf = (size: number): number => Math.floor(Math.log10(size));
   // ratios just below 1 get the decimals of those above
   const ofLargest = exponentOf(largest) === -1 ? 2 : 2 - exponentOf(largest);
-  const areShort = sizes.every((size) => Number.isInteger(size) || Number(size.toPrecision(3)) === size);
+  const areShort =
+    sizes.every(isShort) || sizes.every((size) => Number.isInteger(size) || isShortLevel(size));
   const ofSmallest = areShort ? 2 - exponentOf(smallest) : Math.min(3, 1 - exponentOf(smallest));
   let decimals = Math.min(20, Math.max(0, ofLargest, ofSmallest));
   while (decimals > 0 && numbers.every((value) => Number(value.toFixed(decimals - 1)) === value))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterAll, type TestContext, test } from 'vitest';
+import { afterAll, type TestContext, test, vi } from 'vitest';
 import { afterFile } from '../../../test/helpers/after-file.js';
 import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { tickLabelsIn } from '../../../test/helpers/figures/tick-labels.js';
@@ -211,9 +211,16 @@ test('a long note wraps, so that its plot fits a column', async () => {
   assert.match(drawing.svg, /^<svg[^>]* width="320"/);
 });
 
-test('a setting gets a note until kind is selected', async () => {
-  const svgOf = async (query: string) =>
-    (await plot(await data.sql(query), { ...BARS, y: 'setting', x: 'throughput_per_s' })).svg;
-  assert.match(await svgOf('select setting, throughput_per_s from performance'), /may mix reads and writes/);
-  assert.doesNotMatch(await svgOf('select setting, kind, throughput_per_s from performance'), /may mix/);
+test('a mean by setting gets a note beside the picture until kind is selected', async () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const draw = async (columns: string) =>
+    plot(await data.sql(`select ${columns} from performance`), {
+      ...BARS,
+      y: 'setting',
+      x: 'throughput_per_s',
+    });
+  await draw('setting, kind, throughput_per_s');
+  assert.doesNotMatch(write.mock.calls.join(), /may mix/);
+  assert.doesNotMatch((await draw('setting, throughput_per_s')).svg, /may mix/);
+  assert.match(write.mock.calls.join(), /may mix reads and writes/);
 });

@@ -1,5 +1,6 @@
 // Notes on means and boxes whose rows may not be trials of the same configuration.
 
+import { say } from '../../common/say.js';
 import { isMissing } from '../../frames/values.js';
 import { METRICS } from '../../results/performance/table.js';
 import type { Columns } from '../data/rows.js';
@@ -25,7 +26,9 @@ export function mixedNotes(marks: string, groups: Groups, columns: Columns, show
     return [`Some ${marks} may mix configurations that share a label: select setting and kind.`];
   const lacksKind =
     shown.includes('setting') && !columns.has('kind') && METRICS.some((name) => columns.has(name));
-  return lacksKind ? [`Some ${marks} may mix reads and writes: select kind.`] : [];
+  // the query has usually chosen one kind, so this stays out of the picture
+  if (lacksKind) say(`note: without the column kind, ${marks} by setting may mix reads and writes`);
+  return [];
 }
 
 export function repeatedRunNotes(groups: Groups, columns: Columns): string[] {

@@ -256,6 +256,10 @@ test('a bold cell is escaped, and keeps the decimals and the alignment of its co
   assert.match(latex, /\{@\{\}rr@\{\}\}.*2\.5 & \\textbf\{1.*5\\%\} .*\\textbf\{1\.0\} & 2/s);
 });
 
+test('a tiny number does not lengthen the integers of its column', () => {
+  assert.match(toLatex([{ n: -1e-17 }, { n: 1234 }]), /1234\.000 /);
+});
+
 test('a table keeps short levels exact beside large ones, and prints no false zero', () => {
   const rows = [
     { level: 0.125, change: -0.00041234, p: 0 },
