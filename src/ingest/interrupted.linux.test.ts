@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { linkSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -29,12 +30,16 @@ test('after Ctrl-C the old dataset stays, and after a kill the next ingest clean
   const stopIt = async (signal: NodeJS.Signals) => {
     const args = [packagePath('dist/src/cli/main.js'), 'ingest', join(folder, 'in'), '--out', out];
     const child = execa(process.execPath, args, { reject: false });
+    await once(child.stderr, 'data');
     while (!readdirSync(folder).some((name) => name.endsWith('.tmp'))) await setTimeout(2);
     child.kill(signal);
     return child;
   };
   const { exitCode, stderr } = await stopIt('SIGINT');
-  assert.deepEqual([exitCode, stderr], [130, 'error: stopped by SIGINT']);
+  assert.deepEqual(
+    [exitCode, stderr],
+    [130, 'importing: reading the measurements …\nerror: stopped by SIGINT'],
+  );
   assert.deepEqual(readdirSync(folder), ['in']);
   await stopIt('SIGKILL');
   assert.equal(readdirSync(folder).filter((name) => name.endsWith('.tmp')).length, 1);
