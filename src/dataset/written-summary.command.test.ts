@@ -71,7 +71,7 @@ test('a summary is not shown for only some of the systems', async (context) => {
 test('an upgrade and a package keep the summary, and the package’s metadata has it', async (context) => {
   const { folder, data } = await datasetWithSummary(context);
   assert.doesNotMatch(await run('dataset', 'upgrade', data), LEFT_OUT);
-  await run('dataset', 'pack', data, join(folder, 'sent.tar'), '--for', '0.5.0');
+  await run('dataset', 'pack', data, join(folder, 'sent.tar'));
   await run('dataset', 'unpack', join(folder, 'sent.tar'));
   assert.equal(await summaryIn(join(folder, 'sent')), SUMMARY);
   for (const name of ['CITATION.cff', 'croissant.json', 'ro-crate-metadata.json'])

@@ -22,7 +22,7 @@ export function dictionary(
 
 type PackedFile = Pick<DataPackage['resources'][number], 'name' | 'path' | 'schema'>;
 
-/** A package for an earlier release lacks some columns. */
+/** A file may lack optional columns. */
 function asPacked(table: TableDef, { path, schema }: PackedFile): TableDef {
   const isPacked = (column: Column) => !schema || schema.fields.some(({ name }) => name === column.name);
   return { ...table, file: path, columns: table.columns.filter(isPacked) };

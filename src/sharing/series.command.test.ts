@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { beforeAll, test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
 import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
@@ -54,49 +53,12 @@ test('a subset has the series of its runs', async () => {
   assert.match(await run('dataset info first'), /\b60 intervals of time series/);
 });
 
-test('series are not packed for a release that cannot read them', async () => {
-  assert.match(await run('dataset pack quick old.tar --for 0.5.0', 1), /0\.5\.0 cannot read time series/);
-});
-
-test('a package for 0.6.0 keeps its series, and their format', async () => {
-  assert.doesNotMatch(await run('dataset pack quick kept.tar --for 0.6.0'), /throughput over time/);
+test('a package has the series and their summary', async () => {
+  await run('dataset pack quick kept.tar');
   await run('dataset unpack kept.tar --out kept');
-  const { format, resources } = await readDataPackage(join(cwd, 'kept'));
+  const { resources } = await readDataPackage(join(cwd, 'kept'));
   const tables = resources.map(({ name }) => name).filter((name) => name.includes('series'));
-  assert.deepEqual([format, tables], [4, ['series', 'series_summary']]);
-});
-
-test('the dictionary of a package for 0.6.0 lists only the columns that it has', async () => {
-  writeFileSync(join(cwd, 'totals.csv'), 'fault,role,throughput\nnone,,900\ncrash,leader,300\n');
-  await run('ingest totals.csv --out totals');
-  await run('dataset pack totals totals.tar --for 0.6.0');
-  const { stdout: dictionary } = await execa('tar', ['-xOf', 'totals.tar', 'totals/DICTIONARY.md'], { cwd });
-  assert.match(dictionary, /^\| `ratio` /m);
-  assert.doesNotMatch(dictionary, /^\| `(label|baseline_mean)` /m);
-});
-
-test('the runs of a load tool are packed for that release without their progress lines', async () => {
-  const progress = [1, 2, 3, 4].map(
-    (second) => `progress: ${second}.0 s, 68.0 tps, lat 1.5 ms stddev 0.1, 0 failed\n`,
-  );
-  const summary = 'transaction type: x\ntps = 68.1 (without initial connection time)\n';
-  writeFileSync(join(cwd, 'pgbench.txt'), progress.join('') + summary);
-  await run('ingest pgbench.txt --fault none --out tool');
-  assert.match(
-    await run('dataset pack tool tool.tar --for 0.5.0'),
-    /left out for 0\.5\.0: the throughput over time/,
-  );
-  await run('dataset unpack tool.tar --out tool-sent');
-  const { format, resources } = await readDataPackage(join(cwd, 'tool-sent'));
-  assert.deepEqual([format, resources.filter(({ name }) => name.includes('series'))], [2, []]);
-  const rates = await withDataset(join(cwd, 'tool-sent'), (data) =>
-    data.query('SELECT throughput_per_s FROM performance'),
-  );
-  assert.deepEqual(rates, [{ throughput_per_s: 68.1 }]);
-  assert.match(
-    await run('dataset pack tool older.tar --for 0.4.0', 1),
-    /0\.4\.0 cannot read runs that have only totals/,
-  );
+  assert.deepEqual(tables, ['series', 'series_summary']);
 });
 
 test('summary has the mean time at zero of the trials', async () => {

@@ -50,7 +50,6 @@ test('totals keep their bars through subset, merge, upgrade and a package', asyn
     /inconclusive, because only its totals/,
   );
   assert.match(await run(cwd, 'check --data all', 1), /nothing could be checked: totals/);
-  assert.match(await run(cwd, 'dataset pack all old.tar --for 0.4.0', 1), /only totals/);
 });
 
 test('figures and summary take a table of totals', async (context) => {

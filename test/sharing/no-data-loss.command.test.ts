@@ -5,7 +5,6 @@ import { execa } from 'execa';
 import { beforeAll, type TestContext, test } from 'vitest';
 import { checksum } from '../../src/common/checksum.js';
 import { readDataPackage } from '../../src/dataset/datapackage.js';
-import { withDataset } from '../../src/open/dataset.js';
 import { pack } from '../../src/sharing/pack.js';
 import { unpack } from '../../src/sharing/unpack.js';
 import { afterFile } from '../helpers/after-file.js';
@@ -77,26 +76,6 @@ test('ingest keeps the user’s files beside a damaged datapackage.json', async 
   assert.equal(readFileSync(at('data/mine.csv'), 'utf8'), TABLE);
 });
 
-const packPlain = (data: string, file: string, options = {}) =>
-  pack(data, file, async () => '# Data\n', undefined, options);
-
-test('totals have format 3, except for 0.5.0, whose format 2 still opens and is upgraded', async (context) => {
-  const { at, run } = workspace(context);
-  assert.equal((await readDataPackage(at('data'))).format, 3);
-  await packPlain(at('data'), at('old.tar'), { release: '0.5.0' });
-  assert.equal((await unpack(at('old.tar'), at('old'))).format, 2);
-  await packPlain(at('old'), at('again.tar'));
-  assert.equal((await unpack(at('again.tar'), at('again'))).format, 3);
-  await run('dataset upgrade old --out new');
-  assert.equal((await readDataPackage(at('new'))).format, 3);
-  for (const name of ['old', 'new']) {
-    const rows = await withDataset(at(name), (data) =>
-      data.query('SELECT throughput_per_s FROM performance ORDER BY ALL'),
-    );
-    assert.deepEqual(rows.flatMap(Object.values), [100, 190, 300]);
-  }
-});
-
 /** Stores a table as a later release would. */
 async function storeTable(data: string, name: string, text: string) {
   const path = `${name}.csv`;
@@ -111,7 +90,7 @@ async function storeTable(data: string, name: string, text: string) {
 test('a table or column of a later release is kept or refused, and never dropped', async (context) => {
   const { at, assertRefuses } = workspace(context);
   await storeTable(at('data'), 'power', 'watts\n12\n');
-  await packPlain(at('data'), at('later.tar'));
+  await pack(at('data'), at('later.tar'), async () => '# Data\n');
   await unpack(at('later.tar'), at('later'));
   assert.equal(readFileSync(at('later/power.csv'), 'utf8'), 'watts\n12\n');
 

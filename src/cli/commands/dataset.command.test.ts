@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
-import { recording, runCli } from '../../../test/helpers/run-cli.js';
+import { recording } from '../../../test/helpers/run-cli.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { newProgram } from '../program.js';
 
@@ -52,15 +52,4 @@ test('an upgrade replaces the title that 0.2.0 gave to several databases', async
   await dataset('describe', data, '--title', 'Operations on a cluster of etcd or dqlite under faults: both');
   await dataset('upgrade', data);
   assert.match(await titleOf(data), /^dqlite under faults: /);
-});
-
-test('pack --for accepts the current release, and changes nothing in a dataset without newer columns', async (context) => {
-  const { folder, data } = await madeUpDataset(context);
-  const packed = async (name: string, ...options: string[]) => {
-    const { exitCode, stderr } = await runCli(['dataset', 'pack', data, join(folder, name), ...options]);
-    assert.equal(exitCode, 0, stderr);
-    return readFileSync(join(folder, name));
-  };
-  const { stdout: version } = await runCli(['--version']);
-  assert.ok((await packed('a.tar', '--for', version)).equals(await packed('b.tar')));
 });

@@ -51,7 +51,7 @@ test('a page with a legend links to the explanations, but its package has them, 
   assert.ok(made.includes('| Crash, 50 % |') && !made.includes(FINDINGS_TABLES.recovery.about));
 
   writeFileSync(join(client.folder, 'README.md'), made);
-  const packed = await packedPage(client.folder);
+  const packed = await packedPage(client.folder, new Map());
   assert.ok(packed.startsWith('See the other, [dqlite](https://dqlite.io) and `[code](../x)`.'));
   assert.ok(packed.includes(FINDINGS_TABLES.recovery.about));
   assert.ok(packed.includes('| Crash | 0 | 3 |') && !made.includes('| Crash | 0 | 3 |'));

@@ -29,23 +29,21 @@ import {
 } from './dataset-page.js';
 import { withLicence } from './licence-line.js';
 import { emptyMarkers, fillMarkers, MARKED_NUMBER, withoutDeadLinks } from './markdown.js';
-import { withStudySection } from './study-section.js';
 
 const DOTS_PER_PX = 2;
 
 /**
  * Returns the README for the package of a dataset, which has no manual beside it. A page with a legend gets the explanations, and the tables
  * that it left to the manual. Every link and picture leads to a file of the package.
- * @param attachments gets the pictures, and the files that the page names. Without it, the page does without them
+ * @param attachments gets the pictures, and the files that the page names
  */
-export async function packedPage(folder: string, attachments?: Attachments): Promise<string> {
+export async function packedPage(folder: string, attachments: Attachments): Promise<string> {
   const own = readPage(folder).replace(MARKED_NUMBER, '$2');
   const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
   const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
   const data = await openDataset(folder, { threads: '1' }); // so that the same dataset gives the same bytes
   const page = await datasetPage(data, before)
     .then((text) => withPictures(text, data, attachments))
-    .then((text) => (attachments ? text : withStudySection(text, [])))
     .finally(() => data.close());
   const dataPackage = await readDataPackage(folder);
   const tables = [
@@ -55,21 +53,21 @@ export async function packedPage(folder: string, attachments?: Attachments): Pro
     ...dataPackage.resources.map(({ path }) => path),
   ];
   const isPacked = (name: string) =>
-    [PACKAGE_FILE, PAGE_FILE, ...DOCUMENTS, ...tables, ...(attachments?.keys() ?? [])].includes(name);
+    [PACKAGE_FILE, PAGE_FILE, ...DOCUMENTS, ...tables, ...attachments.keys()].includes(name);
   for (const name of namedFiles(folder, page))
-    if (!isPacked(name)) attachments?.set(name, readFileSync(join(folder, name)));
+    if (!isPacked(name)) attachments.set(name, readFileSync(join(folder, name)));
   return withCitation(withLicence(withoutDeadLinks(page, isPacked), dataPackage), dataPackage);
 }
 
 const TITLE = /^# .*\n(<!-- \/title -->\n)?(\n<!-- answer -->\n(.*\n)?<!-- \/answer -->\n)?/m;
 
 /** Draws the figures that a page has markers for. A page without any gets `openingPictures`, below its title and answer. */
-async function withPictures(page: string, data: Dataset, attachments?: Attachments): Promise<string> {
+async function withPictures(page: string, data: Dataset, attachments: Attachments): Promise<string> {
   const hasPictures = [FIGURE_MARKER_PREFIX, OPENING].some((name) => page.includes(`<!-- ${name}`));
   const marked = hasPictures
     ? page
     : page.replace(TITLE.test(page) ? TITLE : /\n(?=\n)/, `$&\n${emptyMarkers(OPENING)}\n`);
-  const draw = async (name: string) => (attachments ? pictureSection(name, data, attachments) : '');
+  const draw = (name: string) => pictureSection(name, data, attachments);
   return fillMarkers(marked, async (name) => {
     if (name.startsWith(FIGURE_MARKER_PREFIX)) return draw(name.slice(FIGURE_MARKER_PREFIX.length));
     return name === OPENING ? openingPictures(data, draw) : undefined;

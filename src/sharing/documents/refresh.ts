@@ -6,10 +6,14 @@ import { say } from '../../common/say.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
 import { type Attachments, PAGE_FILE } from '../../dataset/files.js';
 import { attach } from './attach.js';
-import { documentsOf, type Writer } from './documents.js';
+import { documentsOf, type PageWriter, type Writer } from './documents.js';
 
 /** Writes the documents of an unpacked dataset again, but for those that were edited. Does nothing in any other dataset. */
-export async function refreshDocuments(folder: string, makeReadme: Writer, makePage: Writer): Promise<void> {
+export async function refreshDocuments(
+  folder: string,
+  makeReadme: Writer,
+  makePage: PageWriter,
+): Promise<void> {
   const sums = readIfThere(join(folder, 'SHA256SUMS'));
   if (!sums?.includes('  ro-crate-metadata.json\n')) return;
   const page = sums.includes(`  ${PAGE_FILE}\n`) ? await makePage(folder) : undefined;

@@ -32,7 +32,7 @@ test('the page of a package has the generated numbers without their markers', as
   const folder = packagePath('data/library');
   const numbers = [...readPage(folder).matchAll(MARKED_NUMBER)].map(([, , number = '']) => number);
   assert.ok(numbers.length > 0);
-  const packed = await packedPage(folder);
+  const packed = await packedPage(folder, new Map());
   assertTells(packed, ...numbers);
   assert.doesNotMatch(packed, /<!--[=/]/);
 });
