@@ -10,7 +10,7 @@ test('a forgotten -- gives an error with the corrected command line', async () =
   const refused: Record<string, string> = {
     'collect no-such.yml --dry-run': 'collect -- no-such.yml --dry-run',
     'collect no-such.yml --out x --trials 3': 'collect -- … --trials <n> --out <dir>',
-    'collect:verdicts no-such.yml --out=x': 'collect:verdicts -- … --out <dir>',
+    'collect no-such.yml --out=x': 'collect -- … --out <dir>',
     'dataset subset no-such --out=x': 'dataset -- … --out <dir>',
   };
   for (const [typed, line] of Object.entries(refused)) {

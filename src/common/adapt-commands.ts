@@ -9,6 +9,5 @@ export function adaptCommands(text: string): string {
   if (isCheckout) return text;
   const modules = dirname(packageRoot);
   const program = existsSync(join(dirname(modules), 'package.json')) ? `npx --no-install ${NAME}` : NAME;
-  // drops the prefix `check:`, because the script `check:known` runs the command `known`
-  return text.replace(/\bnpm run (?:check:)?([\w-]+)(?: --(?= ))?/g, `${program} $1`);
+  return text.replace(/\bnpm run ([\w-]+)(?: --(?= ))?/g, `${program} $1`);
 }

@@ -10,7 +10,7 @@ test('npm test installs nothing', () => {
   );
 });
 
-test('npm test and the rest run each kind of test:all once, which is all but long', () => {
+test('npm test and the rest run each kind of --all once, which is all but long', () => {
   assert.deepEqual([...chooseKinds({}), ...chooseKinds({ rest: true })], chooseKinds({ all: true }));
   assert.deepEqual([...chooseKinds({ all: true }), 'long'], KINDS);
 });
