@@ -139,7 +139,7 @@ export function parseDataPackage(text: string, place: string): DataPackage {
     const [, table] = /^(?:results\/)?([a-z][a-z0-9_]*)\.(?:csv|parquet)$/.exec(path) ?? [];
     if (table !== name)
       throw new UserError(
-        `${place}: resource ${JSON.stringify(name)} has the path ${JSON.stringify(path)}: expected the name of the resource and .csv or .parquet, such as runs.csv or results/outages.csv`,
+        `${place}: resource ${JSON.stringify(name)} has the path ${JSON.stringify(path)}: expected the name of the resource and .csv or .parquet, such as runs.csv or results/impact.csv`,
       );
     if (seenPaths.has(path)) throw new UserError(`${place}: ${path} is listed twice: remove one`);
     seenPaths.add(path);

@@ -107,7 +107,7 @@ test('answers that older clients called unknown are corrected by their text', as
     { error: 'read: timeout, after "10 s"', outcome: 'unknown', reason: 'lost' },
   ]);
   const [counted] = await data.query(
-    "SELECT sum(fail)::INTEGER AS fail, sum(unknown)::INTEGER AS unknown FROM service WHERE run_id = 'doubts-1'",
+    "SELECT sum(fail)::INTEGER AS fail, sum(unknown)::INTEGER AS unknown FROM seconds WHERE run_id = 'doubts-1'",
   );
   assert.deepEqual(counted, { fail: 2, unknown: 2 });
 });

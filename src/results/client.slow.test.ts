@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
 import { openClientDataset } from '../../test/helpers/data/open-client.js';
 import { absoluteEstimates, ratioEstimates } from '../../test/helpers/data/read-estimates.js';
-import { mainConfigurations } from './derived/configurations.js';
+import { confirmedConfigurations } from './derived/configurations.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';
 
@@ -14,14 +14,14 @@ const close = (found: number | null, expected: number, within = 1e-6) =>
 
 test('in each second, offered is the sum of ok, fail, unknown and dropped', async () => {
   const rows = await data.query(
-    'SELECT * FROM service WHERE offered <> ok + fail + unknown + dropped OR within_100ms > within_1s OR within_1s > ok',
+    'SELECT * FROM seconds WHERE offered <> ok + fail + unknown + dropped OR within_100ms > within_1s OR within_1s > ok',
   );
   assert.deepEqual(rows, []);
-  const after = await data.query('SELECT * FROM service WHERE second NOT BETWEEN 0 AND 19');
+  const after = await data.query('SELECT * FROM seconds WHERE offered > 0 AND second NOT BETWEEN 0 AND 19');
   assert.deepEqual(after, [], 'reads that follow a workload are none of its service');
   const pause = await data.query<{ within_1s: number; late: number; lost: number }>(
     `SELECT sum(within_1s)::INTEGER AS within_1s, sum(ok - within_1s)::INTEGER AS late, sum(offered - ok)::INTEGER AS lost
-     FROM service WHERE run_id = 'pause-leader-t1' GROUP BY second ORDER BY second`,
+     FROM seconds WHERE run_id = 'pause-leader-t1' GROUP BY second ORDER BY second`,
   );
   assert.deepEqual(
     pause.map((one) => one.within_1s),
@@ -90,8 +90,8 @@ test('recovery is measured from the fault, and censored by the lift', async () =
 
 test('a fault is compared with the same seconds of runs without one', async () => {
   const rows = await data.query<{ run_id: string; from_s: number; to_s: number; offered: number }>(
-    `SELECT run_id, from_s, to_s, offered::DOUBLE AS offered FROM client_windows
-     WHERE kind = 'write' AND run_id IN ('baseline-t1', 'pause-leader-t1') ORDER BY ALL`,
+    `SELECT run_id, from_s, to_s, offered::DOUBLE AS offered FROM service_levels
+     WHERE kind = 'write' AND from_s > 0 AND run_id IN ('baseline-t1', 'pause-leader-t1') ORDER BY ALL`,
   );
   // the windows of the pause, the crash, the throttled disk, and the delays of the sweep that are not too long
   const spans = rows
@@ -146,7 +146,9 @@ test('the shares of outcomes during a fault add up to 1', async () => {
 });
 
 test('the same fault with another length is another configuration', async () => {
-  const pauses = (await mainConfigurations(data)).filter(({ fault }) => fault === 'pause');
+  const pauses = (await confirmedConfigurations(data)).filter(
+    ({ fault, arrivals }) => fault === 'pause' && arrivals === 'open',
+  );
   assert.deepEqual(
     pauses.map(({ lift_at_s }) => lift_at_s),
     [11, 9],

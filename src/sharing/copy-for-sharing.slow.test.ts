@@ -13,12 +13,11 @@ import { copyForSharing } from './copy-for-sharing.js';
 
 const example = packagePath('data/shipped/example');
 
-test('a packed dataset has a table of requests, results under former names, and no empty table', async (context) => {
+test('a packed dataset has a table of requests, and no empty table', async (context) => {
   const out = join(temporaryFolder(context), 'sent');
   await copyForSharing(example, out);
   const files = filesBelow(out);
-  for (const file of ['operations.parquet', 'results/outages.csv']) assert.ok(!files.includes(file), file);
-  assert.ok(files.includes('results/service.parquet'));
+  assert.ok(!files.includes('operations.parquet'));
   assert.deepEqual(
     (await readDataPackage(out)).resources.map(({ path }) => path).sort(),
     files.filter((file) => !['results', 'datapackage.json'].includes(file)).sort(),

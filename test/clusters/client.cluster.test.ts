@@ -26,7 +26,7 @@ test('all that was due while the leader was paused is recorded, with its whole w
   assert.deepEqual([status, driver_role, fault_confirmed], ['complete', 'client', true]);
   assert.deepEqual([offered_per_s, rows_found], [60, null]);
   const [all] = await data.query<Record<string, number>>(
-    'SELECT sum(offered)::INTEGER AS offered, sum(ok + fail + unknown + dropped)::INTEGER AS accounted FROM service',
+    'SELECT sum(offered)::INTEGER AS offered, sum(ok + fail + unknown + dropped)::INTEGER AS accounted FROM seconds',
   );
   assert.equal(all!['offered'], 480);
   assert.equal(all!['accounted'], 480);
@@ -39,6 +39,6 @@ test('all that was due while the leader was paused is recorded, with its whole w
   );
   assert.ok(hit!.due >= 55 && hit!.due <= 65, `${hit!.due} operations were due within a second`);
   assert.equal(hit!.quick, 0);
-  const [felt] = await data.query<{ longest: number }>('SELECT longest_wait_s AS longest FROM availability');
+  const [felt] = await data.query<{ longest: number }>('SELECT longest_wait_s AS longest FROM recovery');
   assert.ok(felt!.longest > 1.5, `the longest wait was ${felt!.longest} s`);
 });

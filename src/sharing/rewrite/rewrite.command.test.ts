@@ -45,7 +45,7 @@ test('two campaigns whose runs have the same names are merged under the names of
   context.onTestFinished(() => dataset.close());
   const runs = await dataset.query(
     `select run_id, campaign, (select count(*) from operations o where o.run_id = r.run_id) as operations,
-       (select count(*) from outcomes o where o.run_id = r.run_id) as outcomes,
+       (select count(*) from errors o where o.run_id = r.run_id) as outcomes,
        (select count(*) from events e where e.run_id = r.run_id) as events
      from runs r where run_id like '%/baseline-1' order by run_id`,
   );
@@ -63,7 +63,7 @@ test('a subset can keep the operations of some runs, and the results of all', as
   context.onTestFinished(() => dataset.close());
   const rows = await dataset.query<{ scenario: string; operations: number; outcomes: number }>(
     `select scenario, sum((select count(*) from operations o where o.run_id = r.run_id))::double as operations,
-       sum((select count(*) from outcomes o where o.run_id = r.run_id))::double as outcomes
+       sum((select count(*) from errors o where o.run_id = r.run_id))::double as outcomes
      from runs r where status = 'complete' group by scenario order by scenario`,
   );
   for (const { scenario, operations, outcomes } of rows) {
