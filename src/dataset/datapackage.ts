@@ -12,7 +12,7 @@ import { refuseArchive } from './archives.js';
 import { restoreIfHidden } from './backup.js';
 import type { Contributor } from './contributors.js';
 import { ATTACHMENT_NAME, PACKAGE_FILE } from './files.js';
-import { FORMAT, formatFor, requireKnownFormat } from './format.js';
+import { FORMAT, requireKnownFormat } from './format.js';
 import { type Licensing, licencesSchema } from './licence.js';
 import type { Column, SqlType, TableDef } from './schema.js';
 import { titleInFolder, UNNAMED_CAMPAIGNS } from './title.js';
@@ -98,7 +98,7 @@ const packageSchema = z.looseObject({
   attachments: z
     .array(z.string().regex(ATTACHMENT_NAME, 'expected a path in the folder, such as campaign.yml'))
     .optional(),
-  /** Study files are not among `resources`, where earlier releases accept only tables. */
+  /** Study files are not among `resources`, which has only tables. */
   studies: z.array(studySchema).optional(),
   /** The SQL with which runs were imported. It is only a record, and is never run. */
   queries: z.array(z.string()).optional(),
@@ -217,7 +217,7 @@ export async function writeDataPackage(
     version: FIRST_VERSION,
     keywords: KEYWORDS,
     ...metadata,
-    format: formatFor(tablesWithFiles),
+    format: FORMAT,
     resources,
   };
   await replaceFile(join(folder, PACKAGE_FILE), dataPackageText(content));

@@ -79,11 +79,6 @@ export function licenceLabel(licence: Licence): string {
   return knownLicence(licence)?.name || licence.title || licence.name || licence.path || '';
 }
 
-/** Releases up to 0.4.0 gave this entry to every dataset. CC BY that somebody chose has a longer title. */
-export function isFormerDefault({ name, title }: Licence): boolean {
-  return name === 'CC-BY-4.0' && title === 'Creative Commons Attribution 4.0';
-}
-
 export function licenceWords({ licenses, licensedParts = [] }: Licensing): string {
   const whole = licenses.map(licenceLabel).join(', ') || 'none';
   const parts = licensedParts.map((part) => `runs from “${part.title}”: ${licenceWords(part)}`);

@@ -47,11 +47,6 @@ export function isDefaultTitle(title: string, runs: Runs, folder: string): boole
   );
 }
 
-/** Whether this is the title that 0.2.0 gave a dataset of several databases, which cannot be read. */
-export function isGarbledTitle(title: string): boolean {
-  return /^Operations on a cluster of .+ or .+ under faults: /.test(title);
-}
-
 /** Returns a user's title as one line. @throws UserError if it is empty */
 export function parseTitle(text: string | undefined): string | undefined {
   const title = text?.replace(/[ \t\r\n]+/g, ' ').trim();

@@ -75,7 +75,7 @@ test('a mapping makes trials of logs, and compares a stated fault with the run w
     'pulled cable, as stated',
   ]);
   assert.notDeepEqual(
-    await column('value', 'results/estimates.csv', "fault = 'pulled cable' AND baseline IS NOT NULL"),
+    await column('ratio', 'performance_summary.csv', "fault = 'pulled cable' AND ratio IS NOT NULL"),
     [],
   );
 });

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
 import { openClientDataset } from '../../test/helpers/data/open-client.js';
-import { absoluteEstimates, ratioEstimates } from '../../test/helpers/data/read-estimates.js';
+import { summariesWithRatio } from '../../test/helpers/data/ratios.js';
 import { confirmedConfigurations } from './derived/configurations.js';
+import { outcomeEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';
 
@@ -112,25 +113,19 @@ test('a fault is compared with the same seconds of runs without one', async () =
 });
 
 test('reads and writes have separate ratios, within blocks', async () => {
-  const all = await ratioEstimates(data);
+  const all = await summariesWithRatio(data);
   const of = (scenario: string, kind: string) =>
     all.find((one) => one.scenario === scenario && one.kind === kind)!;
   const slow = of('disk-throttle-follower', 'write');
-  close(slow.estimates.p99_ms!.value, 12 / 5, 1e-3);
-  close(slow.estimates.answered!.value, 1, 1e-3);
-  close(slow.estimates.served!.value, 1, 1e-3);
-  assert.equal(
-    of('pause-leader', 'write'),
-    undefined,
-    'an outage is told in seconds, and not as a share of a window',
-  );
+  close(slow.ratios.p99_ms!.value, 12 / 5, 1e-3);
+  close(slow.ratios.throughput_per_s!.value, 1, 1e-3);
   const full = of('quorum-lost', 'write');
-  assert.equal(full.estimates.answered!.value, 0);
-  assert.equal(full.estimates.p99_ms, null, 'too many had no answer');
+  assert.equal(full.ratios.throughput_per_s!.value, 0);
+  assert.equal(full.ratios.p99_ms, null, 'too many had no answer');
 });
 
 test('the shares of outcomes during a fault add up to 1', async () => {
-  const all = await absoluteEstimates(data);
+  const all = await outcomeEstimates(data);
   const sharesOf = ({ estimates }: (typeof all)[number]) =>
     (Object.keys(OUTCOME_SHARES) as OutcomeShare[]).reduce(
       (sum, outcome) => sum + (estimates[outcome]?.value ?? 0),

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
 import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
-import { absoluteEstimates, ratioEstimates } from '../../test/helpers/data/read-estimates.js';
+import { summariesWithRatio } from '../../test/helpers/data/ratios.js';
+import { outcomeEstimates } from './derived/estimates.js';
 import { summary } from './derived/summary.js';
 import { runMetrics } from './performance/run-measures.js';
 
@@ -90,16 +91,11 @@ test('a timeline has failed requests as errors, without a latency', async () => 
 const isFailingWrites = (one: { scenario: string; kind: string }) =>
   one.scenario === 'writes' && one.kind === 'write';
 
-test('estimates have the share that failed, and a throughput without it', async () => {
-  const { fail, in_time, late, unknown, p99_ms } = (await absoluteEstimates(data)).find(
-    isFailingWrites,
-  )!.estimates;
-  assert.deepEqual(
-    [fail?.value, in_time?.value, late?.value, unknown?.value, p99_ms],
-    [0.75, 0.25, 0, 0, null],
-  );
-  const { served, answered, mean_ms } = (await ratioEstimates(data)).find(isFailingWrites)!.estimates;
-  assert.deepEqual([served?.value, answered?.value, mean_ms?.value], [0.25, 0.25, 1]);
+test('estimates have the fraction that failed, and the throughput is without it', async () => {
+  const { fail, in_time, late, unknown } = (await outcomeEstimates(data)).find(isFailingWrites)!.estimates;
+  assert.deepEqual([fail?.value, in_time?.value, late?.value, unknown?.value], [0.75, 0.25, 0, 0]);
+  const { ratios, means } = (await summariesWithRatio(data)).find(isFailingWrites)!;
+  assert.deepEqual([ratios.throughput_per_s?.value, ratios.mean_ms?.value, means.p99_ms], [0.25, 1, null]);
 });
 
 test('in a comparison, failed requests wait until the end of the fault', async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { ingestLogs } from '../../test/helpers/data/logs.js';
 import { literal, openDuck } from '../dataset/duck.js';
+import { migrationOf } from '../migrate/index.js';
 import { withDataset } from '../open/dataset.js';
 import { checkResults } from '../sharing/verify/results.js';
 
@@ -36,7 +37,7 @@ test('a long run has narrow buckets only within five minutes of its outage', asy
     await duck.connection.run(
       `COPY (SELECT * REPLACE (${definition} AS definition) FROM earlier) TO ${file}`,
     );
-    return (await checkResults(out)).length;
+    return (await checkResults(out, await migrationOf(out))).length;
   };
   assert.equal(await problemsWith(2), 0, 'version 2 had other buckets for such a run');
   assert.ok((await problemsWith(3)) > 0);

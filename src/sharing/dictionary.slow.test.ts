@@ -15,7 +15,7 @@ import { dictionary, packedDictionary } from './dictionary.js';
 
 test('data/README.md describes the current tables', () => {
   const stored = readFileSync(packagePath('data/README.md'), 'utf8');
-  assert.equal(stored, dictionary(), 'update it with: npm run dataset -- dictionary');
+  assert.equal(stored, dictionary(), 'update it with: npm run readme');
 });
 
 test('the dictionary has every column', () => {
@@ -28,6 +28,11 @@ test('the dictionary has every column', () => {
         column.name,
       );
   }
+});
+
+test('the inputs of other tables are only in the dictionary of a package that has their files', () => {
+  assert.doesNotMatch(dictionary(), /^## (recovery|service_levels|timelines|latency_heat)$/m);
+  assert.match(packedDictionary([{ name: 'recovery', path: 'results/recovery.csv' }]), /^## recovery$/m);
 });
 
 test('the example for DuckDB works with each kind of dataset', async (context) => {

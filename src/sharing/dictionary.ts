@@ -3,14 +3,14 @@ import { packagePath } from '../common/paths.js';
 import type { DataPackage } from '../dataset/datapackage.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
-import { PACKED_TABLES, TIDY_TABLES } from '../open/tables.js';
+import { EXPORTED_TABLES, PACKED_TABLES } from '../open/tables.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';
-import { CURRENT_TABLES } from '../results/store/tables.js';
+import { isDocumented, RUN_TABLES } from '../results/store/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
 export function dictionary(
-  tables: readonly TableDef[] = [...TIDY_TABLES, SERIES_SUMMARY, ...CURRENT_TABLES],
+  tables: readonly TableDef[] = [...EXPORTED_TABLES, SERIES_SUMMARY, ...RUN_TABLES.filter(isDocumented)],
 ): string {
   const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');

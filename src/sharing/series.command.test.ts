@@ -45,7 +45,6 @@ test('series survive a merge, a package and an upgrade, in a format that earlier
     { campaign: 'quick', intervals: 180, zeros: 12 },
     { campaign: 'slow', intervals: 180, zeros: 60 },
   ]);
-  assert.equal((await readDataPackage(join(cwd, 'sent'))).format, 4);
 });
 
 test('a subset has the series of its runs', async () => {

@@ -38,7 +38,6 @@ const ONLY_READ = [
   'test',
   'readme',
   'release',
-  'dictionary',
   '--reduce',
 ];
 

@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import { type TestContext, test } from 'vitest';
 import { figures } from '../../src/figures/index.js';
 import { openDataset } from '../../src/open/dataset.js';
-import type { EstimateRow } from '../../src/results/derived/estimates.js';
 import { latencyDistributions, tailComparison } from '../../src/results/performance/latency-distributions.js';
 import { runMetrics } from '../../src/results/performance/run-measures.js';
 import type { PerformanceSummaryRow } from '../../src/results/performance/summary-table.js';
@@ -87,19 +86,13 @@ test.for([
       })),
     );
     const baseline = trials.map((content) => ({ content, scenario: 'baseline' }));
-    const { data, summary } = await open(context, [...baseline, ...faults.flat()]);
+    const { summary } = await open(context, [...baseline, ...faults.flat()]);
 
     const rows = await summary(`fault <> 'none' AND mean IS NOT NULL`);
     assert.equal(rows.filter(({ metric }) => metric === 'throughput_per_s').length, faultCount);
     assert.equal(rows.filter(({ metric }) => metric === 'mean_ms').length, faultCount);
     for (const { setting, metric, trials: count, mean, baseline_mean, ratio } of rows)
       assert.deepEqual([count, ratio, baseline_mean], [3, 1, mean], `${setting}, ${metric}`);
-
-    const estimates = await data.query<EstimateRow>(
-      'FROM estimates WHERE baseline IS NOT NULL AND value IS NOT NULL',
-    );
-    assert.ok(estimates.length >= 2 * faultCount);
-    assert.deepEqual(new Set(estimates.map(({ value }) => value)), new Set([1]));
   },
 );
 

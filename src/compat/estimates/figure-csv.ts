@@ -15,7 +15,7 @@ export async function withOpenLoops<Answer>(
 ): Promise<Answer & WithOpenLoops> {
   if (!(await measuredSummaries(data)).some(isOpen)) return { ...answer, openLoops: [] };
   const openLoops = await data.query<EstimateRow>(
-    `FROM estimates WHERE claim IS NULL AND measure IN ('served', 'in_time') ORDER BY baseline IS NULL, configuration, kind, measure`,
+    `FROM estimates WHERE measure IN ('served', 'in_time') ORDER BY baseline IS NULL, configuration, kind, measure`,
   );
   return { ...answer, openLoops };
 }

@@ -1,7 +1,6 @@
 // Decides which of a table's extra columns are parameters. docs/reference/import.md states the rule.
 
 import { groupBy } from '../../common/group.js';
-import { wasTakenForResult } from '../../compat/result-names.js';
 import { plainName } from '../logs/column-names.js';
 import { UnclearFile } from '../unclear-file.js';
 import { measureIn } from './headings.js';
@@ -113,8 +112,11 @@ function verdictOn(
   return isRegular && isSorted && isRound && !hasZero ? 'parameter' : 'ambiguous';
 }
 
+const RESULT_WORDS =
+  /(^|_)(mean|avg|average|median|throughput|errors?|errs?|failed|fails?|failures|usage|util|utilization|used|success_rate)(_|$)/;
+
 const hasResultName = (name: string): boolean =>
-  wasTakenForResult(plainName(name)) || measureIn(name) !== undefined;
+  RESULT_WORDS.test(plainName(name)) || measureIn(name) !== undefined;
 
 /** A column that splits no trials may still name a curve or a fault. It never breaks a curve into single points. */
 function labelsCurves({ name, isAmongResults }: ExtraColumn, curves: Groups): boolean {

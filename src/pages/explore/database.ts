@@ -26,8 +26,8 @@ export async function openExplorerData(
   database?: string,
 ): Promise<ExplorerData> {
   let additions!: Omit<ExplorerData, keyof Dataset>;
-  const data = await openTables(folder, async (duck, path, format, queue) => {
-    const definitions = await defineDataset(duck, path, format, database);
+  const data = await openTables(folder, async (duck, path, queue) => {
+    const definitions = await defineDataset(duck, path, database);
     // nothing can be defined once the files are restricted
     await definitions.catalog.defineAll();
     const { resources } = await readDataPackage(path);

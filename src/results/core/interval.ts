@@ -8,18 +8,9 @@ export interface Estimate {
   trials: number;
 }
 
-/** How a number is computed from runs. The last three occur only in the ratios that earlier releases stored. */
-export const METHODS = [
-  'mean',
-  'geometric mean',
-  'within blocks',
-  'middle of blocks',
-  'unpaired means',
-] as const;
-
 export interface Ratio extends Estimate {
   /** Null for the ratio of a configuration to itself. */
-  method: (typeof METHODS)[number] | null;
+  method: 'mean' | null;
 }
 
 /**

@@ -88,8 +88,6 @@ export function estimateRow(
     baseline: null,
     without: null,
     method: estimate?.method ?? null,
-    claim: null,
-    chance: null, // the p-value, which only the rows of claims have
     definition: ESTIMATES_VERSION,
     min: null,
     max: null,

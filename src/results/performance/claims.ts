@@ -45,14 +45,11 @@ function isWithin({ direction, bound }: Pick<ClaimPart, 'direction' | 'bound'>, 
 }
 
 /** All ways to test the parts of the claims, each on one machine. Those within one session come first, and of these the larger. */
-export async function measuredParts(
-  data: Queryable,
-  hasLoad: (mean: ConfigurationSummary) => boolean = repeats2022,
-): Promise<MeasuredPart<ConfigurationSummary>[]> {
+async function measuredParts(data: Queryable): Promise<MeasuredPart<ConfigurationSummary>[]> {
   const reachedLimit = ({ trials }: ConfigurationSummary) =>
     2 * trials.filter(isBelowLimit).length < trials.length;
   const reads = (await measuredSummaries(data))
-    .filter((mean) => mean.kind === 'read' && hasLoad(mean) && reachedLimit(mean))
+    .filter((mean) => mean.kind === 'read' && repeats2022(mean) && reachedLimit(mean))
     .sort((a, b) => b.trials.length - a.trials.length);
   const comparable = groupBy(reads, (mean) => SETUP_COLUMNS.map((name) => mean[name]).join('\n'));
   const [main = []] = [...comparable.values()].sort((a, b) => b.length - a.length);
@@ -75,7 +72,7 @@ function substitutesIn({ part, configurations }: MeasuredPart<ConfigurationSumma
   return configurations.filter(({ severity }, i) => severity !== (part.selectors[i]?.severity ?? severity));
 }
 
-export function testPart(measured: MeasuredPart<ConfigurationSummary> | undefined) {
+function testPart(measured: MeasuredPart<ConfigurationSummary> | undefined) {
   const untested = { ours: null, pValue: null, substitutes: [], origin: null };
   const [first, last] = [measured?.configurations[0], measured?.configurations.at(-1)];
   if (!measured || !first || !last) return untested;

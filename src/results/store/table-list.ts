@@ -2,16 +2,17 @@ import type { Catalog } from '../../dataset/catalog.js';
 import { literal, runSql } from '../../dataset/duck.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { REQUESTS } from '../../dataset/requests.js';
+import { ESTIMATES } from '../derived/estimates.js';
 import { PERFORMANCE_SUMMARY } from '../performance/summary-table.js';
 import { PERFORMANCE } from '../performance/table.js';
 import { SERIES_SUMMARY } from '../series/summary-table.js';
-import { CURRENT_TABLES } from './tables.js';
+import { isDocumented, RUN_TABLES } from './tables.js';
 
 const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
 
 /**
  * Returns a function that makes `show tables` list only the documented tables, and those that the user makes later. The others are helpers,
- * or former names, and can still be queried. DuckDB itself lists all that has been created so far.
+ * and can still be queried. DuckDB itself lists all that has been created so far.
  */
 export async function hideInternalTables(catalog: Catalog): Promise<(sql: string) => string> {
   const documented = [
@@ -20,7 +21,8 @@ export async function hideInternalTables(catalog: Catalog): Promise<(sql: string
     SERIES_SUMMARY,
     REQUESTS,
     FAULT_LABELS,
-    ...CURRENT_TABLES,
+    ESTIMATES,
+    ...RUN_TABLES.filter(isDocumented),
   ].map(({ name }) => literal(name));
   const created = await runSql<{ name: string }>(catalog.duck, 'SHOW TABLES');
   const ours = [...created.map(({ name }) => name), ...catalog.names()].map(literal);

@@ -1,27 +1,25 @@
 import { join } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { readTable } from '../../common/read-table.js';
-import { RUNS_1 } from '../../compat/dataset-1.js';
-import { RESULT_FILES_1 } from '../../compat/results-1.js';
 import { inspectCsv } from '../../dataset/csv-file.js';
-import { readDataPackage } from '../../dataset/datapackage.js';
 import { type Duck, openDuck } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes } from '../../dataset/views.js';
-import { PACKED_TABLES, TIDY_TABLES } from '../../open/tables.js';
+import { migrationOf } from '../../migrate/index.js';
+import { EXPORTED_TABLES, PACKED_TABLES } from '../../open/tables.js';
 
 /** @throws UserError if a dataset has a table or a column that this version does not know, and so would not copy */
 export async function requireKnownContent(folder: string): Promise<void> {
-  const { format, resources } = await readDataPackage(folder);
+  const { description, replacedTables } = await migrationOf(folder);
   using duck = await openDuck();
   const unknown: string[] = [];
-  for (const { name, path } of resources) {
-    const table = (format === 1 && tableOfFormat1(path)) || tableNamed(name);
+  for (const { name, path } of description.resources) {
+    const table = replacedTables.find(({ file }) => file === path) ?? tableNamed(name);
     if (!table) {
       unknown.push(`the table ${path}`);
       continue;
     }
-    if (TIDY_TABLES.includes(table)) continue; // computed again, whatever its file has
+    if (EXPORTED_TABLES.includes(table)) continue; // computed again, whatever its file has
     const known = new Set(table.columns.map((column) => column.name));
     for (const column of await columnsInFile(duck, folder, { ...table, file: path }))
       if (!known.has(column)) unknown.push(`the column ${column} of ${path}`);
@@ -34,10 +32,6 @@ export async function requireKnownContent(folder: string): Promise<void> {
 
 function tableNamed(name: string): TableDef | undefined {
   return PACKED_TABLES.find((table) => table.name === name);
-}
-
-function tableOfFormat1(path: string): TableDef | undefined {
-  return path === RUNS_1.file ? RUNS_1 : PACKED_TABLES.find(({ name }) => RESULT_FILES_1[name] === path);
 }
 
 async function columnsInFile(duck: Duck, folder: string, table: TableDef): Promise<string[]> {

@@ -5,13 +5,13 @@ import type { DataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import {
   haveSameLicences,
-  isFormerDefault,
   type Licence,
   type Licensing,
   licenceWords,
   parseLicences,
 } from '../../dataset/licence.js';
 import { parseTitle } from '../../dataset/title.js';
+import { isUnchosenLicence } from '../../migrate/index.js';
 import { withDataset } from '../../open/dataset.js';
 import { runsMissingWindows } from '../../results/service-levels.js';
 import type { DescribeOptions } from '../describe.js';
@@ -62,7 +62,7 @@ function mergedLicensing(sources: readonly Source[], chosen: readonly Licence[] 
   const parts = sources
     .flatMap(({ title, licenses, licensedParts = [] }) => [{ title, licenses }, ...licensedParts])
     // a licence that nobody chose is not passed on as a grant
-    .filter(({ licenses }) => licenses.length > 0 && !licenses.some(isFormerDefault))
+    .filter(({ licenses }) => licenses.length > 0 && !licenses.some(isUnchosenLicence))
     .filter((part) => !haveSameLicences(part, whole));
   const distinct = new Map(parts.map((part) => [JSON.stringify(part), part]));
   return { ...whole, licensedParts: [...distinct.values()] };
@@ -70,7 +70,7 @@ function mergedLicensing(sources: readonly Source[], chosen: readonly Licence[] 
 
 function sharedLicences(sources: readonly Source[]): readonly Licence[] {
   // if nobody chose the licence of one part, `pack` must still warn of it
-  const model = sources.find(({ licenses }) => licenses.some(isFormerDefault)) ?? sources[0];
+  const model = sources.find(({ licenses }) => licenses.some(isUnchosenLicence)) ?? sources[0];
   if (model && sources.every((one) => haveSameLicences(one, model))) return model.licenses;
   const all = sources.map(({ licenses }) => licenceWords({ licenses })).join('; ');
   say(

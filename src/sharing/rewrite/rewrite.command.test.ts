@@ -13,7 +13,7 @@ import { writeDataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import type { Row } from '../../dataset/schema.js';
 import { openDataset } from '../../open/dataset.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { STORED_TABLES } from '../../open/tables.js';
 import { changeDescription } from '../describe.js';
 import { verify } from '../verify/verify.js';
 import { merge } from './merge.js';
@@ -127,7 +127,7 @@ test('an upgrade judges runs again, and keeps the verdicts of runs without opera
       runs.map((run) => ({ ...run, ...found })),
     ),
   );
-  await writeDataPackage(data, describeRuns(runs), ALL_TABLES);
+  await writeDataPackage(data, describeRuns(runs), STORED_TABLES);
   await upgrade(data);
   assert.deepEqual(await verify(data), []);
   const dataset = await openDataset(data);

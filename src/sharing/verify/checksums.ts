@@ -7,7 +7,7 @@ import { output } from '../../common/output.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { checksummedFiles, type DataPackage, readDataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE, TIDY_FILES } from '../../dataset/files.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { RUN_TABLES } from '../../results/store/tables.js';
 import type { Problem } from './problem.js';
 
 /** `changesWarning` checks a file above this limit by its size alone, because hashing it would take longer than drawing all figures. */
@@ -65,6 +65,6 @@ export async function checkChecksums(folder: string, dataPackage: DataPackage, m
       problems.push({ file, problem: `was changed: its SHA-256 differs from the one in ${PACKAGE_FILE}` });
   }
   const names = new Set(dataPackage.resources.map(({ name }) => name));
-  const unlisted = ALL_TABLES.filter(({ name, file }) => !names.has(name) && existsSync(join(folder, file)));
+  const unlisted = RUN_TABLES.filter(({ name, file }) => !names.has(name) && existsSync(join(folder, file)));
   return [...problems, ...unlisted.map(({ file }) => ({ file, problem: `is not in ${PACKAGE_FILE}` }))];
 }

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { unescapeFormula } from '../../common/formulas.js';
 import { say } from '../../common/say.js';
-import { readDataPackage } from '../../dataset/datapackage.js';
-import { NOT_KNOWN, type TableDef } from '../../dataset/schema.js';
+import type { TableDef } from '../../dataset/schema.js';
+import { type Migration, migrationOf } from '../../migrate/index.js';
 import { withDataset } from '../../open/dataset.js';
 import { TIDY_TABLES } from '../../open/tables.js';
 import type { Problem } from './problem.js';
@@ -17,10 +17,11 @@ const RELATIVE_TOLERANCE = 1e-9;
 export const upgradeAdvice = (folder: string): string =>
   `To write it again: npm run dataset -- upgrade ${folder}`;
 
-/** The file of an earlier release is no error, because that release's dataset is whole. It gets a note. */
+/** A file with other columns is no error, because the dataset is whole. It gets a note. */
 export async function staleTidyFiles(folder: string): Promise<Problem[]> {
   const problems: Problem[] = [];
-  const { resources } = await readDataPackage(folder);
+  const migration = await migrationOf(folder);
+  const { resources } = migration.description;
   const listed = TIDY_TABLES.filter(({ file }) => resources.some(({ path }) => path === file));
   const files = listed.map((table) => {
     const [header = [], ...stored] = parse(readFileSync(join(folder, table.file)), { bom: true });
@@ -32,7 +33,8 @@ export async function staleTidyFiles(folder: string): Promise<Problem[]> {
     for (const { table, stored } of files) {
       if (isOfOtherRelease)
         say(`note: ${table.file} is from another release, and may be stale. ${upgradeAdvice(folder)}`);
-      else problems.push(...firstDifference(table, stored, await data.query(`FROM ${table.name}`)));
+      else
+        problems.push(...firstDifference(table, stored, await data.query(`FROM ${table.name}`), migration));
     }
   });
   return problems;
@@ -42,6 +44,7 @@ function firstDifference(
   { file, columns }: TableDef,
   stored: readonly string[][],
   computed: readonly Record<string, unknown>[],
+  migration: Migration,
 ): Problem[] {
   if (stored.length !== computed.length)
     return [
@@ -50,22 +53,14 @@ function firstDifference(
   for (const [row, cells] of stored.entries()) {
     for (const [index, { name: column }] of columns.entries()) {
       const [text, value] = [cells[index] ?? '', computed[row]?.[column] ?? ''];
-      const isFormerLabel =
-        column === 'label' && isSame(withoutScenarioName(text, computed[row] ?? {}), value);
-      if (!isSame(text, value) && !isFormerLabel)
+      const current = column === 'label' ? migration.currentLabel(text, computed[row] ?? {}) : text;
+      if (!isSame(text, value) && !isSame(current, value))
         return [
           { file, row: row + 1, column, problem: `is stale: it has "${text}", but the runs give "${value}"` },
         ];
     }
   }
   return [];
-}
-
-/** Up to 0.8.0, the label of an imported fault could have the name that the import made up for its scenario. */
-function withoutScenarioName(label: string, { fault, target_role }: Record<string, unknown>): string {
-  const name = `, ${[fault, target_role].filter((part) => part !== NOT_KNOWN).join('-')}`;
-  const index = `${label},`.lastIndexOf(`${name},`);
-  return index < 0 ? label : label.slice(0, index) + label.slice(index + name.length);
 }
 
 /** A package escapes formulas, and has straight apostrophes. */

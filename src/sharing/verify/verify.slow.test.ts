@@ -9,7 +9,7 @@ import { assertUserError } from '../../../test/helpers/rejects.js';
 import { replaceInFile } from '../../../test/helpers/replace-in.js';
 import { readDataPackage, writeDataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { STORED_TABLES } from '../../open/tables.js';
 import { pack } from '../pack.js';
 import { checkChecksums } from './checksums.js';
 import { describeProblems } from './problem.js';
@@ -85,7 +85,7 @@ for (const group of unsound) {
     const { data } = await madeUpDataset(afterFile);
     for (const [, spoil] of group) spoil(data);
     // updates the checksums, so that only the content is wrong
-    await writeDataPackage(data, describeRuns([]), ALL_TABLES);
+    await writeDataPackage(data, describeRuns([]), STORED_TABLES);
     return describeProblems(await verify(data));
   };
   for (const [what, , message] of group)

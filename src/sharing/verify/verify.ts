@@ -4,35 +4,35 @@ import { UserError } from '../../common/errors.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { createTable } from '../../dataset/append.js';
 import { inspectCsv } from '../../dataset/csv-file.js';
-import { readDataPackage } from '../../dataset/datapackage.js';
 import { settingsForDatasets } from '../../dataset/define-tables.js';
 import { type Duck, literal, openDuck, readFilesSql } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes, readCsvSql, selectList } from '../../dataset/views.js';
+import { migrationOf } from '../../migrate/index.js';
 import { defineDataset } from '../../open/dataset.js';
-import { ALL_TABLES } from '../../open/tables.js';
+import { RUN_TABLES } from '../../results/store/tables.js';
 import { CROSS_CHECKS, tableChecks } from './checks.js';
 import { affectsResults, checkChecksums } from './checksums.js';
 import { type Check, describeProblems, type Problem, runCheck } from './problem.js';
 import { checkResults } from './results.js';
 import { staleTidyFiles, upgradeAdvice } from './tidy-files.js';
 
-/** Finds the errors in a dataset, other than stale tidy tables. For the old format 1, checks only that the files are unchanged and can be opened. */
+/** Finds the errors in a dataset, other than stale tidy tables. If it needs an upgrade, checks only that the files are unchanged and can be opened. */
 export async function verify(folder: string): Promise<Problem[]> {
   const path = resolve(folder);
-  const description = await readDataPackage(path);
-  const problems = await checkChecksums(path, description);
-  if (description.format === 1) {
+  const migration = await migrationOf(path);
+  const problems = await checkChecksums(path, migration.description);
+  if (migration.needsUpgrade) {
     if (problems.length > 0) return problems;
     using duck = await openDuck(settingsForDatasets(folder));
-    const { catalog } = await defineDataset(duck, path, description.format);
+    const { catalog } = await defineDataset(duck, path);
     await catalog.defineAll();
     return problems;
   }
   if (problems.filter(affectsResults).some(({ file }) => whyAbsent(join(path, file)))) return problems;
   const changed = new Set(problems.map(({ file }) => file));
   problems.push(...(await checkTables(path, changed)));
-  return problems.some(affectsResults) ? problems : [...problems, ...(await checkResults(path))];
+  return problems.some(affectsResults) ? problems : [...problems, ...(await checkResults(path, migration))];
 }
 
 /** Accepts a dataset whose tidy tables are stale or changed, for a caller that computes them again. */
@@ -53,7 +53,7 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
   using duck = await openDuck(settingsForDatasets(folder));
   const problems: Problem[] = [];
   const readable: TableDef[] = [];
-  for (const table of ALL_TABLES) {
+  for (const table of RUN_TABLES) {
     // skips a Parquet file whose wrong checksum was already reported, because the checks can find the damaged row only in a CSV file
     if (changed.has(table.file) && table.file.endsWith('.parquet')) continue;
     const loadProblems = await loadTable(duck, folder, table, changed.has(table.file));
@@ -64,7 +64,7 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
   const stored = readable.filter(({ file }) => existsSync(join(folder, file)));
   const checks: Check[] = [];
   for (const table of stored) checks.push(...(await tableChecks(duck, table, names)));
-  if (readable.length === ALL_TABLES.length) checks.push(...CROSS_CHECKS);
+  if (readable.length === RUN_TABLES.length) checks.push(...CROSS_CHECKS);
   for (const check of checks) problems.push(...(await runCheck(duck, check)));
   return problems;
 }

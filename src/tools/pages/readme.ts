@@ -17,6 +17,7 @@ import { TOOLS } from '../../ingest/logs/tools/index.js';
 import { withDataset } from '../../open/dataset.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
 import { fillMarkers } from '../../pages/readme/markdown.js';
+import { dictionary } from '../../sharing/dictionary.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
@@ -45,7 +46,7 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
 async function manualPaths(): Promise<string[]> {
   const files = await readdir(packagePath('docs'), { recursive: true });
   const docs = files.filter((file) => file.endsWith('.md')).map((file) => packagePath('docs', file));
-  return [packagePath('README.md'), packagePath('data/README.md'), ...docs];
+  return [packagePath('README.md'), ...docs];
 }
 
 async function unchangedPage(path: string): Promise<PageUpdate> {
@@ -61,6 +62,7 @@ async function withNumbers(update: PageUpdate): Promise<PageUpdate> {
 async function pagesWithTables(): Promise<PageUpdate[]> {
   const comparison = await readComparison();
   const pages = [
+    { ...(await unchangedPage(packagePath('data/README.md'))), after: dictionary() },
     await fillTables('docs/reference/commands.md', { commands: commandReference() }),
     await fillTables('docs/reference/scenarios.md', { kinds: faultKindsTable() }),
     await fillTables('docs/reference/figures.md', {

@@ -1,49 +1,42 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { createEstimates } from '../compat/estimates/create.js';
-import { FORMER_RESULTS } from '../compat/former-results.js';
-import { completedImpactSql, declareDisruptionOfSeconds } from '../compat/impact-1.js';
-import { declareCorrectedWindows, withCorrectedWindows } from '../compat/overrun-windows.js';
-import { defineResultsOfFormat1 } from '../compat/results-1.js';
-import { storedSql, TRANSLATED_VERSION, translatedSql } from '../compat/translated.js';
 import { type Catalog, hasRows, untilSuccess } from '../dataset/catalog.js';
 import { defineTable } from '../dataset/views.js';
-import { copiedRuns } from '../results/core/copies.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ONLY_TOTALS } from '../results/core/run-filters.js';
-import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
 import { withSilentSeconds } from '../results/seconds.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
-import { declareTidyTables } from './tidy-tables.js';
+import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
+import { declareCorrectedWindows, withCorrectedWindows } from './overrun-windows.js';
+import { defineResultsOfFormat1 } from './results-1.js';
+import { SUPERSEDED_RESULTS } from './superseded-results.js';
+import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 
 /** The full name finds all runs, even if a temporary table hides those of other databases. */
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
   AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AND NOT ${ONLY_TOTALS}`;
 
-/** These count late requests. */
-const OF_LATENESS: readonly Result[] = [RESULTS.seconds, RESULTS.impact];
-
 /**
  * Declares the results of a dataset. Their rows are stored, or computed from requests, or converted from the tables of older datasets.
- * @param hasOwnLateness whether requests are late after another time than in the stored results
+ * @param recomputed results whose stored rows must not be used
  */
-export function declareStoredResults(
+export function declareResults(
   catalog: Catalog,
   folder: string,
   format: number,
-  hasOwnLateness = false,
+  recomputed: readonly Result[],
 ): void {
   const { duck } = catalog;
-  for (const result of [...RESULT_TABLES, ...Object.values(FORMER_RESULTS)]) {
+  for (const result of [...RESULT_TABLES, ...Object.values(SUPERSEDED_RESULTS)]) {
     const view = `stored_${result.name}`;
-    catalog.declare(view, async (earlier) => {
+    catalog.declareHelper(view, async (earlier) => {
       const isDefined = format === 1 && (await defineResultsOfFormat1(earlier, folder, result, view));
       if (!isDefined) await defineTable(duck, folder, result, view);
     });
   }
   const isStored = ({ file }: Result) => format > 1 && existsSync(join(folder, file));
-  // older datasets store the tables of `FORMER_RESULTS` instead of those of `RESULTS`
+  // older datasets store the tables of `SUPERSEDED_RESULTS` instead of those of `RESULTS`
   const hasNewTables = isStored(RESULTS.service_levels);
   const lacksRequests = untilSuccess(() => hasRows(catalog, RUNS_WITHOUT_REQUESTS));
 
@@ -68,27 +61,9 @@ export function declareStoredResults(
     if (result === RESULTS.impact) declareDisruptionOfSeconds(catalog);
     if (result === RESULTS.service_levels) declareCorrectedWindows(catalog, sourceOf);
     catalog.declareView(result.name, async () => {
-      const sql = hasOwnLateness && OF_LATENESS.includes(result) ? rowsSql(result) : await sourceOf(result);
+      const sql = recomputed.includes(result) ? rowsSql(result) : await sourceOf(result);
       if (result === RESULTS.service_levels) return withCorrectedWindows(sql);
       return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
     });
   }
-  declareTidyTables(catalog);
-  if (hasOwnLateness) catalog.declare(ESTIMATES.name, createEstimates);
-  else declareEstimates(catalog, folder);
-}
-
-function declareEstimates(catalog: Catalog, folder: string): void {
-  catalog.declare('stored_estimates', ({ duck }) => defineTable(duck, folder, ESTIMATES, 'stored_estimates'));
-  catalog.declare(ESTIMATES.name, async (earlier) => {
-    const currentRows = `stored_estimates WHERE definition = ${ESTIMATES_VERSION}`;
-    // up to release 0.4.0, estimates rested on other rules for the impact, and counted copies as trials
-    const mayBeWrong =
-      (await hasRows(earlier, `stored_impact WHERE NOT ${isCurrentSql(RESULTS.impact)}`)) ||
-      (await copiedRuns(earlier)).size > 0 ||
-      (await hasRows(earlier, 'corrected_windows'));
-    if (!mayBeWrong && (await hasRows(earlier, currentRows)))
-      await earlier.query(`CREATE VIEW estimates AS FROM ${currentRows}`);
-    else await createEstimates(earlier);
-  });
 }

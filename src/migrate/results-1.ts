@@ -1,17 +1,22 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Catalog } from '../dataset/catalog.js';
-import type { Column } from '../dataset/schema.js';
+import type { Column, TableDef } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
-import type { Result } from '../results/core/result.js';
+import { SUPERSEDED_RESULTS } from './superseded-results.js';
 
 /** The file of each result in format 1. These files hold only the runs whose requests are not in the dataset. */
-export const RESULT_FILES_1: Readonly<Record<string, string>> = {
+const RESULT_FILES_1: Readonly<Record<string, string>> = {
   outcomes: 'tallies.csv',
   percentiles: 'percentiles.csv',
   windows: 'windows.csv',
   outages: 'outages.csv',
 };
+
+export const RESULT_TABLES_1: readonly TableDef[] = Object.values(SUPERSEDED_RESULTS).flatMap((table) => {
+  const file = RESULT_FILES_1[table.name];
+  return file ? { ...table, file } : [];
+});
 
 /** Returns SQL for the seconds from a run's fault to the first event that meets `condition`. */
 const secondsUntil = (condition: string) =>
@@ -35,7 +40,7 @@ const COLUMN_OVERRIDES: Readonly<Record<string, Partial<Column>>> = {
 export async function defineResultsOfFormat1(
   catalog: Catalog,
   folder: string,
-  result: Result,
+  result: TableDef,
   view: string,
 ): Promise<boolean> {
   const file = RESULT_FILES_1[result.name];

@@ -32,7 +32,7 @@ export function storedSql({ name }: Result): string {
 }
 
 /**
- * SQL that converts the old result tables (`FORMER_RESULTS`, here as `stored_NAME`) to the current ones, for older datasets that
+ * SQL that converts the old result tables (`SUPERSEDED_RESULTS`, here as `stored_NAME`) to the current ones, for older datasets that
  * lack the requests of some runs. Each old table covers either the client or the 2022 benchmark. Values that were not stored become null.
  */
 const TRANSLATIONS: Readonly<Record<string, string>> = {

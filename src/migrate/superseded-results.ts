@@ -1,4 +1,4 @@
-import { boolean, type Column, double, nanoseconds, varchar } from '../dataset/schema.js';
+import { boolean, type Column, double, nanoseconds, type TableDef, varchar } from '../dataset/schema.js';
 import { amount, count, type Result, result } from '../results/core/result.js';
 import { latencies } from '../results/latencies.js';
 import { recovery } from '../results/recovery.js';
@@ -19,14 +19,13 @@ function pickColumns<const R extends Result, N extends R['columns'][number]['nam
 /** Declares a column as not null, because the old table always had a value there. */
 const notNull = <C extends Column>({ optional: _, ...column }: C) => column as NotNull<C>;
 
-const formerResult = <const N extends string, const C extends readonly Column[]>(
-  declaration: Omit<Parameters<typeof result<N, C>>[0], 'perRun'>,
-) => result({ ...declaration, from: 'results', perRun: '' });
+const supersededResult = (declaration: Omit<Parameters<typeof result>[0], 'perRun'>): TableDef =>
+  result({ ...declaration, perRun: '' });
 
 const op = varchar('op', 'exec is a write, query a read', { oneOf: OPS });
-/** The files of results that older datasets have. They are only read, to be converted by translated.ts. */
-export const FORMER_RESULTS = {
-  availability: formerResult({
+/** Datasets up to 0.9.0 have these files. They are only read if today's results are missing: translated.ts converts them. */
+export const SUPERSEDED_RESULTS = {
+  availability: supersededResult({
     name: 'availability',
     version: 2,
     key: [],
@@ -37,7 +36,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(recovery, 'unknown_writes').map(notNull),
     ],
   }),
-  client_windows: formerResult({
+  client_windows: supersededResult({
     name: 'client_windows',
     version: 3,
     key: ['from_s', 'to_s', 'kind'],
@@ -49,7 +48,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(serviceLevels, 'p50_due_ms', 'p99_due_ms', 'p50_sent_ms', 'p99_sent_ms'),
     ],
   }),
-  outages: formerResult({
+  outages: supersededResult({
     name: 'outages',
     version: 1,
     key: [],
@@ -59,7 +58,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(recovery, 'new_leader_s', 'lift_s'),
     ],
   }),
-  outcomes: formerResult({
+  outcomes: supersededResult({
     name: 'outcomes',
     version: 1,
     key: ['op', 'outcome', 'error_class'],
@@ -72,7 +71,7 @@ export const FORMER_RESULTS = {
       nanoseconds('latency_ns?', 'Sum of their latencies; null unless ok'),
     ],
   }),
-  percentiles: formerResult({
+  percentiles: supersededResult({
     name: 'percentiles',
     version: 1,
     key: ['op', 'share'],
@@ -84,7 +83,7 @@ export const FORMER_RESULTS = {
       nanoseconds('latency_ns', 'The percentile, never interpolated'),
     ],
   }),
-  response_times: formerResult({
+  response_times: supersededResult({
     name: 'response_times',
     version: 2,
     key: ['part', 'kind', 'since', 'share'],
@@ -100,7 +99,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(latencies, 'n').map(notNull),
     ],
   }),
-  service: formerResult({
+  service: supersededResult({
     name: 'service',
     version: 2,
     key: ['second', 'kind'],
@@ -111,7 +110,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(seconds, 'within_100ms', 'within_1s', 'attempts'),
     ],
   }),
-  steady: formerResult({
+  steady: supersededResult({
     name: 'steady',
     version: 3,
     key: [],
@@ -122,7 +121,7 @@ export const FORMER_RESULTS = {
       amount('read_mean_ms?', 'ms', 'Mean latency of the successful reads; null if there were none'),
     ],
   }),
-  windows: formerResult({
+  windows: supersededResult({
     name: 'windows',
     version: 3,
     key: ['from_s', 'to_s'],

@@ -8,7 +8,7 @@ import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
 import { literal, openDuck } from '../dataset/duck.js';
 import { withDataset } from '../open/dataset.js';
-import { ALL_TABLES } from '../open/tables.js';
+import { STORED_TABLES } from '../open/tables.js';
 import { rewrite } from '../sharing/rewrite/rewrite.js';
 import { upgrade } from '../sharing/rewrite/upgrade.js';
 import { verify } from '../sharing/verify/verify.js';
@@ -45,9 +45,8 @@ async function storeWithOverrun(kept: 'requests' | 'time series' | 'neither'): P
     'seconds = 10, served = 500, offered = 500, ok = 500, definition = 1 WHERE from_s = 5',
   );
 
-  await update('estimates.csv', `value = 50 WHERE measure = 'answered'`);
   if (kept === 'neither') await update('seconds.parquet', 'served = NULL');
-  await writeDataPackage(folder, description, ALL_TABLES);
+  await writeDataPackage(folder, description, STORED_TABLES);
   return folder;
 }
 
@@ -71,12 +70,6 @@ test.for([
     if (kept === 'requests') assert.deepEqual(await verify(folder), []);
     assert.deepEqual(await readsOf(folder, 'frozen'), expected);
     assert.equal((await readsOf(folder, 'harmless'))?.['throughput_per_s'], 50);
-    const answered = await withDataset(folder, (data) =>
-      data.query(
-        `SELECT DISTINCT configuration FROM estimates WHERE measure = 'answered' AND value = 50 AND fault = 'pause'`,
-      ),
-    );
-    assert.deepEqual(answered, [{ configuration: 'harmless' }]);
 
     await upgrade(folder);
     assert.deepEqual(await readsOf(folder, 'frozen'), expected);
