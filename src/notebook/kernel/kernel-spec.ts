@@ -14,8 +14,7 @@ export const KERNEL = 'dqlite-reliability';
 /** Installs the kernel in `.cache` of the current folder. Returns the environment variables that let Jupyter find it there. */
 export async function installLocalKernel(): Promise<Record<string, string>> {
   const dataDir = resolve('.cache/jupyter');
-  // the kernel is also installed as `tslab`, the name that notebooks of this project's first release ask for
-  for (const name of [KERNEL, 'tslab']) await installKernel(dataDir, name);
+  await installKernel(dataDir);
   const existing = process.env['JUPYTER_PATH'];
   return { JUPYTER_PATH: existing ? `${dataDir}${delimiter}${existing}` : dataDir };
 }
@@ -31,15 +30,15 @@ export async function uninstallKernel(dataDir?: string): Promise<string> {
 }
 
 /** `dataDir` is a data folder of Jupyter, such as `share/jupyter` in a virtual environment. Default: the user's own data folder. */
-export async function installKernel(dataDir?: string, name = KERNEL): Promise<string> {
+export async function installKernel(dataDir?: string): Promise<string> {
   const main = packagePath('dist/src/notebook/kernel-main.js');
   const spec = {
     argv: [process.execPath, ...NODE_FLAGS, main, '{connection_file}'],
-    display_name: `TypeScript (${name})`,
+    display_name: `TypeScript (${KERNEL})`,
     language: 'typescript',
     env: MODULE_PATHS,
   };
-  const folder = join(dataDir ?? (await userDataDir()), 'kernels', name);
+  const folder = join(dataDir ?? (await userDataDir()), 'kernels', KERNEL);
   await writeFileWhole(join(folder, 'kernel.json'), `${JSON.stringify(spec, null, 1)}\n`);
   return folder;
 }
