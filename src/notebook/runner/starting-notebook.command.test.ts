@@ -26,3 +26,9 @@ test('the starting notebook follows the data until its cells are changed, and ot
   assert.equal((await runCli(['notebooks', '--write'], { cwd })).exitCode, 0);
   assert.equal(readFileSync(copy, 'utf8'), edited);
 });
+
+test('a project’s own folder of notebooks needs no template', async (context) => {
+  const folder = temporaryFolder(context);
+  renameSync(await writeTestNotebook(folder, ['1']), join(folder, 'results.plots.ipynb'));
+  assert.match((await recording(() => startingNotebook(folder, '/a/results'))).stderr, /has your changes/);
+});

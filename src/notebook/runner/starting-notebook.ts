@@ -13,7 +13,7 @@ const TEMPLATE = '08-your-plots.ipynb';
 export async function startingNotebook(folder: string, dataset: string): Promise<string> {
   const name = basename(dataset) + STARTING_SUFFIX;
   const path = join(folder, name);
-  // a folder that an earlier release copied has no template
+  // a project's own folder `notebooks` has no template
   const template = readNotebook(
     join(existsSync(join(folder, TEMPLATE)) ? folder : packagePath('notebooks'), TEMPLATE),
   );
