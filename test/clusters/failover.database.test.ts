@@ -23,7 +23,14 @@ test('a copy of Valkey’s example loses writes, and Valkey itself has the other
   cpSync(packagePath('collect/examples/valkey'), folder, { recursive: true });
   await execa('npm', ['install', '--no-audit', '--no-fund'], { cwd: folder });
   const command = [process.execPath, packagePath('dist/src/cli/main.js')];
-  const options = ['--faults', 'cut-off-from-peers', '--max-lost', '0', '--name', `valkey-${process.pid}`];
+  const options = [
+    '--faults',
+    'cut-off-from-its-peers',
+    '--max-lost',
+    '0',
+    '--name',
+    `valkey-${process.pid}`,
+  ];
   const installation = { folder, command, env: { GITHUB_STEP_SUMMARY: '' } };
   const { exitCode, stdout, all } = await runInstalled(installation, 'failover', 'valkey.ts', ...options);
 

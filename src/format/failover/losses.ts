@@ -32,7 +32,7 @@ export const scenarioOf = (loss: Loss): string =>
 /** The names for `--faults`. */
 export const LOSS_OPTIONS = LOSS_NAMES.map((loss) => typedName(LOSSES[loss]));
 
-/** Finds a loss by its label, or by the name of its scenario, which release 0.3.0 asked for. */
+/** Finds a loss by its label. */
 export function lossNamed(name: string): Loss | undefined {
-  return LOSS_NAMES.find((loss, i) => name === loss || typedName(name) === LOSS_OPTIONS[i]);
+  return LOSS_NAMES[LOSS_OPTIONS.indexOf(typedName(name))];
 }
