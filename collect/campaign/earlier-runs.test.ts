@@ -49,6 +49,27 @@ test('a campaign continues from a dataset without its captures', async (t) => {
   await assert.rejects(readEarlierRuns(folder, 'fault'), /no runs .* fault\b.*--name .*faults .*others/);
 });
 
+test.for([
+  ['without padding', { value_bytes: 100 }, {}, 'container', true],
+  ['without a flush time', {}, {}, 'ext4-on-fuse', true],
+  ['with both settings', { value_bytes: 100, padding: 'constant' }, { flush_ms: 0 }, 'ext4-on-fuse', false],
+  ['that needs neither', { value_bytes: 0 }, {}, 'ext4', false],
+] as const)('a dataset is refused only for an outdated method: a run %s', async (example, t) => {
+  const [, client, nodes, fileSystem, isRefused] = example;
+  const folder = await folderOf(t);
+  const settings = [client, nodes].map((value) => `"${JSON.stringify(value).replaceAll('"', '""')}"`);
+  const lines = [
+    'campaign,run_id,trial,block,client_settings,node_settings,file_system',
+    `faults,crash-t1,1,1,${settings.join(',')},${fileSystem}`,
+    'others,baseline-t1,1,1,,,container',
+  ];
+  await writeFile(join(folder, 'runs.csv'), `${lines.join('\n')}\n`);
+  const reading = readEarlierRuns(folder, 'faults');
+  if (isRefused) await assert.rejects(reading, /outdated method.*crash-t1.*ingest.*leave out --after/s);
+  else assert.equal((await reading).length, 1);
+  assert.equal((await readEarlierRuns(folder, 'others')).length, 1);
+});
+
 test('a folder with neither captures nor a dataset is refused', async (t) => {
   await assert.rejects(readEarlierRuns(await folderOf(t), 'faults'), /there is no campaign in/);
 });

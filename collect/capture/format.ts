@@ -83,7 +83,7 @@ const SCHEMAS = {
   BOOLEAN: z.boolean(),
 };
 
-/** Returns the schema for the values of a column. An optional column defaults to null, because older captures may not have it. */
+/** Returns the schema for the values of a column. An optional column defaults to null, because a stored capture may not have it. */
 function columnSchema(column: Column): z.ZodType {
   const type: z.ZodType = column.oneOf ? z.enum(column.oneOf as [string, ...string[]]) : SCHEMAS[column.type];
   return column.optional ? type.nullable().default(null) : type;

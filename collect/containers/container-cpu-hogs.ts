@@ -29,7 +29,7 @@ interface Hog {
  */
 export async function containerCpuHogs(
   count: number,
-  cpu: number | string | undefined,
+  cpu: number | undefined,
   place: HogPlace,
 ): Promise<CpuHogs> {
   const machines = [...new Set(place.nodes.map(place.machineOf))];
@@ -50,11 +50,7 @@ export async function containerCpuHogs(
   };
 }
 
-async function startHog(
-  machine: Machine,
-  cpu: number | string | undefined,
-  { image, label }: HogPlace,
-): Promise<Hog> {
+async function startHog(machine: Machine, cpu: number | undefined, { image, label }: HogPlace): Promise<Hog> {
   const { engine } = machine;
   const id = await createContainer(engine, label, {
     Image: image,

@@ -41,7 +41,7 @@ export const clientSchema = z.strictObject({
   /** The exponent of Zipf's law, by which some keys are used more than others; 0 is uniform. */
   zipf: z.number().min(0).max(10).default(0),
   value_bytes: z.int().min(0).max(1_048_576).default(0),
-  /** Whether those bytes are new in every write. Runs of releases up to 0.8.0 lack this setting, and had constant bytes. Default: random. */
+  /** Whether those bytes are new in every write. Default: random. A stored run without this setting had constant bytes. */
   padding: z.enum(['random', 'constant']).optional(),
   /** Whether writes to registers return the row that they wrote (RETURNING). Default: false. */
   returning: z.boolean().optional(),

@@ -137,7 +137,7 @@ export interface Nodes {
   /** Reads the node's current limit from the kernel, in bytes per second; null if there is none. */
   diskLimit(node: Node): Promise<number | null>;
   /** Starts paused CPU hogs. If possible, each has the CPU weight of a node. With `cpu`, they are all pinned to that core. */
-  startCpuHogs(count: number, cpu?: number | string): Promise<CpuHogs>;
+  startCpuHogs(count: number, cpu?: number): Promise<CpuHogs>;
   /** Reads a file in /proc or /sys of a node's machine. Default: the nodes run on this machine. */
   readKernelFile?(node: Node, path: string): Promise<string | undefined>;
   networkShell(node: Node): Promise<NetworkShell>;

@@ -19,7 +19,7 @@ const UNIT_FACTORS: Record<string, Record<string, number>> = {
 };
 /** Users can write these names with spaces, hyphens or underscores between the words. */
 const ENUM_VALUES = [...FAULT_KINDS, ...TARGET_NAMES, ...WORKLOAD_NAMES, ...MODELS];
-/** These are stored as weights, which earlier releases can read too. */
+/** These are stored as weights, so that both spellings of a mix give one configuration. */
 const PURE_MIXES = new Map([
   ['read-only', { read: 1 }],
   ['write-only', { write: 1 }],

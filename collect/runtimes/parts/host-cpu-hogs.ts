@@ -15,7 +15,7 @@ const START_TIMEOUT_MS = 5000;
  * @param cpu the core to which all CPU hogs are pinned. Default: they can use all cores.
  * @param campaign the campaign's name, for the cgroups of the CPU hogs. Null if cgroups cannot be created on this machine.
  */
-export async function hostCpuHogs(count: number, cpu: number | string | undefined, campaign: string | null) {
+export async function hostCpuHogs(count: number, cpu: number | undefined, campaign: string | null) {
   const pinCommand = cpu === undefined ? [] : ['taskset', '-c', String(cpu)];
   const [command = '', ...args] = [...DIE_WITH_PARENT, ...pinCommand, 'sh', '-c', HOG_SCRIPT, 'cpu-hog'];
   const names = Array.from({ length: count }, (_, i) => `cpu-hog${i + 1}`);

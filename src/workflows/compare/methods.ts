@@ -1,7 +1,7 @@
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { CommonCondition } from './sides.js';
 
-/** What may differ between runs that are compared. Releases up to 0.8.0 recorded neither setting. */
+/** What may differ between runs that are compared. A stored run may record neither setting. */
 const METHODS: readonly ((configuration: Configuration) => string)[] = [
   ({ client_settings }) =>
     `${JSON.parse(client_settings ?? '{}').padding ?? 'constant'} padding in its writes`,

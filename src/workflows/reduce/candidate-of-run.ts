@@ -12,7 +12,7 @@ export function candidateOf(run: Row<'runs'>): Candidate {
       `${run.run_id} was made with ${run.workload === OWN_WORKLOAD ? 'a load of its own' : 'the 2022 benchmark'}. --reduce needs a run with another workload, such as registers`,
     );
   }
-  // in older datasets, the policy kine-2023 has the name kine
+  // the stored policy kine means kine-2023, whereas kine in a scenario means the newest
   const settings = run.client_settings.replace('"policy":"kine"', '"policy":"kine-2023"');
   const client = JSON.parse(settings) as Record<string, unknown>;
   if (client['value_bytes']) client['padding'] ??= 'constant';

@@ -182,9 +182,8 @@ test('--full and --today plan scenarios instead of a study', async () => {
   });
 });
 
-test('a campaign that an earlier release began keeps its own plan', async () => {
-  const { study, jobs, scenarios } = await resume(undefined);
-  assert.deepEqual([study, jobs, scenarios], [undefined, undefined, []]);
+test('a study does not continue a campaign that has only scenarios', async () => {
+  await assert.rejects(resume(undefined), /mine was begun with another value of its design/);
 });
 
 test('on hosts, CPU hogs hit one host', async () => {

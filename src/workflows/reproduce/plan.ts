@@ -105,27 +105,15 @@ async function planStudy(
   };
 }
 
-/** A plan without scenarios continues with those that the existing campaign has stored. */
 function planResumption(
   existing: ExistingCampaign,
   request: StudyRequest,
   possible: Selection,
 ): CampaignPlan {
-  const { file, options, systems } = request;
-  if (options.writeSeconds && !existing.study?.unbroken.includes('write'))
-    throw otherStudyError(existing.folder, '--write-seconds');
-  if (!existing.study) {
-    // this campaign has only scenarios
-    if (file || options.faults || options.kind) throw otherStudyError(existing.folder, 'its design');
-    return { durationS: SHORT.durationS, trials: options.trials ?? 1, scenarios: [] };
-  }
-
+  if (!existing.study) throw otherStudyError(existing.folder, 'its design');
   const study = resumedStudy(existing.study, request);
   requireSameStudy(study, existing.study, existing.folder);
-  const plan = studyPlan(systems, study, possible);
-  // The stored campaign may have other scenarios for dqlite. Other systems need theirs in the plan,
-  // because they start anew if they have changed.
-  return isOnlyDqlite(systems) && !file ? { ...plan, scenarios: [] } : plan;
+  return studyPlan(request.systems, study, possible);
 }
 
 /** The number of trials and the length of write runs keep their values, unless the user states them again. */
