@@ -20,7 +20,7 @@ func TestMissingFieldsHaveDefaults(t *testing.T) {
 }
 
 func TestAPolicyMayChangeFieldsOfANamedOne(t *testing.T) {
-	config, err := loadedConfig(t, "{"+smallest+`, "policy": {"name": "lxd", "attempts": 3}}`)
+	config, err := loadedConfig(t, "{"+smallest+`, "policy": {"name": "lxd-2022", "attempts": 3}}`)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,7 +42,7 @@ func randomBytes(length int) []byte {
 	return bytes[:length]
 }
 
-// filler is the constant padding, which campaigns of releases up to 0.8.0 keep when they are resumed.
+// filler is the padding of every write if constant_padding is set.
 var filler = func() []byte {
 	bytes, state := make([]byte, maxPadding), uint32(2463534242)
 	for i := range bytes {

@@ -76,10 +76,6 @@ var policies = map[string]Policy{
 	},
 }
 
-// legacyNames says what kine and lxd mean in the plans of older campaigns. Today, kine in a scenario means kine-2025.
-// New plans never have the short names, because collect/model/client-settings.ts replaces them by the full names.
-var legacyNames = map[string]string{"kine": "kine-2023", "lxd": "lxd-2022"}
-
 // UnmarshalJSON takes the preset with the given name. The other fields then replace values of this preset.
 func (p *Policy) UnmarshalJSON(text []byte) error {
 	var named struct {
@@ -90,9 +86,6 @@ func (p *Policy) UnmarshalJSON(text []byte) error {
 	}
 	if named.Name == "" {
 		named.Name = defaultPolicy
-	}
-	if today, former := legacyNames[named.Name]; former {
-		named.Name = today
 	}
 	preset, known := policies[named.Name]
 	if !known {

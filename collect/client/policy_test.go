@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"testing"
 	"time"
 )
@@ -81,13 +80,4 @@ func has(reasons []Reason, reason Reason) bool {
 		}
 	}
 	return false
-}
-
-func TestFormerNamesOfPoliciesStillWork(t *testing.T) {
-	for former, today := range map[string]string{"kine": "kine-2023", "lxd": "lxd-2022"} {
-		var policy Policy
-		if err := json.Unmarshal([]byte(`{"name": "`+former+`"}`), &policy); err != nil || policy.Name != today {
-			t.Errorf("%s: expected %s, received %q, %v", former, today, policy.Name, err)
-		}
-	}
 }
