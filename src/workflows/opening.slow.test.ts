@@ -234,8 +234,11 @@ test('a disk delay under which no flush happened shows nothing', async (context)
   );
 });
 
-test('runs are counted exactly', async () => {
-  assert.match(await opening(packagePath('data/verdicts')), / 2 of 1,512 runs returned inconsistent data/);
+test('runs are counted exactly', async (context) => {
+  const rows = [HEADER, ...Array(1510).fill('none,,100'), ...Array(2).fill('flood,leader,crashed')];
+  const folder = writeFiles(context, { 'runs.csv': rows.join('\n') });
+  await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
+  assert.match(await opening(join(folder, 'data')), /^2 of 1,512 runs failed/);
 });
 
 test('a replaced leader and a gain on a shared machine are noted', async () => {

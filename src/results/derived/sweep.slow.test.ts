@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../../../test/helpers/after-file.js';
-import { openClientDataset } from '../../../test/helpers/data/open-client.js';
-import { packagePath } from '../../common/paths.js';
-import { openDataset } from '../../open/dataset.js';
+import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
+import { openClientDataset, openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { sweeps } from './sweep.js';
 
 const all = await sweeps(await openClientDataset(afterFile));
@@ -42,9 +41,30 @@ test('a severity is left out if most of its runs were not confirmed', () => {
   );
 });
 
+/** Two trials of each CPU limit. From 0.05 CPU down, all writes fail during the fault, but no read. */
+function cpuSweep(): Record<string, MadeUpLoad> {
+  const loads: Record<string, MadeUpLoad> = {};
+  for (const severity of [0.5, 0.2, 0.1, 0.05, 0.02])
+    for (const trial of [1, 2])
+      loads[`limit-${severity}-t${trial}`] = {
+        outage: { fromS: 5, toS: 5 },
+        failing: { fromS: 5, toS: severity <= 0.05 ? 15 : 5 + trial, only: 'write' },
+        run: {
+          scenario: 'sweep-cpu-limit',
+          fault: 'cpu-limit',
+          fault_confirmed: true,
+          target_role: 'leader',
+          severity,
+          severity_unit: 'cpus',
+          lift_at_s: 15,
+          trial,
+        },
+      };
+  return loads;
+}
+
 test('lost writes and lost reads are counted separately, as in the table estimates', async (context) => {
-  const data = await openDataset(packagePath('data', 'sweeps'));
-  context.onTestFinished(() => data.close());
+  const data = await openDatasetOfLoads(context, cpuSweep());
   const cpu = (await sweeps(data)).find(
     ({ fault, target_role }) => fault === 'cpu-limit' && target_role === 'leader',
   );

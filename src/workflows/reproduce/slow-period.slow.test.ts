@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { test } from 'vitest';
 import { afterFile } from '../../../test/helpers/after-file.js';
+import { writeFiles } from '../../../test/helpers/data/logs.js';
 import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
 import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { assertTells } from '../../../test/helpers/facts.js';
@@ -8,6 +10,7 @@ import { captionOf, specOf } from '../../../test/helpers/figures/five-plots.js';
 import { packagePath } from '../../common/paths.js';
 import timeline from '../../figures/timeline.js';
 import { performanceText } from '../../format/tables/performance-text.js';
+import { ingest } from '../../ingest/ingest.js';
 import { withDataset } from '../../open/dataset.js';
 import { impacts } from '../../results/derived/impacts.js';
 import { configurationSummaries } from '../../results/performance/summaries.js';
@@ -117,11 +120,30 @@ test('rates say so if only some trials have a stored timeline', () =>
     assert.match(await performanceText(data), /Trials are left out if their timeline is not stored/);
   }));
 
-test('a total uses the trials that have a throughput, and a timeline one row of a fault with several lengths', () =>
-  withDataset(packagePath('data/lengths'), async (data) => {
-    assert.match(await performanceText(data), /Total throughput.*200 ms[^\n]* requests +1 +39\.3 /s);
-    assert.equal(typicalConfigurations(await impacts(data)).length, 1);
-  }));
+test('a total uses the trials that have a throughput', async (context) => {
+  const rows = [
+    'fault,role,trial,kind,throughput,p99_ms',
+    ...['flood,leader,1,read,39,5', 'flood,leader,1,write,0.3,5'],
+    ...['flood,leader,2,read,,5', 'flood,leader,2,write,,5'],
+  ];
+  const folder = writeFiles(context, { 'runs.csv': rows.join('\n') });
+  await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
+  const text = await withDataset(join(folder, 'data'), (data) => performanceText(data));
+  assert.match(text, /Total throughput.*flood[^\n]* requests +1 +39\.3\b/is);
+});
+
+test('a timeline has one row of a fault with several lengths', async (context) => {
+  const loads: Record<string, MadeUpLoad> = {};
+  for (const severity of [20, 200])
+    for (const toS of [7, 10, 15])
+      loads[`delay-${severity}-until-${toS}`] = {
+        failing: { fromS: 5, toS, only: 'write' },
+        events: eventsOf([5, toS]),
+        run: { ...DELAY, severity, lift_at_s: toS, scenario: 'lengths' },
+      };
+  const all = await impacts(await openDatasetOfLoads(context, loads));
+  assert.deepEqual([all.length, typicalConfigurations(all).length], [6, 1]);
+});
 
 test('a label names the setting of a combination once', async () => {
   const withNodes = (count: number): MadeUpLoad => ({

@@ -16,7 +16,7 @@ test('what reproduce leaves has 2022’s seven plots, and ratios near those of t
   assert.deepEqual(await reproductionProblems(EXAMPLE, pictures), []);
 
   rmSync(join(pictures, 'cpu-levels.png'));
-  const [missing, ...others] = await reproductionProblems(packagePath('data/lengths'), pictures);
+  const [missing, ...others] = await reproductionProblems(packagePath('data/slow-follower'), pictures);
   assert.equal(missing, 'cpu-levels.png is missing');
   assert.ok(
     others.some((line) =>
