@@ -36,7 +36,7 @@ const HEADINGS: readonly (readonly [heading: string, pattern: RegExp])[] = [
   ['Known bugs of dqlite:', /^known\//],
   ['The 2022 evaluation, with the client:', /^reproduce\//],
   ['The 2022 evaluation, with the 2022 benchmark:', /^2022\//],
-  ['For the dataset data/reference:', /^reference\//],
+  ['For data/reference and archived datasets:', /^reference\//],
   ['Others:', /^/],
 ];
 

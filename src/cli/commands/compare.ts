@@ -42,7 +42,7 @@ export const compare: DefineCommand = (program) => {
       examples(
         'npm run compare -- before.csv after.csv',
         'npm run compare -- trixie mine=../dqlite',
-        'npm run compare -- bookworm trixie --data data/releases',
+        'npm run compare -- bookworm trixie --data data/leader-lost',
         'npm run compare -- data/before data/after --fail-if-worse',
       ),
     )

@@ -61,7 +61,7 @@ for (const name of [
   });
 }
 
-test.for(['faults', 'releases', 'settings', 'shipped/example', 'shipped/severity', 'shipped/three-systems'])(
+test.for(['leader-lost', 'slow-follower', 'shipped/example', 'shipped/severity', 'shipped/three-systems'])(
   'performance in data/%s has the names and the order of the figures',
   async (name) => {
     await withDataset(packagePath('data', name), async (dataset) => {

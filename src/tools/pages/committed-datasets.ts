@@ -2,15 +2,8 @@
 export const DATASETS_WITH_FIGURES: readonly string[] = [
   'reference',
   'leader-lost',
-  'library',
-  'faults',
-  'settings',
   'silent-loss',
   'slow-follower',
-  'sweeps',
-  'lengths',
-  'partial-failures',
-  'releases',
   'shipped/databases',
   'shipped/disks',
   'shipped/failover',
@@ -21,8 +14,6 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
 /** All datasets in the repository. The npm package contains only `shipped/study`, `shipped/three-systems`, `shipped/2022` and `shipped/example`; the others in `shipped/` are left out despite their path. */
 export const COMMITTED_DATASETS: readonly string[] = [
   ...DATASETS_WITH_FIGURES,
-  'verdicts',
-  'verdicts-limits',
   'known-bugs',
   'shipped/example',
   'shipped/2022',

@@ -3,8 +3,8 @@ import { afterAll, test } from 'vitest';
 import {
   closeCommitted,
   countRuns,
+  leastInTime,
   openCommitted,
-  ratesDuringFault,
 } from '../../../test/helpers/data/committed-datasets.js';
 import { isZeroLevel } from '../../results/derived/baseline.js';
 import { measuredSummaries } from '../../results/performance/summaries.js';
@@ -35,7 +35,7 @@ test('what a slow follower costs writes', async () => {
     assert.ok(Math.abs(ratios.p50_ms!.value - 1.5) < 0.06);
     assert.ok(ratios.p50_ms!.value < injector!.ratios.p50_ms!.value);
   }
-  assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
+  assert.equal(await leastInTime('slow-follower', "kind = 'write'"), 1);
 });
 
 test('where a delay also hit loopback, three voters of dqlite served a client outside them', async () => {

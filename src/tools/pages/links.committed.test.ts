@@ -29,7 +29,7 @@ test.for([
 });
 
 test('the page of a package has the generated numbers without their markers', async () => {
-  const folder = packagePath('data/library');
+  const folder = packagePath('data/silent-loss');
   const numbers = [...readPage(folder).matchAll(MARKED_NUMBER)].map(([, , number = '']) => number);
   assert.ok(numbers.length > 0);
   const packed = await packedPage(folder, new Map());

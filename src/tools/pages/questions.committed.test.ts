@@ -2,17 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
 import { scenarioNames } from '../../../collect/reading/read-scenario.js';
-import {
-  closeCommitted,
-  countRuns,
-  IS_CONFIRMED_AND_CHECKED,
-  openCommitted,
-  queryNumber,
-  ratesDuringFault,
-} from '../../../test/helpers/data/committed-datasets.js';
+import { closeCommitted, countRuns, queryNumber } from '../../../test/helpers/data/committed-datasets.js';
 import { packagePath } from '../../common/paths.js';
 
-// Holds the answers to users' questions in data/OPERATORS.md against the data. Their numbers are on the pages of the datasets.
+// Holds the answers to users' questions in data/OPERATORS.md against the datasets in data/.
 
 const PAGE = 'data/OPERATORS.md';
 afterAll(closeCommitted);
@@ -32,18 +25,6 @@ test('the scenarios that a question names exist', () => {
   );
 });
 
-const FOLLOWER_BACK = "scenario IN ('crash-restart-follower', 'network-cut-follower')";
-
-test.each([
-  ["fault = 'power-cut'", 1],
-  ["scenario LIKE 'all-stopped%' OR scenario = 'quorum-lost'", 1],
-  ["fault = 'upgrade'", 0],
-])('of the runs with %s, %i are not consistent', async (where, wrong) => {
-  const judged = `${IS_CONFIRMED_AND_CHECKED} AND (${where})`;
-  assert.ok((await countRuns('verdicts', judged)) > 10);
-  assert.equal(await countRuns('verdicts', `${judged} AND consistency <> 'valid'`), wrong);
-});
-
 test.each([
   ['cpu-limit', 'leader', 'read', 1 / 10],
   ['cpu-limit', 'leader', 'write', 1 / 4],
@@ -56,22 +37,7 @@ test.each([
   assert.ok(Math.abs((await queryNumber('shipped/study', least)) - share) < 0.035);
 });
 
-test('faults that the page calls harmless cost nothing', async () => {
-  const spared = {
-    sweeps: "target_role = 'follower' AND fault = 'network-loss'",
-    releases: "scenario = 'network-cut-link-out-leader'",
-  };
-  for (const [name, where] of Object.entries(spared))
-    assert.equal((await ratesDuringFault(name, `(${where})`)).minShareInTime, 1, name);
-  const [whole] = await (await openCommitted('releases')).query<{ least: number }>(
-    `SELECT min(within_1s / offered) AS least FROM service_levels JOIN runs USING (run_id)
-     WHERE from_s = 0 AND to_s = duration_s AND ${FOLLOWER_BACK}`,
-  );
-  assert.equal(whole!.least, 1);
+test('clients got consistent responses when a removed node returned', async () => {
   const others = "scenario = 'removed-node-returns' AND consistency <> 'valid'";
   assert.equal(await countRuns('leader-lost', others), 0);
-  assert.equal(
-    await countRuns('partial-failures', "scenario = 'partition-constrained' AND new_leader_s < 30"),
-    0,
-  );
 });

@@ -28,7 +28,6 @@ import { readComparison } from './comparison-cells.js';
 import { comparisonPictures } from './comparison-pictures.js';
 import { fillNumbers } from './numbers/fill.js';
 import { NUMBERS_BY_PAGE } from './numbers/index.js';
-import { waitsTable } from './operators.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const withTables = await pagesWithTables();
@@ -46,7 +45,7 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
 async function manualPaths(): Promise<string[]> {
   const files = await readdir(packagePath('docs'), { recursive: true });
   const docs = files.filter((file) => file.endsWith('.md')).map((file) => packagePath('docs', file));
-  return [packagePath('README.md'), ...docs];
+  return [packagePath('README.md'), packagePath('data/OPERATORS.md'), ...docs];
 }
 
 async function unchangedPage(path: string): Promise<PageUpdate> {
@@ -71,7 +70,6 @@ async function pagesWithTables(): Promise<PageUpdate[]> {
     }),
     await fillTables('docs/stacks.md', { sample: await sampleOfFailover() }),
     await fillTables('docs/reference/import.md', { tools: toolsTable() }),
-    await fillTables('data/OPERATORS.md', { waits: await waitsTable() }),
     await fillTables('data/DATABASES.md', await comparisonTables(comparison)),
     ...(await comparisonPictures(comparison)),
     await fillTables('docs/reference/tables.md', { explanations: explanations() }),

@@ -174,7 +174,7 @@ function chooseRuntime(systems: Systems, { runtime, hosts }: PlanOptions): Start
   return DEFAULT_RUNTIME;
 }
 
-/** The prefix keeps a file such as sweeps.yml away from the dataset data/sweeps. */
+/** The prefix keeps a file such as reference.yml away from the dataset data/reference. */
 function nameFromFile(path: string): string {
   const { name } = parse(path);
   return name === 'study' ? name : `study-${shortName(name)}`;

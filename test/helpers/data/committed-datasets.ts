@@ -20,8 +20,6 @@ export function closeCommitted(): void {
   openDatasets.clear();
 }
 
-export const IS_CONFIRMED_AND_CHECKED = 'fault_confirmed AND consistency IS NOT NULL';
-
 /** Returns the number that a query selects. It must select exactly one. */
 export async function queryNumber(dataset: string, sql: string): Promise<number> {
   const data = await openCommitted(dataset);
@@ -67,36 +65,14 @@ export function downtimeRange(dataset: string, where: string, digits = 0): Promi
   return recoveryRange(dataset, 'downtime_s', `${isBeforeLift} AND (${where})`, digits);
 }
 
-/** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
-export async function ratesDuringFault(dataset: string, where: string) {
-  const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
-    `SELECT offered / seconds AS offered_rate, served / seconds AS success_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
+/** Returns the lowest fraction of requests that succeeded within 1 s during a fault, in the runs that `where` selects. */
+export function leastInTime(dataset: string, where: string): Promise<number> {
+  return queryNumber(
+    dataset,
+    `SELECT min(within_1s / offered) FROM service_levels JOIN runs USING (run_id)
      WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
        AND fault_confirmed AND ${NOT_REPLACED} AND (${where})`,
   );
-  return {
-    offered: formatRange(rows.map((row) => row.offered_rate!)),
-    served: formatRange(rows.flatMap((row) => row.success_rate ?? [])),
-    minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
-  };
-}
-
-/** Returns the median duration of a write during a fault, in ms. Runs are left out if the dataset lacks their requests. */
-export async function medianWriteMs(dataset: string, where: string): Promise<number> {
-  const [row] = await (await openCommitted(dataset)).query<{ ms: number }>(
-    `SELECT median(done_ns - sent_ns) / 1e6 AS ms FROM requests JOIN runs USING (run_id) JOIN load_times USING (run_id)
-     WHERE kind = 'write' AND outcome = 'ok' AND sent_ns > fault_ns AND done_ns < lift_ns AND (${where})`,
-  );
-  return row!.ms;
-}
-
-/** Counts the runs of the dataset `verdicts` in which clients read from the new leader. Only such runs can reveal a lost write. */
-export async function countRunsReadingNewLeader(): Promise<number> {
-  const [row] = await (await openCommitted('verdicts')).query<{ n: number }>(
-    `SELECT count(DISTINCT run_id)::INTEGER AS n FROM runs JOIN recovery USING (run_id) JOIN seconds USING (run_id)
-     WHERE fault_confirmed AND leader_lost_s IS NOT NULL AND kind = 'read' AND ok > 0 AND second >= ceil(inject_at_s + new_leader_s)`,
-  );
-  return row!.n;
 }
 
 function formatRange(values: readonly number[], digits = 0): string {

@@ -1,4 +1,4 @@
-# what clients saw can be judged on a busy machine, what they waited cannot: with --part, several may run side by side
+# Checks consistency under every fault. A busy machine does not affect the verdicts, so with --part, several parts may run side by side.
 scenarios: []
 every-fault: true
 workloads: [registers, lists]

@@ -1,9 +1,0 @@
-# waits of seconds do not depend on how busy a machine is: with --part, several parts may run side by side
-scenarios: [lost-leader/baseline, lost-leader/killed, lost-leader/stopped, lost-leader/handed-over, lost-leader/frozen, lost-leader/cut-off,
-  lost-leader/host-gone]
-client: policy=lxd,tcp_user_timeout_s=30
-releases: [sid]
-trials: 10
-duration: 8
-name: leader-lost-lxd-sid
-out: data/settings-lxd-captures
