@@ -5,7 +5,7 @@ import type { SeverityUnit } from './severity-units.js';
 /** A kind of fault. The file of the same name in `collect/faults/` injects it, and lifts (ends) it. */
 interface FaultDescription {
   readonly label: string;
-  /** A label that the fault had in an earlier release. Input may still use it, and the files of figures are named after it. */
+  /** A second label, which input may use. The files of figures are named after it. */
   readonly formerLabel?: string;
   readonly about: string;
   /** What was done to a node, as in “leader raft1 killed”. `%s` stands for the severity. Default: “with” and the label. */
@@ -377,7 +377,7 @@ interface FaultSeverity {
 /** Names the severity at which a fault's injector runs but has no effect. */
 const ZERO_LEVEL_LABEL = 'injector only';
 
-/** The column `setting` and comparison.csv keep the released name of the zero level. */
+/** Datasets store the zero level as `control` in the column `setting`. */
 export const withStoredZeroLevel = (text: string): string => text.replace(ZERO_LEVEL_LABEL, 'control');
 
 /** Returns a severity in words, such as `3 CPU hogs`, or an empty string if the fault has no severity. */

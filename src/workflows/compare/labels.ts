@@ -3,17 +3,12 @@ import { faultAndRoleLabel, faultLabels } from '../../format/labels.js';
 import { faultLabel, formatFaultVariant, formatLevel, joinWithCommas } from '../../format/phrases.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { namedRole } from '../../results/performance/names.js';
-import { withStoredZeroLevel } from '../../vocabulary/faults.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { CommonCondition } from './sides.js';
 
 /** Programs look up the rows of comparison.csv by these names. */
 export const storedFaultName = (configuration: Configuration): string =>
-  joinWithCommas(
-    formatFaultVariant(configuration),
-    namedRole(configuration),
-    withStoredZeroLevel(formatLevel(configuration)),
-  );
+  joinWithCommas(formatFaultVariant(configuration), namedRole(configuration), formatLevel(configuration));
 
 /** Returns a function that labels a row with its fault, and with the load, settings and sources in which it differs from the others. */
 export function labeller(
