@@ -43,7 +43,7 @@ test('two datasets are compared, and drawn together', async () => {
   assert.equal(exitCode, 0);
   assert.match(stdout, /^No fault +writes +100% .* 1\.60× \(1\.60 to 1\.60\) +worse: mean, p50, p99/m);
   assert.match(stdout, /not measured side by side/);
-  assert.ok(readdirSync(join(folder, 'figures/compare/before-after')).includes('recovery.svg'));
+  assert.ok(readdirSync(join(folder, 'figures/compare/before-after')).includes('outage-anatomy.svg'));
 });
 
 test('each ratio is a row, with the values of both', async (t) => {

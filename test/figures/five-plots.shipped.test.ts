@@ -1,19 +1,32 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, test, vi } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import type { Entry } from '../../src/figures/output/pages.js';
 import { smallestFontPx } from '../../src/figures/render/svg.js';
 import { openDataset as openInCell } from '../../src/index.js';
+import { afterFile } from '../helpers/after-file.js';
 import { closeCommitted, openCommitted, studyMean } from '../helpers/data/committed-datasets.js';
+import type { MadeUpLoad } from '../helpers/data/made-up-client.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
+import { openDatasetOfLoads } from '../helpers/data/open-client.js';
+import { SLOW_DISK } from '../helpers/data/slow-disk.js';
 import { barsIn } from '../helpers/figures/drawn-marks.js';
 import { assertMarksAreMeans, captionOf, specOf, WHOLE_SET } from '../helpers/figures/five-plots.js';
 import { runCli } from '../helpers/run-cli.js';
 
 afterAll(closeCommitted);
 const data = await openCommitted('shipped/2022');
+const stalledBy = (severity: number): MadeUpLoad => ({
+  ...SLOW_DISK['slow-1'],
+  run: { ...SLOW_DISK['slow-1']?.run, scenario: 'disk-slow-leader', severity },
+});
+const stalled = await openDatasetOfLoads(afterFile, {
+  calm: { ...SLOW_DISK['calm-1'] },
+  mild: stalledBy(5),
+  hard: stalledBy(50),
+});
 
 test('every mark of the shipped plots is the mean of its runs', async () => {
   assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 7 + 7 + 4 + 4 + 4 + 4);
@@ -81,21 +94,17 @@ test('the study has the same settings in each trial, its bars are the means of i
 
 test('without --data, the five plots lead, and each figure names its dataset', async (t) => {
   const out = temporaryFolder(t);
-  const { stdout } = await runCli([
-    'figures',
-    '--only',
-    'databases,published,baseline,overview',
-    '--out',
-    out,
-  ]);
+  const { stdout } = await runCli(['figures', '--only', 'errors,published,baseline,overview', '--out', out]);
   assert.match(
     stdout,
-    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/2022 .*\ndatabases +data\/reference /,
+    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/2022 .*\nerrors +data\/shipped\/study /,
   );
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
   assert.deepEqual(
     entries.map(({ source }) => packagePath(source!.name)),
-    ['shipped/study', 'shipped/study', 'shipped/2022', 'reference'].map((name) => packagePath('data', name)),
+    ['shipped/study', 'shipped/study', 'shipped/2022', 'shipped/study'].map((name) =>
+      packagePath('data', name),
+    ),
   );
 });
 
@@ -103,9 +112,13 @@ test('another call without a dataset says which one it takes', async (t) => {
   const { stderr } = await runCli(['report', '--out', join(temporaryFolder(t), 'report.html')]);
   assert.match(stderr, /^note: the command uses data\/shipped\/study\./);
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  for (const folder of [undefined, 'data/reference']) (await openInCell(folder)).close();
+  for (const folder of [undefined, 'data/shipped/study']) {
+    const opened = await openInCell(folder);
+    opened.close();
+    assert.equal(opened.folder, packagePath('data/shipped/study'));
+  }
   assert.equal(warn.mock.calls.length, 1);
-  assert.match(warn.mock.calls[0]![0], /this is data\/reference/);
+  assert.match(warn.mock.calls[0]![0], /this is data\/shipped\/study/);
 });
 
 test('the caption says that the outage is of fewer runs than the bars, and what a limit is a fraction of', async () => {
@@ -118,7 +131,7 @@ test('the caption says that the outage is of fewer runs than the bars, and what 
 test('without options, the command ends with the way to the five plots, and advises no campaign', async (t) => {
   const out = temporaryFolder(t);
   const { stdout, stderr } = await runCli(['figures', '--out', out]);
-  assert.doesNotMatch(stderr, /uses data\/reference/);
+  assert.doesNotMatch(stderr, /the command uses/);
   const paths = stdout
     .trimEnd()
     .split('\n')
@@ -129,30 +142,26 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.doesNotMatch(stdout, /add .*scenario/);
   assert.match(
     stdout,
-    /^The worst fault on the leader .*\n.*\n.*\n\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*databases.*errors/,
+    /^The worst fault on the leader .*\n.*\n.*\n\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*errors/,
   );
-  const study = await openCommitted('shipped/study');
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
   for (const { name, source } of entries.filter(({ files }) => files.length > 0)) {
     const svg = readFileSync(join(out, `${name}.svg`), 'utf8');
-    const isOfStudy = await specOf(study, name).then(
-      () => true,
-      () => false,
-    );
-    assert.deepEqual(
-      [name, source?.name.endsWith('study'), svg.includes('Dataset: reference')],
-      [name, isOfStudy && name !== 'published', !isOfStudy],
-    );
+    assert.equal(basename(source?.name ?? ''), name === 'published' ? '2022' : 'study', name);
     assert.ok(0.75 * smallestFontPx(svg) >= 7, `${name} has text below 7 pt`);
   }
+  const pictures = readdirSync(out).filter((file) => file.endsWith('.svg'));
+  const contents = new Set(pictures.map((file) => readFileSync(join(out, file), 'utf8')));
+  assert.equal(contents.size, pictures.length, 'no picture is written twice');
 });
 
 test('--only takes the levels of any fault, and suggests their names', async (t) => {
   const out = temporaryFolder(t);
-  const draw = (name: string) => runCli(['figures', '--data', 'data/faults', '--only', name, '--out', out]);
-  await draw('slow-disk-follower-levels');
-  assert.match(readFileSync(join(out, 'slow-disk-follower-levels.svg'), 'utf8'), />20<.*\(ms\)/s);
-  assert.match((await draw('slow-disk-folower-levels')).all, /slow-disk-follower-levels/);
+  const draw = (name: string) =>
+    runCli(['figures', '--data', 'data/shipped/disks', '--only', name, '--out', out]);
+  await draw('disk-delay-follower-levels');
+  assert.match(readFileSync(join(out, 'disk-delay-follower-levels.svg'), 'utf8'), />100<.*\(ms\)/s);
+  assert.match((await draw('disk-delay-folower-levels')).all, /disk-delay-follower-levels/);
 });
 
 test('a stored dataset shows the present label of a fault, and its former label still names it', async (t) => {
@@ -161,7 +170,7 @@ test('a stored dataset shows the present label of a fault, and its former label 
     const { exitCode, all } = await runCli([
       'figures',
       '--data',
-      'data/faults',
+      stalled.folder,
       '--only',
       figure,
       '--out',
@@ -171,9 +180,9 @@ test('a stored dataset shows the present label of a fault, and its former label 
     assert.equal(exitCode, 0, all);
     return readFileSync(join(out, `${figure}.svg`), 'utf8');
   };
-  const chosen = await draw('leader-throughput', '--faults', 'slow-disk:20');
-  assert.match(chosen, /Process stall.*20 ms/s);
-  assert.doesNotMatch(chosen, /Slow disk|Network delay/);
+  const chosen = await draw('leader-throughput', '--faults', 'slow-disk:50');
+  assert.match(chosen, /Process stall.*50 ms/s);
+  assert.doesNotMatch(chosen, /Slow disk|\b5\sms/);
   const renamed = await draw('slow-disk-leader-levels', '--labels', 'Slow disk=Traced');
   assert.match(renamed, /Traced on the leader/);
   assert.doesNotMatch(renamed, /Process stall/);
@@ -184,7 +193,7 @@ test('a scenario is found by the former label of its fault', async (t) => {
   const { all } = await runCli([
     'dataset',
     'subset',
-    'data/releases',
+    stalled.folder,
     '--scenario',
     'slow-disk-leader',
     '--out',
@@ -194,19 +203,27 @@ test('a scenario is found by the former label of its fault', async (t) => {
   assert.match(readFileSync(join(out, 'runs.csv'), 'utf8'), /disk-slow-leader/);
 });
 
-test('the levels of the study of 0.5.0 still choose their bars', async (t) => {
-  const out = temporaryFolder(t);
-  const faults = 'memory-limit:36,cpu-contention:2,cpu-limit:0.096';
-  const { exitCode, all } = await runCli(['figures', '--only', 'overview', '--faults', faults, '--out', out]);
-  assert.equal(exitCode, 0, all);
-  const svg = readFileSync(join(out, 'overview.svg'), 'utf8');
-  assert.match(svg, /Memory limit, 1\/2.*2\sCPU\shogs.*On a follower.*CPU limit/s);
-  assert.doesNotMatch(svg, /Network delay/);
-});
-
 test('only a plot of the p99 warns that it has few requests', async () => {
   const study = await openCommitted('shipped/study');
   const warns = async (options: object) =>
     /fewer than/.test(await captionOf(study, 'leader-latency', 'long', options));
   assert.deepEqual([await warns({}), await warns({ statistic: 'p99' })], [false, true]);
+});
+
+test('a plot of levels that `memory-levels` already shows is drawn on request', async (t) => {
+  const out = temporaryFolder(t);
+  await runCli(['figures', '--only', 'memory-levels,memory-limit-leader-levels', '--out', out]);
+  const pictureOf = (name: string) => readFileSync(join(out, `${name}.svg`), 'utf8');
+  assert.equal(pictureOf('memory-limit-leader-levels'), pictureOf('memory-levels'));
+});
+
+test('without --data, --run finds a run of the study, and draws it into figures/', async (t) => {
+  const cwd = temporaryFolder(t);
+  const study = await openCommitted('shipped/study');
+  const [run] = await study.query<{ run_id: string }>('SELECT min(run_id) AS run_id FROM attempts');
+  const { exitCode, all } = await runCli(['figures', '--only', 'every-request', '--run', `${run?.run_id}`], {
+    cwd,
+  });
+  assert.equal(exitCode, 0, all);
+  assert.ok(existsSync(join(cwd, 'figures', `every-request-${run?.run_id}.svg`)));
 });

@@ -113,14 +113,14 @@ test('a label for an absolute axis does not head a column of percentages', async
   assert.equal(await titleWith({ 'Relative throughput': 'Goodput' }), 'Goodput');
 });
 
-test('labels for the load curve that earlier releases drew below the bars are still accepted', async (t) => {
+test('a label for a text of another figure is refused', async (t) => {
   const data = await openTotals(
     t,
     'fault,role,workers,throughput,mean_ms\nnone,,1,10,1\nnone,,8,40,2\nbackup,leader,8,20,4',
   );
   const labels = { 'No fault: mean latency against throughput': 'Healthy' };
   const offer = overview.offer?.(await overview.query(data, { labels })) ?? assert.fail();
-  assert.doesNotThrow(() => refuseUnused({ labels }, [offer]));
+  assert.throws(() => refuseUnused({ labels }, [offer]), /mean latency against throughput/);
 });
 
 test('of 80 faults, the overview keeps the worst, names the others, and has values for all', async (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { figures as all } from '../../src/figures/index.js';
+import { figures } from '../../src/figures/index.js';
 import { captionsOf } from '../../src/figures/parts/figure.js';
 import { renderSpec } from '../../src/figures/render/render.js';
 import { afterFile } from '../helpers/after-file.js';
@@ -8,8 +8,6 @@ import { openClientDataset, queryFigure, queryFigureInAny } from '../helpers/dat
 import { openSynthetic } from '../helpers/data/synthetic-dataset.js';
 import { assertFits, textLayoutOf, textProblems } from '../helpers/figures/text-boxes.js';
 
-// former names draw the same figures
-const figures = all.filter(({ drawnAs }) => !drawnAs);
 const benchmark = await openSynthetic(afterFile, { operations: 60_000 });
 const client = await openClientDataset(afterFile);
 

@@ -8,7 +8,6 @@ import { ingest } from '../../src/ingest/ingest.js';
 import { withDataset } from '../../src/open/dataset.js';
 import { staleTidyFiles } from '../../src/sharing/verify/tidy-files.js';
 import { ingestLogs, writeFiles } from '../helpers/data/logs.js';
-import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { curvesIn } from '../helpers/figures/drawn-marks.js';
 import { specOf } from '../helpers/figures/five-plots.js';
 import { runCli } from '../helpers/run-cli.js';
@@ -166,13 +165,4 @@ test('the figures of a file keep their folder and their names in LaTeX if a syst
   await runCli('figures --data runs.csv --database Raft --only leader-throughput'.split(' '), { cwd });
   const captions = readFileSync(join(cwd, 'figures/runs/captions.tex'), 'utf8');
   assert.match(captions, /\{runs\}\{leader-throughput\}/);
-});
-
-test('a package for an earlier release has the tidy files, although not as tables', async (context) => {
-  const [folder, cwd] = [await threeSystems(context), temporaryFolder(context)];
-  await runCli(['dataset', 'pack', folder, 'old.tar', '--for', '0.7.0'], { cwd });
-  assert.equal((await runCli('dataset unpack old.tar --out old'.split(' '), { cwd })).exitCode, 0);
-  const { resources } = JSON.parse(readFileSync(join(cwd, 'old/datapackage.json'), 'utf8'));
-  assert.ok(!resources.some(({ name }: { name: string }) => name === 'performance'));
-  assert.match(readFileSync(join(cwd, 'old/performance.csv'), 'utf8'), /Ours/);
 });

@@ -309,13 +309,12 @@ test('the timeline of a scenario has each of its loads', async () => {
   assert.match(drawn, /"80\/s: /);
 });
 
-test('of a scenario at two loads, the first also keeps the key without a load', async () => {
+test('the keys of a scenario at two loads name the load', async () => {
   const atLoad = (workers: number) => runWith([SLOW_LEADER], { run: { workers } });
   const answer = await timeline.query(await open({ few: atLoad(4), many: atLoad(8) }), {});
   const keys = Object.keys(timeline.numbers?.(answer)?.values ?? {});
   assert.deepEqual(keys.filter((key) => key.endsWith('throughput-before')).sort(), [
     'leader/disk-delay-100/4-workers/throughput-before',
     'leader/disk-delay-100/8-workers/throughput-before',
-    'leader/disk-delay-100/throughput-before',
   ]);
 });

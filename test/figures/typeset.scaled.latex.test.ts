@@ -16,30 +16,33 @@ import { scaled } from '../helpers/scaled.js';
 /** The usual columns with the least height: articles in two columns, on US letter and on A4. */
 const PAPERS = ['letterpaper', 'a4paper'];
 
-/** The options of `figures` for each dataset. The tallest shipped figure is `leader-throughput` of `faults`. */
+/** The options of `figures` for each dataset. */
 const DATASETS = scaled<Record<string, string[]>>({
   small: {
-    reference: ['--only', 'overview,baseline,published'],
-    faults: ['--only', 'leader-throughput,every-request'],
-    'leader-lost': ['--only', 'every-request'],
+    'shipped/2022': ['--only', 'overview,baseline,published'],
+    'shipped/study': ['--only', 'leader-throughput,every-request'],
+    'silent-loss': ['--only', 'every-request'],
   },
-  full: Object.fromEntries(DATASETS_WITH_FIGURES.map((name) => [name, []])),
+  full: Object.fromEntries(
+    ['shipped/2022', 'shipped/study', ...DATASETS_WITH_FIGURES].map((name) => [name, []]),
+  ),
 });
 const CLIENT_FIGURES = scaled({ small: figures.filter(({ name }) => name === 'timeline'), full: figures });
 
 let temporary: string;
-let reference: string;
+/** The figures of data/shipped/2022, which include `published`. */
+let of2022: string;
 let client: string;
 /** The folders with the figures of the shipped datasets, and of a made-up one of the client. */
 let folders: string[];
 beforeAll(async () => {
   temporary = await mkdtemp(join(tmpdir(), 'latex-'));
-  reference = join(temporary, 'package');
+  of2022 = join(temporary, 'shipped/2022');
   client = join(temporary, 'client');
   folders = [client];
   // only specs are committed, so the pictures and captions have to be drawn
   for (const [name, selection] of Object.entries(DATASETS)) {
-    const out = name === 'reference' ? reference : join(reference, name);
+    const out = join(temporary, name);
     const options = ['--data', packagePath('data', name), '--out', out, ...selection];
     await execa(process.execPath, [packagePath('dist/src/cli/main.js'), 'figures', ...options]);
     folders.push(out);
@@ -74,7 +77,7 @@ for (const paper of PAPERS) {
 test('LaTeX accepts all long captions and the table of published values', async () => {
   for (const folder of folders) {
     const texts = (await shown(folder)).map(({ name }) => String.raw`\figcaptionlong{${name}}\par`);
-    const table = folder === reference ? [String.raw`\begin{table}\small\input{published}\end{table}`] : [];
+    const table = folder === of2022 ? [String.raw`\begin{table}\small\input{published}\end{table}`] : [];
     const { exitCode, log } = await typeset(folder, '10pt', [...texts, ...table]);
     assert.equal(exitCode, 0, log);
     assert.doesNotMatch(log, /^!|Missing character/m);
@@ -82,7 +85,7 @@ test('LaTeX accepts all long captions and the table of published values', async 
 });
 
 test('the error for an unknown figure names the known ones', async () => {
-  const { exitCode, log } = await typeset(reference, '10pt', [String.raw`\figcaption{baselin}`]);
+  const { exitCode, log } = await typeset(of2022, '10pt', [String.raw`\figcaption{baselin}`]);
   assert.notEqual(exitCode, 0);
   assert.match(
     unwrapped(log),
@@ -92,15 +95,15 @@ test('the error for an unknown figure names the known ones', async () => {
 
 test('with two datasets, a name means the first, unless it begins with the folder', async () => {
   const short = async (folder: string) =>
-    (await shown(join(reference, folder))).find(({ name }) => name === 'every-request')!.short!;
-  const [first, second] = [await short('faults'), await short('leader-lost')];
+    (await shown(join(temporary, folder))).find(({ name }) => name === 'every-request')!.short!;
+  const [first, second] = [await short('shipped/study'), await short('silent-loss')];
   assert.notEqual(first, second);
-  const names = ['every-request', 'faults/every-request', 'leader-lost/every-request'];
+  const names = ['every-request', 'study/every-request', 'silent-loss/every-request'];
   const { log } = await typeset(
-    reference,
+    temporary,
     '10pt',
     names.map((name) => String.raw`\typeout{<\csname dqfig@${name}@short\endcsname>}`),
-    ['faults/captions', 'leader-lost/captions'],
+    ['shipped/study/captions', 'silent-loss/captions'],
   );
   const texts = [...unwrapped(log).matchAll(/^<(.*)>$/gm)].map((match) => match[1]);
   assert.equal(texts.length, 3);

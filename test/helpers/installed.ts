@@ -34,8 +34,8 @@ const [, README_EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
 /** The example of docs/reference/figures.md, with the import that works in any folder. */
 const OWN_FIGURE = `import { figure } from 'dqlite-reliability';\n${README_EXAMPLE}`;
 
-/** Checks that `figures` and `report` fall back to the example dataset if --data is missing, and that errors name `programName`. */
-export async function assertShowsExample(installation: Installation, programName: string): Promise<void> {
+/** Checks that `figures` and `report` use the study if --data is missing, and that errors name `programName`. */
+export async function assertShowsStudy(installation: Installation, programName: string): Promise<void> {
   const { folder } = installation;
   await writeFile(join(folder, 'my-figure.ts'), OWN_FIGURE);
   await writeFile(join(folder, 'broken.ts'), 'export default figure({');
@@ -44,9 +44,9 @@ export async function assertShowsExample(installation: Installation, programName
   assert.equal(figures.exitCode, 0, figures.all);
   assert.match(
     figures.all,
-    /uses the example.*broken\.ts cannot be used:\n +broken\.ts:1:.*in figures\/example/s,
+    /uses data\/shipped\/study.*broken\.ts cannot be used:\n +broken\.ts:1:.*in figures$/ms,
   );
-  const files = await readdir(join(folder, 'figures/example'));
+  const files = await readdir(join(folder, 'figures'));
   for (const name of ['baseline.svg', 'baseline.pdf', 'reads-by-fault.png'])
     assert.ok(files.includes(name), name);
 

@@ -67,7 +67,7 @@ async function open(context: TestContext, loads: Record<string, Load>, options: 
 async function drawn(data: Dataset) {
   const captions: Record<string, string> = {};
   let specs = '';
-  for (const figure of figures.filter(({ drawnAs }) => !drawnAs)) {
+  for (const figure of figures) {
     const answer = await queryFigure(figure, data);
     if (!answer) continue;
     captions[figure.name] = captionsOf(figure, answer).long.replace(/\s/g, ' ');

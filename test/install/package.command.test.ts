@@ -10,7 +10,7 @@ import { assertTells } from '../helpers/facts.js';
 import {
   assertCompiles,
   assertExplores,
-  assertShowsExample,
+  assertShowsStudy,
   type Installation,
   runInstalled,
 } from '../helpers/installed.js';
@@ -101,8 +101,8 @@ test('all links of its pages resolve', () => {
   assert.deepEqual(brokenLinks(join(installed.folder, 'node_modules/dqlite-reliability'), files), []);
 });
 
-test('without any dataset it draws its example, also as a figure of one’s own', () =>
-  assertShowsExample(installed, 'npx --no-install dqlite-reliability'));
+test('without any dataset it draws the study, also as a figure of one’s own', () =>
+  assertShowsStudy(installed, 'npx --no-install dqlite-reliability'));
 
 test('its explorer has all that the page loads', () => assertExplores(installed));
 
@@ -118,35 +118,21 @@ async function run(line: string, status = 0, folder = installed.folder): Promise
   return all;
 }
 
-test('a bare `figures` draws the README’s picture first, and still draws the example', async () => {
-  assertTells(
-    await run('figures'),
-    'All faults, in one picture',
-    join('figures', 'overview.pdf'),
-    join('figures', 'example'),
-  );
+test('a bare `figures` draws the README’s picture, and only the study', async () => {
+  assertTells(await run('figures'), 'All faults, in one picture', join('figures', 'overview.pdf'));
   assert.equal(
     read('figures/overview.vl.json'),
     readFileSync(packagePath('test/figures/specs/overview.vl.json'), 'utf8'),
   );
   assert.ok(existsSync(join(installed.folder, 'figures/overview.png')));
-  assert.notEqual(read('figures/example/overview.vl.json'), read('figures/overview.vl.json'));
-  assertTells(read('figures/example/captions.tex'), '{example}{baseline}');
+  assert.ok(!existsSync(join(installed.folder, 'figures/example')));
 });
 
-test('`figures --out` mentions the example only for figures that use it', async () => {
-  assert.doesNotMatch(await run('figures --only baseline --out chosen'), /example/);
-  assert.match(
-    await run('figures --only baseline,databases --out chosen'),
-    /uses the example \S+ for databases\./,
-  );
-});
-
-test('the five plots are of the user’s data/reference, if there is one', async () => {
+test('the five plots are of the study, even if the user has other datasets', async () => {
   const folder = join(installed.folder, 'own');
   await cp(packagePath('data/shipped/example'), join(folder, 'data/reference'), { recursive: true });
   await run('figures --only baseline', 0, folder);
-  assert.equal(JSON.parse(read('own/figures/captions.json'))[0].source.name, join('data', 'reference'));
+  assert.match(JSON.parse(read('own/figures/captions.json'))[0].source.name, /shipped.study$/);
 });
 
 test('the README’s `pack` works, and no command changes a shipped dataset', async () => {

@@ -9,7 +9,7 @@ import {
   assertCompiles,
   assertExplores,
   assertKeepsCompiler,
-  assertShowsExample,
+  assertShowsStudy,
   type Installation,
   runInstalled,
 } from '../helpers/installed.js';
@@ -48,7 +48,7 @@ async function project(name: string, from: string): Promise<Installation> {
 async function assertWorks(installed: Installation, calledAs: string): Promise<void> {
   const main = await realpath(installed.command[0]!);
   await access(join(main, '../../../../figures/2022/overview.png'));
-  await assertShowsExample(installed, calledAs);
+  await assertShowsStudy(installed, calledAs);
   await assertDrawsAndQueries(installed);
   await assertExplores(installed);
   await assertPlays(installed);

@@ -27,7 +27,7 @@ test('each file of a command or a result is in the list of its folder', () => {
 test('the type of the figures’ names has each built-in figure', () => {
   const [, type = ''] =
     /export type FigureName =([^;]*);/.exec(readFileSync(packagePath('src/figures/index.ts'), 'utf8')) ?? [];
-  const names = figures.filter(({ drawnAs }) => !drawnAs).map(({ name }) => name);
+  const names = figures.map(({ name }) => name);
   assert.deepEqual(type.match(/(?<=')[a-z-]+(?=')/g), names.sort());
 });
 

@@ -15,7 +15,10 @@ export const jupyter: DefineCommand = (program) => {
     .option('--port <number>', 'port for Jupyter')
     .option('--no-browser', 'only print the address, to connect from VS Code or another machine')
     .configureHelp(
-      examples('npm run jupyter -- --data data/reference', 'npm run jupyter -- --data results.csv'),
+      examples(
+        'npm run jupyter -- --data data/shipped/three-systems',
+        'npm run jupyter -- --data results.csv',
+      ),
     )
     .action(async (options: DataOptions & { port?: string; browser: boolean }) => {
       const { execa } = await import('execa');

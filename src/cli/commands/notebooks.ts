@@ -23,7 +23,10 @@ export const notebooks: DefineCommand = (program) => {
     .option('--write', 'save the outputs in the notebooks')
     .option('--check', 'fail if new outputs differ from the saved outputs')
     .configureHelp(
-      examples('npm run notebooks -- --data data/reference 08', 'npm run notebooks -- mine.ipynb'),
+      examples(
+        'npm run notebooks -- --data data/shipped/three-systems 08',
+        'npm run notebooks -- mine.ipynb',
+      ),
     )
     .action(async (names: string[], options: DataOptions & { write?: boolean; check?: boolean }) => {
       const { chooseNotebooks, runNotebook, usesDefaultDataset } = await import(

@@ -2,7 +2,6 @@ import { pdflatexWarning } from '../../common/latex.js';
 import type { Dataset } from '../../dataset/open.js';
 import type { TableFormat } from '../../format/tables/formats.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
-import { studyByDefault } from '../data-or-example.js';
 import { addFileOptions, chooseData, type DataOptions } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { choice, type DefineCommand } from '../options.js';
@@ -44,7 +43,7 @@ A dataset with stated outages also has the columns outage_s and failover_s.`,
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { runsWithoutOperations, summarySqlOf } = await import('../../results/derived/summary.js');
       const { spreadsheetCsv } = await import('../../common/csv.js');
-      using chosen = await chooseData({ ...options, data: options.data ?? studyByDefault('--data DIR') });
+      using chosen = await chooseData(options);
       const { data, database } = chosen;
       await printChangesWarning(data);
       if (format !== 'csv' && format !== 'json') {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
@@ -9,51 +9,33 @@ import { packagePath } from '../../common/paths.js';
 import { figuresFolder } from '../../dataset/places.js';
 
 test('each dataset has a folder of its own for its figures', () => {
-  assert.equal(figuresFolder('data/reference/'), 'figures');
+  assert.equal(figuresFolder('data/reference/'), 'figures/reference');
   assert.equal(figuresFolder('data/mine'), 'figures/mine');
   assert.equal(figuresFolder('/elsewhere/reference'), 'figures/reference');
-  assert.equal(figuresFolder(packagePath('data', 'reference')), 'figures');
 });
 
 test('every figure is drawn, without an error, if the reader of the output leaves early', async (context) => {
   const out = temporaryFolder(context);
-  const figures = `"$0" "$1" figures --data "$2" --out "$3" --only baseline,outage,errors`;
+  const figures = `"$0" "$1" figures --data "$2" --out "$3" --only baseline,outage-anatomy,errors`;
   const { stdout, stderr } = await execa('sh', [
     ...['-c', `${figures} | head -n 1`, process.execPath],
-    ...[packagePath('dist/src/cli/main.js'), packagePath('data/reference'), out],
+    ...[packagePath('dist/src/cli/main.js'), packagePath('data/shipped/study'), out],
   ]);
   assert.match(stdout, /^baseline +svg/);
   assert.equal(stderr, '');
   const drawn = (await readdir(out)).filter((name) => name.endsWith('.svg'));
-  assert.deepEqual(drawn.sort(), ['baseline.svg', 'errors.svg', 'outage.svg']);
+  assert.deepEqual(drawn.sort(), ['baseline.svg', 'errors.svg', 'outage-anatomy.svg']);
 });
 
 const runFigures = (...args: string[]) =>
   runCli(['figures', '--data', packagePath('data/shipped/example'), ...args]);
 
-test('a new folder has the aliases of figures in every format', async (context) => {
-  const out = temporaryFolder(context);
-  assert.equal((await runFigures('--out', out)).exitCode, 0);
-  for (const [former, current] of [
-    ['recovery', 'outage-anatomy'],
-    ['timeline-cut', 'every-request'],
-    ['impact', 'leader-or-follower'],
-  ])
-    for (const format of ['svg', 'pdf', 'png', 'vl.json'])
-      assert.deepEqual(
-        await readFile(join(out, `${former}.${format}`)),
-        await readFile(join(out, `${current}.${format}`)),
-      );
-});
-
-test('a plot that would have no bar keeps its files, which show the outages', async (context) => {
+test('a plot that would have no bar has no files', async (context) => {
   const out = temporaryFolder(context);
   const options = ['--data', packagePath('data/silent-loss'), '--out', out];
   assert.equal((await runFigures(...options)).exitCode, 0);
-  assert.deepEqual(
-    await readFile(join(out, 'leader-throughput.pdf')),
-    await readFile(join(out, 'outage-anatomy.pdf')),
-  );
+  const files = await readdir(out);
+  assert.ok(files.includes('outage-anatomy.pdf') && !files.includes('leader-throughput.pdf'), String(files));
   assert.equal((await runFigures(...options, '--check')).exitCode, 0);
 });
 

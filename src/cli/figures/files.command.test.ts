@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, linkSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import {
@@ -47,7 +47,7 @@ function workspace(context: TestContext) {
 }
 
 test.for([
-  [ALL, ['captions.json', 'captions.tex', 'impact.csv', 'index.html', PDF]],
+  [ALL, ['captions.json', 'captions.tex', 'index.html', 'leader-throughput.csv', PDF]],
   [PAPER, ['captions.tex', 'index.html', 'leader-throughput.csv']],
 ] as const)('%s backs up the user’s files, but not its own', async ([options, files], context) => {
   const { at, measure, figures, read, filesWith } = workspace(context);
@@ -70,16 +70,46 @@ test('each edit gets its own backup, also with --spec', async (context) => {
   assert.deepEqual([read(`${PDF}.bak`), read(`${PDF}.2.bak`)], ['first', 'second']);
 });
 
-test('in a folder of an earlier release, only edited files and tables are backed up', async (context) => {
-  const { at, measure, figures, filesWith } = workspace(context);
+test('in a folder without the list, every file that changes is backed up', async (context) => {
+  const { at, measure, figures, read, filesWith } = workspace(context);
   await figures(ONLY);
   rmSync(at(LIST));
   writeFileSync(at(PDF), 'mine');
-  const later = new Date(Date.now() + 60_000);
-  utimesSync(at(PDF), later, later);
   measure(1000);
   await figures(ONLY);
-  assert.deepEqual(filesWith('.bak'), ['leader-throughput.csv.bak', `${PDF}.bak`]);
+  assert.equal(read(`${PDF}.bak`), 'mine');
+  assert.deepEqual(filesWith('.svg'), ['leader-throughput.svg', 'leader-throughput.svg.bak']);
+});
+
+test('a listed file under an unknown name stays as it is, even if it is a link to a figure', async (context) => {
+  const { at, measure, figures, read, filesWith } = workspace(context);
+  await figures(ALL);
+  const before = read(PDF);
+  linkSync(at(PDF), at('impact.pdf'));
+  const list = JSON.parse(read(LIST));
+  list.impact = { checksums: { 'impact.pdf': list['leader-throughput'].checksums[PDF] }, isLink: true };
+  writeFileSync(at(LIST), JSON.stringify(list));
+  measure(1000);
+  await figures(ALL);
+  await figures(`${ALL} --check`);
+  assert.notEqual(read(PDF), before);
+  assert.equal(read('impact.pdf'), before);
+  assert.deepEqual(filesWith('.bak'), []);
+});
+
+test('drawing all figures forgets an unknown figure that was left out', async (context) => {
+  const { at, figures, read } = workspace(context);
+  const entry = {
+    name: 'gone',
+    order: 1,
+    title: 'Gone',
+    question: 'Why?',
+    files: [],
+    missing: 'no such runs',
+  };
+  writeOutputFiles(at('.'), { 'captions.json': JSON.stringify([entry]) });
+  await figures(ALL);
+  assert.doesNotMatch(read('index.html'), /no such runs/);
 });
 
 test('an outdated second page is removed, even if the list lacks it', async (context) => {
@@ -129,13 +159,4 @@ test('--check notices stale files with and without the list, and writes nothing'
   await assertNoticed(PDF);
   rmSync(at('leader-throughput.png'));
   await figures(`${PAPER} --check`);
-});
-
-test('--check notices a stale PDF under a former name', async (context) => {
-  const { at, figures } = workspace(context);
-  await figures(ALL);
-  await figures(`${ALL} --check`);
-  rmSync(at('impact.pdf'));
-  writeFileSync(at('impact.pdf'), 'old');
-  assertTells(await figures(`${ALL} --check`, 1), 'impact.pdf');
 });

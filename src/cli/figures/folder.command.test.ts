@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
@@ -25,12 +25,9 @@ function drawer(t: TestContext) {
   return { out, draw };
 }
 
-test('an alias or a plot without bars links to the figure that replaces it', async (t) => {
+test('the page names the results file that it shows', async (t) => {
   const { out, draw } = drawer(t);
-  assertTells(await draw(5, ...CRASH), 'leader-latency', 'link', 'outage-anatomy');
-  const fileOf = (name: string) => lstatSync(join(out, name)).ino;
-  assert.equal(fileOf('timeline-pause.pdf'), fileOf('every-request.pdf'));
-  assert.equal(fileOf('leader-latency.svg'), fileOf('outage-anatomy.svg'));
+  await draw(5, ...CRASH);
   assertTells(readFileSync(join(out, 'index.html'), 'utf8'), 'Data:', 'results.csv');
 });
 
@@ -38,12 +35,7 @@ test('outdated figures are reported even if only other figures are drawn', async
   const { out, draw } = drawer(t);
   assert.doesNotMatch(await draw(5, ...CRASH), /earlier/);
   assert.doesNotMatch(await draw(5, ...CRASH, '--only', 'every-request'), /earlier/);
-  assertTells(
-    await draw(8, ...CRASH, '--only', 'every-request'),
-    'earlier data',
-    'outage-anatomy',
-    'timeline-pause',
-  );
+  assertTells(await draw(8, ...CRASH, '--only', 'every-request'), 'earlier data', 'outage-anatomy');
   assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /earlier data/);
   assertTells(await draw(0), 'earlier data', 'outage-anatomy');
   assert.ok(existsSync(join(out, 'outage-anatomy.pdf')));
@@ -71,20 +63,14 @@ test.for([
   assertTells(all, ...facts);
 });
 
-test('a caption is available under its dataset’s name and its aliases', async (t) => {
+test('a caption is available under its dataset’s name', async (t) => {
   const out = temporaryFolder(t);
-  for (const name of ['baseline', 'published', 'databases'])
-    await runCli(['figures', '--only', name, '--out', out]);
-  assertTells(
-    readFileSync(join(out, 'captions.tex'), 'utf8'),
+  for (const name of ['baseline', 'published']) await runCli(['figures', '--only', name, '--out', out]);
+  const captions = readFileSync(join(out, 'captions.tex'), 'utf8');
+  assert.deepEqual(captions.match(/^\\dqfig(add|also)\{.*\}/gm), [
     '\\dqfigadd{study}{baseline}',
-    '\\dqfigalso{reference/baseline}',
-    '\\dqfigalso{2022/baseline}',
     '\\dqfigadd{2022}{published}',
-    '\\dqfigalso{reference/published}',
-    '\\dqfigalso{study/published}',
-    '\\dqfigadd{reference}{databases}',
-  );
+  ]);
 });
 
 test('the terminal and the page present the main figures, and fold the diagnostics', async (t) => {

@@ -128,7 +128,7 @@ function locateFigure(file: string, options: PaperOptions): void {
     );
 }
 
-/** A shipped dataset, such as `data/faults`, need not be beside the file. */
+/** A shipped dataset, such as `data/shipped/2022`, need not be beside the file. */
 function dataPath(file: string, data: string): string {
   const path = beside(file, data);
   return !existsSync(path) && isShippedName(data) ? datasetToRead(data) : path;

@@ -9,7 +9,8 @@ import { packagePath } from '../../common/paths.js';
 test('--watch notices changes in a dataset whose folder was replaced', async (context) => {
   const folder = temporaryFolder(context);
   const data = join(folder, 'data');
-  for (const copy of [data, `${data}.new`]) cpSync(packagePath('data/reference'), copy, { recursive: true });
+  for (const copy of [data, `${data}.new`])
+    cpSync(packagePath('data/shipped/example'), copy, { recursive: true });
   const args = ['figures', '--watch', '--data', data, '--out', join(folder, 'figures'), '--only', 'baseline'];
   const options = { reject: false, timeout: 60_000 };
   const watching = execa(process.execPath, [packagePath('dist/src/cli/main.js'), ...args], options);

@@ -151,11 +151,6 @@ test('the user’s own figure stays on the pages when all others are drawn again
   assert.match(await readFile(join(out, 'captions.tex'), 'utf8'), /dqfigadd\{mine\}\{mine\}/);
 });
 
-test('an alias has a caption too', async () => {
-  await renderFigures(job({ chosen: chooseFigures(figures, ['baseline']), hasAllFigures: false }));
-  assert.match(await readFile(join(out, 'captions.tex'), 'utf8'), /dqfigadd\{mine\}\{capacity\}/);
-});
-
 const without: Figure = {
   ...figures[0]!,
   name: 'without',

@@ -2,14 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { isAmong } from './choices.js';
 
-test('a label is found by the spelling that it had in 0.5.0', () => {
-  assert.equal(isAmong('Reads a second', ['Reads/s']), true);
-  assert.equal(isAmong('Writes a second', ['Reads/s']), false);
+test('a name is found regardless of its case and separators', () => {
+  assert.equal(isAmong('cpu-contention:2', ['CPU contention, 2']), true);
 });
 
-test.each([
-  ['Process stall at disk writes, control', 'Process stall at disk writes, injector only'],
-  ['No fault, stored keys', 'No fault, preloaded keys'],
-])('options still accept the released label “%s”', (released, current) => {
-  assert.ok(isAmong(released, [current]));
+test('a control is not the level at which only the injector runs', () => {
+  assert.equal(isAmong('Network delay, control', ['Network delay, injector only']), false);
 });

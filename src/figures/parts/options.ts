@@ -136,7 +136,6 @@ export const RUN_OPTIONS = {
     placeholder: 'ids',
     example: 'ID',
   }),
-  without2022: flag('has no effect: only the figure “published” shows 2022'),
 };
 
 export const FIGURE_OPTIONS: Readonly<Record<string, FigureOption<unknown>>> = {

@@ -5,7 +5,7 @@ import { afterFile } from '../../../test/helpers/after-file.js';
 import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { assertUserError } from '../../../test/helpers/rejects.js';
 import { listDatasets } from '../../dataset/places.js';
-import { openDataset } from './data.js';
+import { defaultDataset, openDataset } from './data.js';
 
 const { data: folder } = await madeUpDataset(afterFile);
 // the path in a notebook beside it
@@ -14,7 +14,7 @@ afterAll(() => data.close());
 
 test('listDatasets names the shipped datasets as openDataset takes them', () => {
   const paths = listDatasets();
-  for (const path of ['data/faults', 'data/shipped/2022']) assert.ok(paths.includes(path), path);
+  for (const path of ['data/known-bugs', 'data/shipped/2022']) assert.ok(paths.includes(path), path);
   assert.ok(!paths.includes('data/shipped'));
 });
 
@@ -49,4 +49,8 @@ test('an error for a missing dataset says where it was searched', async () => {
     openDataset('./mine'),
     /^no dataset in .*\/mine, nor .*\n.*ingest.*\nThere are: data\//,
   );
+});
+
+test('a default dataset that is missing is an error, and no other takes its place', async () => {
+  await assertUserError(openDataset(defaultDataset('data/not-here')), /no dataset in .*not-here/);
 });

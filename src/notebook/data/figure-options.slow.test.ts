@@ -62,16 +62,14 @@ test('faults stand in the chosen order, by name or by label', async () => {
 
 // overview draws only the most harmful level, and relative latencies, which a label in ms does not rename
 test.for([
-  ['overview', />2 CPU hogs(?!.*Wait)/s],
-  ['leader-latency', />Busy<.*>Wait</s],
-] as const)('%s accepts the options and labels of 0.5.0', async ([name, expected]) => {
+  ['overview', 'p99 latency (ms)', />2 CPU hogs(?!.*Wait)/s],
+  ['leader-latency', 'Mean latency (ms)', />Busy<.*>Wait</s],
+] as const)('%s takes labels for a level and an axis', async ([name, axis, expected]) => {
   const labels = {
-    '2022': 'Then',
     'CPU contention, 3 CPU hogs': 'Busy',
-    'Faults on the leader: latency of reads': 'Tail',
-    'Mean latency (ms)': 'Wait',
+    [axis]: 'Wait',
   };
-  assert.match((await data.figure(name, { labels, without2022: true })).svg, expected);
+  assert.match((await data.figure(name, { labels })).svg, expected);
 });
 
 test('labels reach the picture and the caption', async () => {
@@ -92,7 +90,7 @@ test('labels reach the picture and the caption', async () => {
 
 test('on a log axis, each bar is a dot inside the picture', async () => {
   const { points = [], width } = await layoutAt(
-    await specOf(data, 'leader-throughput', { faults: ['cpu-contention'], scale: 'log', without2022: true }),
+    await specOf(data, 'leader-throughput', { faults: ['cpu-contention'], scale: 'log' }),
   );
   assert.equal(points.filter(({ left, right }) => left > 0 && right < width).length, 4);
 });
@@ -113,7 +111,7 @@ test('without its title and notes, a plot leaves them to the caption', async () 
 });
 
 test.for<[string, object, RegExp]>([
-  ['leader-latency', { kind: 'write' }, /There are: read.*data\/faults/],
+  ['leader-latency', { kind: 'write' }, /There are: read.*data\/shipped\/study/],
   ['baseline', { kind: 'write' }, /There are: read/],
   ['leader-latency', { statistic: 'p75' }, /mean, p50, p90, p95, p99, p99\.9/],
   ['leader-latency', { statistics: 'p99' }, /did you mean statistic\?/],

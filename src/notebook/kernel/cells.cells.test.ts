@@ -97,7 +97,7 @@ test('completes the name of a figure from any part of it', async () => {
     const { start, end, candidates } = cells.complete(source, source.indexOf(typed) + typed.length);
     return candidates.map((name) => source.slice(0, start) + name + source.slice(end));
   };
-  const latency = ['latency-heat', 'latency-distribution', 'follower-latency', 'leader-latency'];
+  const latency = ['latency-distribution', 'follower-latency', 'leader-latency'];
   assert.deepEqual(
     completed(`data.figure('latency')`, 'latency'),
     latency.map((name) => `data.figure('${name}')`),

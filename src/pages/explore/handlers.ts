@@ -53,8 +53,7 @@ const HANDLERS: Record<string, Handler> = {
   '/run': async (data, { run = '' }) => (await runViews(data, [run], MAX_RUN_REQUESTS))[0],
   '/figures': async (data, { run = '' }) => {
     const runFigures: PageFigure[] = [];
-    // a renamed figure is also listed under its old name, with `drawnAs`. That entry is skipped, or the figure would appear twice
-    for (const figure of figures.filter(({ ofRun, drawnAs }) => ofRun && !drawnAs))
+    for (const figure of figures.filter(({ ofRun }) => ofRun))
       runFigures.push(...(await prepareFigure(data, figure, run)));
     return runFigures;
   },

@@ -123,10 +123,15 @@ test.for([
   await assertUserError(datasetPage(client, emptyMarkers(name)), message);
 });
 
-test('the markers of packages and of earlier releases are accepted', async () => {
-  const names = ['opening', 'measure-again', 'figure-recovery', 'figure-severity-levels'];
-  const released = names.map(emptyMarkers).join('\n\n');
-  assert.equal(await datasetPage(client, released), released);
+test('the markers of packages are accepted', async () => {
+  const names = ['opening', 'measure-again', 'figure-severity-levels'];
+  const page = names.map(emptyMarkers).join('\n\n');
+  assert.equal(await datasetPage(client, page), page);
+});
+
+test('a stored page keeps its picture of an unknown figure', async () => {
+  const page = '<!-- figure-recovery -->\n<img src="recovery.png">\n<!-- /figure-recovery -->';
+  assert.equal(await datasetPage(client, page), page);
 });
 
 test('a figure that only some datasets have is found', async () => {

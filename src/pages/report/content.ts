@@ -90,8 +90,7 @@ async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFi
   const skipped = isRepetition ? [] : ['published'];
   const prepared: PageFigure[] = [];
   for (const figure of await figuresOf(data))
-    if (!figure.drawnAs && !skipped.includes(figure.name))
-      prepared.push(...(await prepareOrLeaveOut(figure)));
+    if (!figure.sameAs && !skipped.includes(figure.name)) prepared.push(...(await prepareOrLeaveOut(figure)));
   const footnotes = await footnotesOf(data);
   const top = await topFigure(data);
   return prepared.map((figure) => ({

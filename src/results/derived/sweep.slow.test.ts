@@ -27,13 +27,6 @@ test('a sweep has the share of lost requests by severity, for each role and leng
   assert.ok(all.every(({ readShare }) => Math.abs(readShare - 0.5) < 0.01));
 });
 
-test('a danger zone has the severities at which a tenth, and half, of the requests are lost', () => {
-  const { tenth, half } = of('leader', 10).criticalSeverities.write!;
-  assert.ok(Math.abs(Number(tenth.value) - 5 * 10 ** (1 / 3)) < 0.3, String(tenth.value));
-  assert.ok(Math.abs(Number(half.value) - 50 * 10 ** (2 / 5)) < 3, String(half.value));
-  assert.equal(of('follower', 4).criticalSeverities.read!.tenth.value, 'beyond');
-});
-
 test('a severity is left out if most of its runs were not confirmed', () => {
   assert.deepEqual(
     of('leader', 10).points.map(({ severity }) => severity),

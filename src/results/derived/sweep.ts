@@ -1,6 +1,5 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { crossingOf } from '../core/crossing.js';
 import { type Estimate, fractionEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData } from '../core/query.js';
 import { campaignAdvice } from '../core/run-filters.js';
@@ -30,13 +29,7 @@ export interface Sweep extends Configuration {
   readShare: number;
   /** What each severity costs, from the mildest to the hardest. */
   points: (Partial<Record<Kind, LostShares>> & { severity: number; trials: number })[];
-  /** The severities at which a tenth, and half, of the requests are lost. */
-  criticalSeverities: Partial<
-    Record<Kind, Record<keyof typeof CRITICAL_SHARES, ReturnType<typeof crossingOf>>>
-  >;
 }
-
-export const CRITICAL_SHARES = { tenth: 0.1, half: 0.5 } as const;
 
 /** Sweeps are made only from scenarios that have at least this many severities, or whose faults have several durations. */
 const MIN_SEVERITIES = 5;
@@ -110,11 +103,6 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
         for_s: faultDurationS(severities[0]!)!,
         readShare: readShareOf(severities[0]!),
         points,
-        criticalSeverities: mapKinds((kind) => {
-          const curve = points.map((one) => ({ severity: one.severity, ...one[kind]!.during }));
-          const { tenth, half } = CRITICAL_SHARES;
-          return { tenth: crossingOf(curve, tenth), half: crossingOf(curve, half) };
-        }),
       };
     })
     .sort(

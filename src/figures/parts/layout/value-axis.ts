@@ -14,7 +14,7 @@ export interface Quantity {
 
 const MAX_LINEAR_RATIO = 20;
 
-export const PERCENT_TICKS = [
+const PERCENT_TICKS = [
   [0, '0'],
   [50, '50%'],
   [100, '100%'],

@@ -57,12 +57,12 @@ const TICK_LABELS_PX = 18;
 type Sizes = Record<'marginPx' | 'fullWidth' | 'width' | 'height', number>;
 
 /** More curves than there are markers continue in another grid with the same axes. */
-export function levelGrid(rows: readonly LevelRow[], fullWidth: number, minPanelPx = MIN_PANEL_PX): Strip[] {
+export function levelGrid(rows: readonly LevelRow[], fullWidth: number): Strip[] {
   const labels = [...new Set(pointsIn(rows).map(({ label }) => label))];
   const tickLabels = rows.flatMap(({ y }) => verticalTicks(y).map(([, label]) => label));
   const marginPx = Math.ceil(Math.max(GAP_PX, ...tickLabels.map((label) => textPx(label, FONT_PX)))) + 7;
   const room = fullWidth - marginPx + GAP_PX;
-  const groups = rows.flatMap(({ panels }) => chunks(panels, room / (minPanelPx + GAP_PX)));
+  const groups = rows.flatMap(({ panels }) => chunks(panels, room / (MIN_PANEL_PX + GAP_PX)));
   const columns = Math.max(1, ...groups.map(({ length }) => length));
   const width = Math.floor(room / columns) - GAP_PX;
   if (width < MIN_PANEL_PX / 2)

@@ -181,8 +181,7 @@ export function timelineTitles(timeline: Timeline): Names[] {
   const titles = metricsOf(timeline).flatMap(({ titleOf }) =>
     timeline.rows.map((row) => titleOf(row, timeline)),
   );
-  // earlier releases always had this title
-  return [timeTitles(timeline), ['', 'Maximum latency'], ...titles.map((title): Names => [title])];
+  return [timeTitles(timeline), ...titles.map((title): Names => [title])];
 }
 
 function timeTitles(timeline: Timeline): [full: string, short: string] {
