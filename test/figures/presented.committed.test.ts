@@ -46,7 +46,7 @@ async function printedTexts(data: Queryable, options: DrawOptions): Promise<Map<
 
 test.for([
   ['data/shipped/three-systems', 'etcd', /etcd/i],
-  ['data/shipped/three-systems', 'PostgreSQL, synchronous 17.12', /postgres/i],
+  ['data/shipped/three-systems', 'PostgreSQL 17.12 (synchronous)', /postgres/i],
   ['data/shipped/2022', 'dqlite', /dqlite/i],
 ] as const)('in %s, a renamed %s keeps its name in no figure, caption or macro', ([folder, name, oldName]) =>
   withDataset(packagePath(folder), async (data) => {

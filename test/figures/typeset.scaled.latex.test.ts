@@ -20,8 +20,7 @@ const PAPERS = ['letterpaper', 'a4paper'];
 const DATASETS = scaled<Record<string, string[]>>({
   small: {
     'shipped/2022': ['--only', 'overview,baseline,published'],
-    'shipped/study': ['--only', 'leader-throughput,every-request'],
-    'silent-loss': ['--only', 'every-request'],
+    'shipped/study': ['--only', 'baseline,leader-throughput,every-request'],
   },
   full: Object.fromEntries(
     ['shipped/2022', 'shipped/study', ...DATASETS_WITH_FIGURES].map((name) => [name, []]),
@@ -95,15 +94,15 @@ test('the error for an unknown figure names the known ones', async () => {
 
 test('with two datasets, a name means the first, unless it begins with the folder', async () => {
   const short = async (folder: string) =>
-    (await shown(join(temporary, folder))).find(({ name }) => name === 'every-request')!.short!;
-  const [first, second] = [await short('shipped/study'), await short('silent-loss')];
+    (await shown(join(temporary, folder))).find(({ name }) => name === 'baseline')!.short!;
+  const [first, second] = [await short('shipped/study'), await short('shipped/2022')];
   assert.notEqual(first, second);
-  const names = ['every-request', 'study/every-request', 'silent-loss/every-request'];
+  const names = ['baseline', 'study/baseline', '2022/baseline'];
   const { log } = await typeset(
     temporary,
     '10pt',
     names.map((name) => String.raw`\typeout{<\csname dqfig@${name}@short\endcsname>}`),
-    ['shipped/study/captions', 'silent-loss/captions'],
+    ['shipped/study/captions', 'shipped/2022/captions'],
   );
   const texts = [...unwrapped(log).matchAll(/^<(.*)>$/gm)].map((match) => match[1]);
   assert.equal(texts.length, 3);

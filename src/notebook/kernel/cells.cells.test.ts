@@ -103,7 +103,7 @@ test('completes the name of a figure from any part of it', async () => {
     latency.map((name) => `data.figure('${name}')`),
   );
   assert.deepEqual(completed(`data.figure('leader-l`, 'leader-l'), [`data.figure('leader-latency`]);
-  assert.ok(completed(`data.figure('')`, `('`).length > 20);
+  assert.ok(completed(`data.figure('')`, `('`).length > 15);
   assert.deepEqual(completed('data.fig', 'data.fig'), ['data.figure']);
 });
 

@@ -15,6 +15,7 @@ test.for([
   [{ etcd: 'Our etcd' }, 'Our etcd is etcd.', 'Our etcd is Our etcd.'],
   [{ 'etcd 3.4.23': 'Old' }, 'etcd 3.4.23 and etcd 3.5.16', 'Old and etcd 3.5.16'],
   [{ 'postgres-sync': 'S' }, 'PostgreSQL 17.12 (synchronous, Debian trixie) ran.', 'S ran.'],
+  [{ 'PostgreSQL 17.12 (synchronous)': 'S' }, 'PostgreSQL 17.12 (synchronous, Debian trixie) ran.', 'S ran.'],
   [{ 'MariaDB Galera': 'S' }, 'MariaDB Galera (11.8.9-MariaDB from Debian) ran.', 'S ran.'],
   [
     { 'memory-limit': 'RAM cap', Crash: 'Kill' },
