@@ -24,7 +24,7 @@ export interface ClaimOptions {
   readonly request?: object;
   /** Which measurement of the same request is continued. One that has finished needs no more runs. Default: a stopped one. */
   readonly continues?: 'stopped' | 'stopped or finished' | 'none';
-  /** Whether results without a record are those of a release that kept none. Default: false, so they are somebody else's. */
+  /** Whether results without a record count as this command's own. Default: false, so they are somebody else's. */
   readonly mayLackRecord?: boolean;
 }
 

@@ -47,7 +47,7 @@ async function project(name: string, from: string): Promise<Installation> {
 
 async function assertWorks(installed: Installation, calledAs: string): Promise<void> {
   const main = await realpath(installed.command[0]!);
-  await access(join(main, '../../../../figures/2022/overview.png'));
+  await access(join(main, '../../../../docs/plots/2022/overview.png'));
   await assertShowsStudy(installed, calledAs);
   await assertDrawsAndQueries(installed);
   await assertExplores(installed);

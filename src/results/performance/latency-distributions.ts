@@ -2,12 +2,11 @@ import { groupBy } from '../../common/group.js';
 import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, geometricEstimate } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/run-filters.js';
+import { hasTotals } from '../core/run-filters.js';
 import { baselineOf, isZeroLevel } from '../derived/baseline.js';
-import { type Configuration, configurations, inOneSession } from '../derived/configurations.js';
-import { KINDS, type Kind } from '../derived/find-service-levels.js';
+import type { Configuration } from '../derived/configurations.js';
+import type { Kind } from '../derived/find-service-levels.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
-import { comparableDurationS, trials } from '../derived/trials.js';
 import { NAMED_SHARES, STORED_SHARES } from '../latencies.js';
 import { baselineOnSameMachine } from './configurations.js';
 import { type ConfigurationSummary, configurationSummaries, isMeasured } from './summaries.js';
@@ -136,37 +135,4 @@ function baselineTailInWindow({ baselineRows }: Distribution): Latencies['points
 export function tailRatio(fault: Distribution): number {
   const tail = tailComparison(fault);
   return tail ? tail.ms / tail.baselineMs : 0;
-}
-
-/** The latency during the same fault, with an open loop and with a closed one. */
-export type LoopPair = Record<'open' | 'closed', Latencies[]>;
-
-/**
- * Finds the faults that were injected with both an open and a closed loop.
- * @throws MissingData if there are none
- */
-export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
-  const pointsOf = await percentileFinder(data, NAMED_SHARES, 0);
-  const withLatency = (one: Configuration) =>
-    KINDS.map((kind) => ({ ...one, kind, points: pointsOf(one, kind) }));
-  const faultTrials = keepOneDatabase(await trials(data)).filter(({ fault }) => fault !== NO_FAULT);
-  const faults = groupBy(inOneSession(configurations(faultTrials)), loopPairKey);
-  const pairs = [...faults.values()].flatMap((same): LoopPair[] => {
-    // open loops may have several rates, but a line in the figure can show only one, so the first is taken
-    const [open, closed] = ['open', 'closed'].map((loop) => same.find(({ arrivals }) => arrivals === loop));
-    return open && closed ? [{ open: withLatency(open), closed: withLatency(closed) }] : [];
-  });
-  if (pairs.length === 0)
-    throw new MissingData(
-      `no fault in both an open and a closed loop${await campaignAdvice(data, 'add the scenarios crash-leader and crash-leader-closed to the campaign')}`,
-    );
-  return pairs;
-}
-
-/** Returns a key that two configurations share if they differ only in how requests arrive. */
-function loopPairKey(one: Configuration): string {
-  const { arrivals: _, rate: __, spacing: ___, ...clientSettings } = JSON.parse(one.client_settings ?? '{}');
-  const fault = [one.fault, one.target_role, one.severity, comparableDurationS(one)];
-  const cluster = [one.debian_release, one.node_address, one.node_settings];
-  return JSON.stringify([fault, cluster, one.workload, one.workers, clientSettings]);
 }
