@@ -16,6 +16,7 @@ import { TRANSLATED_VERSION } from './translated.js';
 
 export { captureMigrationOf } from './capture.js';
 export { isUnchosenLicence } from './description.js';
+export { notesOfUnmarkedPage, withoutUnchosenLicence } from './readme.js';
 
 /** How the files of one dataset become today's tables. It only reads them. */
 export interface Migration {

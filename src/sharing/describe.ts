@@ -2,8 +2,8 @@ import { UserError } from '../common/errors.js';
 import { parseContributor } from '../dataset/contributors.js';
 import { plainLine, updateDataPackage } from '../dataset/datapackage.js';
 import { licenceWords, parseLicences } from '../dataset/licence.js';
-import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
 import { parseTitle } from '../dataset/title.js';
+import { removeLicenceFromReadme } from '../open/licence-in-readme.js';
 
 /** The changes to the description of a dataset. Omitted fields stay unchanged. `by` lists the authors. */
 export interface DescribeOptions {

@@ -71,7 +71,7 @@ export function isFurtherPercentile(column: string): column is FurtherColumn {
   return isPercentile(column) && !USUAL_LATENCIES.some((usual) => usual === column);
 }
 
-/** They come last in their tables, so that the columns of earlier releases keep their positions. */
+/** They come last in their tables. */
 export const FURTHER_COLUMNS = PERCENTILE_COLUMNS.filter(isFurtherPercentile);
 
 /** For the data dictionary. */

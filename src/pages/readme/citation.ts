@@ -7,7 +7,7 @@ import { escapeMarkdown } from '../../format/tables/markdown.js';
 const START = 'To cite this dataset: ';
 const PARENT_START = 'It has runs from: ';
 const CHANGE_START = 'Changes from version ';
-/** Earlier releases wrote only the first line. */
+/** The citation that a page has already. It may have only its first line. */
 const EARLIER = new RegExp(
   `^${START}.*(\n\n(${PARENT_START}|${CHANGE_START}).*)*(\n\n\`\`\`bibtex\n[^]*?\n\`\`\`$)?`,
   'm',

@@ -1,6 +1,6 @@
 import { type Licensing, licenceWords } from '../../dataset/licence.js';
-import { LICENCE_LINE, LICENCE_LINE_START } from '../../dataset/licence-in-readme.js';
 import { escapeMarkdown } from '../../format/tables/markdown.js';
+import { LICENCE_LINE, LICENCE_LINE_START } from '../../open/licence-in-readme.js';
 
 /** Adds a line with the licence of a dataset to its page, or updates that line. */
 export function withLicence(page: string, licensing: Licensing): string {

@@ -8,7 +8,7 @@ const completed = eachPercentile(
 );
 
 /**
- * SQL for `run_totals`, with the percentiles that an earlier release left out of a study taken from `latencies`.
+ * SQL for `run_totals`, with the percentiles that a study's totals lack taken from `latencies`.
  * That table has only the successes, so a run with failures gets none.
  */
 export const COMPLETED_TOTALS_SQL = `

@@ -1,18 +1,16 @@
 import { join } from 'node:path';
 import { writeFileWhole } from '../common/files.js';
 import { readIfThere } from '../common/read-if-there.js';
-import { README_FILE } from './datapackage.js';
+import { README_FILE } from '../dataset/datapackage.js';
+import { withoutUnchosenLicence } from '../migrate/index.js';
 
 export const LICENCE_LINE_START = 'Licence of the data, from `datapackage.json`: ';
 export const LICENCE_LINE = new RegExp(`^${LICENCE_LINE_START}.*$`, 'm');
-
-/** Releases up to 0.4.0 wrote this into every page. */
-const FORMER_SENTENCE = /(?<=\.) Data: CC-BY-4\.0\.$/m;
 
 /** Removes what was generated about the licence from a dataset's README.md, after the licence has changed. */
 export async function removeLicenceFromReadme(folder: string): Promise<void> {
   const path = join(folder, README_FILE);
   const before = readIfThere(path) ?? '';
-  const after = before.replace(LICENCE_LINE, '').replace(FORMER_SENTENCE, '');
+  const after = withoutUnchosenLicence(before.replace(LICENCE_LINE, ''));
   if (after !== before) await writeFileWhole(path, after);
 }
