@@ -36,7 +36,7 @@ const group = (own: Partial<Configuration>) =>
       lift_at_s: null,
       block: 1,
       trial: 1,
-      sitting: '',
+      session_id: '',
       trials: [],
     },
     ...own,

@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
 import { openClientDataset } from '../../test/helpers/data/open-client.js';
 import { summariesWithRatio } from '../../test/helpers/data/ratios.js';
-import { confirmedConfigurations } from './derived/configurations.js';
+import { requestConfigurations } from './derived/counted-runs.js';
 import { outcomeEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';
@@ -141,7 +141,7 @@ test('the shares of outcomes during a fault add up to 1', async () => {
 });
 
 test('the same fault with another length is another configuration', async () => {
-  const pauses = (await confirmedConfigurations(data)).filter(
+  const pauses = (await requestConfigurations(data)).filter(
     ({ fault, arrivals }) => fault === 'pause' && arrivals === 'open',
   );
   assert.deepEqual(

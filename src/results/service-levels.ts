@@ -4,7 +4,7 @@ import type { Digest } from './core/digest.js';
 import { FAULT_ENDS, WINDOW } from './core/fault-ends.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, result } from './core/result.js';
-import { COUNTS_AS_TRIAL, SETUP_COLUMNS } from './core/run-filters.js';
+import { SETUP_COLUMNS, SHOWS_FAULT } from './core/run-filters.js';
 import { measureWindows, type PlannedWindow } from './core/windows.js';
 
 const STARTS = { due: 'when requests were due', sent: 'when requests were first sent' };
@@ -18,7 +18,7 @@ const percentile = <Name extends Percentile, Start extends keyof typeof STARTS>(
 
 const FURTHER_PERCENTILES = FURTHER_COLUMNS.map((column) => PERCENTILE_FACTS[column].name);
 
-export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
+export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${SHOWS_FAULT}`;
 
 /** A run without a fault is also measured in the window of a run with a fault, if all their settings are equal except those listed here. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];

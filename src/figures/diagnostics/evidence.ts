@@ -1,8 +1,8 @@
 import { systemLabels } from '../../format/labels.js';
 import { faultOnRole, formatEvidence, formatRoleAndFault, round } from '../../format/phrases.js';
 import { keepOneDatabase } from '../../results/core/run-filters.js';
+import { trials } from '../../results/derived/counted-runs.js';
 import { type Evidence, evidenceByRun } from '../../results/derived/evidence.js';
-import { trials } from '../../results/derived/trials.js';
 import { isRestart, type NodeUse, nodeUse } from '../../results/runs/node-use.js';
 import { type RunDetails, runByName, typicalRun } from '../../results/runs/run.js';
 import { isStack } from '../../vocabulary/databases.js';

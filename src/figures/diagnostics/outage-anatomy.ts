@@ -11,10 +11,10 @@ import { faultLabels, settingLabels, shortDatabaseLabels } from '../../format/la
 import { faultOnRole, formatFaultVariant, joinWithCommas, uncapitalize } from '../../format/phrases.js';
 import { meanOutage, meanReading, outageMeasureOf, phraseOf } from '../../format/readings.js';
 import { mainSetup } from '../../results/core/run-filters.js';
+import { trials } from '../../results/derived/counted-runs.js';
 import { estimatesCsv } from '../../results/derived/estimates.js';
 import { isUnrecovered, worstFirst } from '../../results/derived/impacts.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';
-import { trials } from '../../results/derived/trials.js';
 import { type AttemptedOutage, attemptedOutages } from '../../results/performance/excluded-trials.js';
 import { isStack } from '../../vocabulary/databases.js';
 import { type Choices, textChoicesIn } from '../parts/choices.js';

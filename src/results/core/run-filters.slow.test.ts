@@ -8,7 +8,7 @@ import {
   writeCapture,
 } from '../../../test/helpers/data/made-up-runs.js';
 import { openDataset } from '../../open/dataset.js';
-import { trials } from '../derived/trials.js';
+import { trials } from '../derived/counted-runs.js';
 import { keepOneDatabase, mainSetup } from './run-filters.js';
 
 /** A dataset with these runs. */

@@ -4,7 +4,7 @@ import { afterFile } from '../../../test/helpers/after-file.js';
 import { openClientDataset } from '../../../test/helpers/data/open-client.js';
 import { baselineOf } from './baseline.js';
 import { type Configuration, configurations } from './configurations.js';
-import { trials } from './trials.js';
+import { trials } from './counted-runs.js';
 
 const groups = configurations(await trials(await openClientDataset(afterFile)));
 

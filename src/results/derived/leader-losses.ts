@@ -3,8 +3,8 @@ import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { cached, MissingData } from '../core/query.js';
 import { isStated } from '../core/run-filters.js';
 import { type Wait, waitUntil } from '../core/waits.js';
-import { type Configuration, configurations } from './configurations.js';
-import { trials } from './trials.js';
+import type { Configuration } from './configurations.js';
+import { requestConfigurations } from './counted-runs.js';
 
 /** How long a trial took to recover from the loss of its leader, in s from the fault. */
 export interface TrialRecovery {
@@ -110,7 +110,7 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
      WHERE target_role = 'leader'`,
   );
   const byRun = new Map(rows.map((row) => [row.run_id, row]));
-  const allLosses = configurations(await trials(data)).flatMap((one): LeaderLoss[] => {
+  const allLosses = (await requestConfigurations(data)).flatMap((one): LeaderLoss[] => {
     const trialRows = one.trials.flatMap(({ run_id }) => byRun.get(run_id) ?? []);
     const isLeaderLost = causesLeaderLoss(one) || trialRows.some((row) => row.leader_lost_s !== null);
     if (!isLeaderLost || trialRows.length === 0) return [];

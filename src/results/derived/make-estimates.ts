@@ -1,8 +1,7 @@
-import { groupBy } from '../../common/group.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
 import { fractionEstimate, meanEstimate, type Ratio } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { type Configuration, confirmedConfigurations, inOneSession } from './configurations.js';
+import type { Configuration } from './configurations.js';
+import { requestConfigurations } from './counted-runs.js';
 import {
   ESTIMATES_VERSION,
   type EstimatedMetric,
@@ -13,17 +12,16 @@ import {
 } from './estimates.js';
 import { KINDS, type Kind, outcomeShareFinder, REQUEST_SHARES } from './find-service-levels.js';
 import { impactByRun } from './impacts.js';
-import type { Trial } from './trials.js';
 
 /** Computes the rows of `estimates` about outcomes of requests, outages and lost writes. */
 export async function makeEstimates(data: Queryable): Promise<EstimateRow[]> {
-  const all = await confirmedConfigurations(data);
+  const all = await requestConfigurations(data);
   const sharesOf = await outcomeShareFinder(data);
   const outcomes = Object.keys(REQUEST_SHARES) as (keyof typeof REQUEST_SHARES)[];
-  const outcomeRows = withSessionTrials(all).flatMap(({ configuration, trials }) =>
+  const outcomeRows = all.flatMap((configuration) =>
     KINDS.flatMap((kind) =>
       outcomes.flatMap((outcome) => {
-        const shares = trials.flatMap((trial) => sharesOf(trial, kind)?.[outcome] ?? []);
+        const shares = configuration.trials.flatMap((trial) => sharesOf(trial, kind)?.[outcome] ?? []);
         if (shares.length === 0) return [];
         return estimateRow(configuration, kind, outcome, { ...fractionEstimate(shares), method: 'mean' });
       }),
@@ -51,15 +49,6 @@ export async function makeEstimates(data: Queryable): Promise<EstimateRow[]> {
     }),
   );
   return [...outcomeRows, ...impactRows];
-}
-
-/** A mean is of one session, which is chosen separately for the configurations with and without a fault. */
-export function withSessionTrials(
-  all: readonly Configuration[],
-): { configuration: Configuration; trials: Trial[] }[] {
-  return [...groupBy(all, ({ fault }) => fault === NO_FAULT).values()].flatMap((group) =>
-    inOneSession(group.map((configuration) => ({ ...configuration, configuration }))),
-  );
 }
 
 /** Rounds to the digits that are the same on every machine. */

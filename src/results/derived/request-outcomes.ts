@@ -5,7 +5,8 @@ import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { meanOf, sumOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { type Configuration, configurationKey, confirmedConfigurations } from './configurations.js';
+import { type Configuration, configurationKey } from './configurations.js';
+import { requestConfigurations } from './counted-runs.js';
 import { type EstimateRow, outcomeEstimates } from './estimates.js';
 import {
   type Kind,
@@ -15,7 +16,6 @@ import {
   serviceLevelFinder,
 } from './find-service-levels.js';
 import { impactByRun, outageS, type RunImpact } from './impacts.js';
-import { withSessionTrials } from './make-estimates.js';
 import type { Trial } from './trials.js';
 
 /**
@@ -51,7 +51,8 @@ export async function requestOutcomes(data: Queryable): Promise<RequestOutcomes[
   const estimatesByKey = groupBy(await outcomeEstimates(data), configurationKey);
   const impacts = await impactByRun(data);
   const outcomesOf = await outcomeFinder(data);
-  return withSessionTrials(await confirmedConfigurations(data)).flatMap(({ configuration, trials }) => {
+  return (await requestConfigurations(data)).flatMap((configuration) => {
+    const { trials } = configuration;
     const ofKinds = (estimatesByKey.get(configurationKey(configuration)) ?? []).filter(
       ({ estimates }) => estimates.fail,
     );
@@ -68,7 +69,7 @@ export async function requestOutcomes(data: Queryable): Promise<RequestOutcomes[
       trials.map((trial) => (hasSchedule ? trial.to_s - trial.from_s : trial.duration_s)),
     );
     const rows = ofKinds.flatMap((estimates) => estimates.rows);
-    return { ...configuration, trials, unit, hasSchedule, windowS, isBound, kinds, rows };
+    return { ...configuration, unit, hasSchedule, windowS, isBound, kinds, rows };
   });
 }
 

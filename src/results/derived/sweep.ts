@@ -3,12 +3,8 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, fractionEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData } from '../core/query.js';
 import { campaignAdvice } from '../core/run-filters.js';
-import {
-  type Configuration,
-  configurationKey,
-  confirmedConfigurations,
-  inOneSession,
-} from './configurations.js';
+import { type Configuration, configurationKey } from './configurations.js';
+import { requestConfigurations } from './counted-runs.js';
 import { outcomeEstimates } from './estimates.js';
 import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
 import { faultDurationS, type Trial } from './trials.js';
@@ -59,8 +55,8 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
     return sumOf(wholeRuns.map((level) => level?.offered ?? 0));
   };
 
-  const faults = (await confirmedConfigurations(data)).filter(({ fault }) => fault !== NO_FAULT);
-  const openLoops = inOneSession(faults).filter(
+  const faults = (await requestConfigurations(data)).filter(({ fault }) => fault !== NO_FAULT);
+  const openLoops = faults.filter(
     ({ arrivals, severity, lift_at_s }) => arrivals === 'open' && severity !== null && lift_at_s !== null,
   );
   const scenarios = groupBy(openLoops, ({ campaign, scenario }) => `${campaign}\n${scenario}`);

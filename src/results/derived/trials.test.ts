@@ -6,7 +6,8 @@ import { temporaryFolder, writeCapture } from '../../../test/helpers/data/made-u
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { openDataset } from '../../open/dataset.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
-import { BLOCKS_SQL, trials } from './trials.js';
+import { trials } from './counted-runs.js';
+import { BLOCKS_SQL } from './trials.js';
 
 test('a run that was repeated after the end of its block gets a block of its own', async (t) => {
   const duck = await openDuck();

@@ -2,13 +2,13 @@
 
 import { addTo, groupBy } from '../../common/group.js';
 import type { Queryable } from '../core/query.js';
-import { configurationKey, sessionOf } from '../derived/configurations.js';
+import { configurationKey } from '../derived/configurations.js';
+import { type MeasuredConfiguration, measuredConfigurations } from '../derived/counted-runs.js';
 import { statedOutageByRun } from '../derived/impacts.js';
+import { machineByRun } from '../derived/machines.js';
 import type { Trial } from '../derived/trials.js';
 import { rowMeasurements } from './baseline-windows.js';
-import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
-import { machineByRun } from './machines.js';
 import type { MeasuredRow } from './measured.js';
 import { configurationNames, type Origins, type PlaceNames, placeNames, sourceNames } from './names.js';
 import type { PerformanceRow } from './table.js';
@@ -90,7 +90,7 @@ async function groupExcludedRuns(data: Queryable): Promise<Map<MeasuredConfigura
     const { run } = excluded;
     const machine = machines.get(run.run_id) ?? '';
     const session = pooledSessionOf(run, machine);
-    const withoutTrials: MeasuredConfiguration = { ...run, machine, session, trials: [], missed: 0 };
+    const withoutTrials: MeasuredConfiguration = { ...run, machine, session, trials: [] };
     const key = keyOf(withoutTrials);
     const configuration = configurationByKey.get(key) ?? withoutTrials;
     configurationByKey.set(key, configuration);
@@ -107,12 +107,12 @@ function keyOf(configuration: MeasuredConfiguration): string {
 function pooledSessionFinder(
   measured: readonly MeasuredConfiguration[],
 ): (run: Trial, machine: string) => string {
-  const sessionKey = (run: Trial, machine: string): string => `${machine}\n${sessionOf(run)}`;
+  const sessionKey = (run: Trial, machine: string): string => `${machine}\n${run.session_id}`;
   const pooledSessions = new Map<string, string>();
   for (const { machine, session, trials } of measured) {
     for (const trial of trials) pooledSessions.set(sessionKey(trial, machine), session);
   }
-  return (run, machine) => pooledSessions.get(sessionKey(run, machine)) ?? sessionOf(run);
+  return (run, machine) => pooledSessions.get(sessionKey(run, machine)) ?? run.session_id;
 }
 
 function splitByOperationType(configuration: NamedConfiguration): AttemptedConfiguration[] {

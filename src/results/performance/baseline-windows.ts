@@ -5,14 +5,11 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
 import { loadCurveKey } from '../derived/baseline.js';
+import { type MeasuredConfiguration, measuredConfigurations } from '../derived/counted-runs.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import { MIN_COVERAGE } from '../service-levels.js';
-import {
-  baselineOnSameMachine,
-  type MeasuredConfiguration,
-  measuredConfigurations,
-} from './configurations.js';
+import { baselineOnSameMachine } from './machine-baseline.js';
 import { type Measured, measuredByRun, measuredInWindow, type WindowPair } from './measured.js';
 import { hasOutage } from './notes.js';
 import { USUAL_METRICS } from './table.js';

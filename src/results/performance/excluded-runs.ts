@@ -6,10 +6,10 @@ import { isSystemFailure, operationFailure } from '../../vocabulary/failures.js'
 import { FILLING_WORKLOAD, SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { cached } from '../core/query.js';
 import { isComparable, isOwnLoad, NOT_CALIBRATION } from '../core/run-filters.js';
-import { configurationKey, sessionOf } from '../derived/configurations.js';
+import { configurationKey } from '../derived/configurations.js';
+import { type MeasuredConfiguration, measuredConfigurations } from '../derived/counted-runs.js';
 import { KINDS, type Kind } from '../derived/find-service-levels.js';
 import { queryTrials, type Trial } from '../derived/trials.js';
-import { type MeasuredConfiguration, measuredConfigurations } from './configurations.js';
 import { measuredByRun } from './measured.js';
 
 /** The system under test failed, the toolkit failed, or nothing showed that the fault took effect. */
@@ -95,7 +95,7 @@ function plannedKinds(
 ): Kind[] {
   const named = namedKind(run);
   if (named) return [named];
-  const ofSession = attempted.filter((peer) => sessionOf(peer) === sessionOf(run) && !namedKind(peer));
+  const ofSession = attempted.filter((peer) => peer.session_id === run.session_id && !namedKind(peer));
   const ofWorkload = ofSession.filter((peer) => peer.workload === run.workload);
   const ofLoad = ofWorkload.filter((peer) => isComparable(peer, run));
   const key = configurationKey(run);

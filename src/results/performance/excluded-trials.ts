@@ -1,7 +1,8 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
-import { type Configuration, configurationKey, confirmedConfigurations } from '../derived/configurations.js';
+import { type Configuration, configurationKey } from '../derived/configurations.js';
+import { requestConfigurations } from '../derived/counted-runs.js';
 import { type LeaderOutage, leaderOutages } from '../derived/impacts.js';
 import type { Trial } from '../derived/trials.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
@@ -19,7 +20,7 @@ export interface ExcludedTrials {
 
 /** The runs that were attempted, but are in no row of `estimates`. Unlike in `excludedRuns`, each run occurs once. */
 export const excludedTrials = cached(async (data): Promise<ExcludedTrials> => {
-  const measured = await confirmedConfigurations(data);
+  const measured = await requestConfigurations(data);
   const byRun = new Map((await excludedRuns(data)).map((excluded) => [excluded.run.run_id, excluded]));
   for (const { run_id } of measured.flatMap(({ trials }) => trials)) byRun.delete(run_id);
   const byConfiguration = groupBy([...byRun.values()], ({ run }) => configurationKey(run));

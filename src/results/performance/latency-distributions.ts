@@ -8,7 +8,7 @@ import type { Configuration } from '../derived/configurations.js';
 import type { Kind } from '../derived/find-service-levels.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import { NAMED_SHARES, STORED_SHARES } from '../latencies.js';
-import { baselineOnSameMachine } from './configurations.js';
+import { baselineOnSameMachine } from './machine-baseline.js';
 import { type ConfigurationSummary, configurationSummaries, isMeasured } from './summaries.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */

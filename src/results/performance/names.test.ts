@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { MeasuredConfiguration } from './configurations.js';
+import type { MeasuredConfiguration } from '../derived/counted-runs.js';
 import { placeNames, withPlaceNames } from './names.js';
 
 const measuredOn = (machine: string, seed: number, source = 'measured'): MeasuredConfiguration =>

@@ -15,9 +15,9 @@ import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { formatNodeCount } from '../../vocabulary/voters.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Configuration, configurationKey } from '../derived/configurations.js';
+import type { MeasuredConfiguration } from '../derived/counted-runs.js';
+import { SEVERAL_MACHINES } from '../derived/machines.js';
 import { combinationNames } from '../derived/systems.js';
-import type { MeasuredConfiguration } from './configurations.js';
-import { SEVERAL_MACHINES } from './machines.js';
 import type { PerformanceRow } from './table.js';
 
 type Names = Pick<PerformanceRow, 'setting' | 'database' | 'release' | 'rate' | 'variant' | 'fault_label'>;

@@ -3,10 +3,10 @@
 import { hasFlag } from '../../vocabulary/flags.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
+import { isBelowLimit } from '../derived/counted-runs.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import type { SeriesSummary } from '../runs/series-summary.js';
-import { isBelowLimit } from './configurations.js';
 import type { Measured } from './measured.js';
 
 const MAX_LATE = 0.05;

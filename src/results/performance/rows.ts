@@ -5,6 +5,8 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
+import type { MeasuredConfiguration } from '../derived/counted-runs.js';
+import { SEVERAL_MACHINES } from '../derived/machines.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
 import {
@@ -14,8 +16,6 @@ import {
   rowMeasurements,
   windowKey,
 } from './baseline-windows.js';
-import type { MeasuredConfiguration } from './configurations.js';
-import { SEVERAL_MACHINES } from './machines.js';
 import type { Measured } from './measured.js';
 import { configurationNames, type PlaceNames, placeNames, sourceNames } from './names.js';
 import { hasOutage, noteAppliesTo, notesOfRun, trendNote } from './notes.js';

@@ -10,7 +10,7 @@ import { systemNumbers } from '../derived/system-numbers.js';
 import { systemKey } from '../derived/systems.js';
 import { type AttemptedConfiguration, attemptedConfigurations } from './attempted.js';
 import { type MatchedBaseline, matchedBaselines } from './baseline-windows.js';
-import { baselineOnSameMachine } from './configurations.js';
+import { baselineOnSameMachine } from './machine-baseline.js';
 import { type MeasuredRow, withMeasurements } from './measured.js';
 import { impreciseSummaries } from './precision.js';
 import { type BlockValue, divisorOf, pValue, type RatioEstimate, ratioOfMeans } from './ratio.js';

@@ -62,7 +62,7 @@ export async function singleRuns(data: Queryable, names: readonly string[]): Pro
     .flatMap((run) => trials.filter(({ run_id }) => run_id === run.run_id))
     .map((trial) => {
       const impact = byRun.get(trial.run_id);
-      return { ...trial, trials: [trial], missed: 0, runs: impact ? [impact] : [], estimates: {}, rows: [] };
+      return { ...trial, trials: [trial], runs: impact ? [impact] : [], estimates: {}, rows: [] };
     });
 }
 

@@ -102,7 +102,7 @@ async function simulateReleases(): Promise<void> {
 /** The measures of two runs. Each run has measures for its reads and for its writes. */
 type RunPair = readonly [readonly MeasuredValues[], readonly MeasuredValues[]];
 
-/** Returns pairs of runs with the same configuration that were made one after the other in the same session (`sitting`). */
+/** Returns pairs of runs with the same configuration that were made one after the other in the same session (`session_id`). */
 function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair[] {
   const trials = new Map(
     configurationRuns
@@ -113,7 +113,7 @@ function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair
     .map(([id, run]) => ({ ...trials.get(id)!, run }))
     .sort((a, b) => a.trial - b.trial);
   const pairs = runs.slice(1).map((next, i) => [runs[i]!, next] as const);
-  return pairs.filter(([a, b]) => a.sitting === b.sitting).map(([a, b]) => [a.run, b.run]);
+  return pairs.filter(([a, b]) => a.session_id === b.session_id).map(([a, b]) => [a.run, b.run]);
 }
 
 /** Simulates comparisons, and returns the percentage that have a matching verdict. `change` is applied to the measures of release B. */

@@ -82,7 +82,7 @@ function outageRemarks(
   );
   if (matching.length === 0) {
     const measuredAlongside = summaries.find((summary) =>
-      outage.trials.some(({ sitting }) => sitting === summary.sitting),
+      outage.trials.some(({ session_id }) => session_id === summary.session_id),
     );
     const { origin = null, keyOrigin = null } = measuredAlongside ?? {};
     return [{ ...outage, origin, keyOrigin, text }];

@@ -1,18 +1,12 @@
-// Decides which runs count in `performance`, groups them into configurations, and finds their baselines.
+// Decides which runs count in every mean, of speed as of outages, and groups them into configurations.
 
 import { groupBy } from '../../common/group.js';
-import { isLimit, NO_FAULT } from '../../vocabulary/faults.js';
+import { isLimit } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
-import { CONFIRMED, NOT_CALIBRATION, NOT_REPLACED } from '../core/run-filters.js';
-import { baselineOf } from '../derived/baseline.js';
-import {
-  type Configuration,
-  configurationKey,
-  configurations,
-  sessionOf,
-} from '../derived/configurations.js';
-import { queryTrials, type Trial } from '../derived/trials.js';
+import { CONFIRMED, NOT_CALIBRATION, NOT_REPLACED, SHOWS_REQUESTS } from '../core/run-filters.js';
+import { type Configuration, configurationKey, configurations } from './configurations.js';
 import { machineByRun } from './machines.js';
+import { queryTrials, type Trial } from './trials.js';
 
 /** A configuration on one machine. `trials` has only the runs that count. */
 export interface MeasuredConfiguration extends Configuration {
@@ -53,6 +47,18 @@ export const measuredConfigurations = cached(async (data): Promise<MeasuredConfi
   return pools.flatMap((pool) => configurationsInPool(pool, runIds));
 });
 
+/** The runs that count, and whose results come from requests. They are in the order of run_id. */
+export const trials = cached(async (data): Promise<Trial[]> => {
+  const counted = (await measuredConfigurations(data)).flatMap((configuration) => configuration.trials);
+  const countedIds = new Set(counted.map((run) => run.run_id));
+  return (await queryTrials(data, SHOWS_REQUESTS)).filter((run) => countedIds.has(run.run_id));
+});
+
+/** The configurations of `trials`. Outages and error rates need no baseline, so they pool all sessions. */
+export const requestConfigurations = cached(
+  async (data): Promise<Configuration[]> => configurations(await trials(data)),
+);
+
 async function queryRunIds(data: Queryable, sql: string): Promise<Set<string>> {
   const rows = await data.query<{ run_id: string }>(sql);
   return new Set(rows.map((row) => row.run_id));
@@ -61,7 +67,7 @@ async function queryRunIds(data: Queryable, sql: string): Promise<Set<string>> {
 /** A machine's speed changes between sessions, so only sessions with the same configurations are pooled. */
 function poolSessions(machine: string, runs: readonly Trial[]): RunPool[] {
   const poolByPlan = new Map<string, RunPool>();
-  for (const [session, sessionRuns] of groupBy(runs, sessionOf)) {
+  for (const [session, sessionRuns] of groupBy(runs, (run) => run.session_id)) {
     const configurationKeys = new Set(sessionRuns.map(configurationKey));
     const plan = [...configurationKeys].sort().join('\n');
     const pool: RunPool = poolByPlan.get(plan) ?? { machine, session, runs: [] };
@@ -74,14 +80,13 @@ function poolSessions(machine: string, runs: readonly Trial[]): RunPool[] {
 function configurationsInPool({ machine, session, runs }: RunPool, runIds: RunIds): MeasuredConfiguration[] {
   const measured: MeasuredConfiguration[] = [];
   for (const configuration of configurations(runs)) {
-    const trials = runsThatCount(configuration.trials, runIds);
-    if (trials.length === 0) continue;
+    const counted = runsThatCount(configuration.trials, runIds);
+    if (counted.length === 0) continue;
 
-    const missed = configuration.trials.length - trials.length;
     // A limit that is relative to normal usage has a different amount in each session.
-    const hasOneSeverity = trials.every((trial) => trial.severity === configuration.severity);
+    const hasOneSeverity = counted.every((trial) => trial.severity === configuration.severity);
     const severity = hasOneSeverity ? configuration.severity : null;
-    measured.push({ ...configuration, severity, trials, missed, session, machine });
+    measured.push({ ...configuration, severity, trials: counted, session, machine });
   }
   return measured;
 }
@@ -103,19 +108,4 @@ function runsThatCount(runs: readonly Trial[], { confirmed, writeOnly }: RunIds)
 /** Whether the run had a resource limit and never reached it. */
 export function isBelowLimit({ fault, fault_confirmed }: Trial): boolean {
   return isLimit(fault) && fault_confirmed === false;
-}
-
-/**
- * Finds the baseline of a configuration, which must come from the same campaign and machine. It prefers the
- * baseline of the same session, and otherwise takes the one with the most trials.
- */
-export function baselineOnSameMachine<T extends MeasuredConfiguration>(
-  configuration: MeasuredConfiguration,
-  candidates: readonly T[],
-): T | undefined {
-  if (configuration.fault === NO_FAULT) return undefined;
-  const sameMachine = candidates.filter(({ machine }) => machine === configuration.machine);
-  const sameSession = sameMachine.filter(({ session }) => session === configuration.session);
-  const mostTrialsFirst = sameMachine.toSorted((a, b) => b.trials.length - a.trials.length);
-  return baselineOf(configuration, sameSession) ?? baselineOf(configuration, mostTrialsFirst);
 }

@@ -1,0 +1,18 @@
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import { baselineOf } from '../derived/baseline.js';
+import type { MeasuredConfiguration } from '../derived/counted-runs.js';
+
+/**
+ * Finds the baseline of a configuration, which must come from the same campaign and machine. It prefers the
+ * baseline of the same session, and otherwise takes the one with the most trials.
+ */
+export function baselineOnSameMachine<T extends MeasuredConfiguration>(
+  configuration: MeasuredConfiguration,
+  candidates: readonly T[],
+): T | undefined {
+  if (configuration.fault === NO_FAULT) return undefined;
+  const sameMachine = candidates.filter(({ machine }) => machine === configuration.machine);
+  const sameSession = sameMachine.filter(({ session }) => session === configuration.session);
+  const mostTrialsFirst = sameMachine.toSorted((a, b) => b.trials.length - a.trials.length);
+  return baselineOf(configuration, sameSession) ?? baselineOf(configuration, mostTrialsFirst);
+}
