@@ -48,7 +48,3 @@ export function logTicks(domain: readonly number[]): number[] {
 
 /** A Vega expression for the labels of an axis of shares, such as `50 %`. */
 export const PERCENT_LABEL = "format(100 * datum.value, '~g') + ' %'";
-
-/** A Vega expression for the labels of an axis of times in ms, such as `10 ms` or `2 s`. */
-export const DURATION_LABEL =
-  "datum.value < 1000 ? format(datum.value, '~g') + ' ms' : format(datum.value / 1000, ',~g') + ' s'";
