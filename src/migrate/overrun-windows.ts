@@ -9,6 +9,9 @@ import { withSilentSeconds } from '../results/seconds.js';
 import { serviceLevels } from '../results/service-levels.js';
 import { TRANSLATED_VERSION } from './translated.js';
 
+/** From this version of `service_levels` on, a window ends with the lift. */
+const CORRECT_VERSION = 2;
+
 /** A row without requests stays as it is if the overrun can explain at most this fraction of its throughput. */
 const MAX_ERROR = 0.05;
 
@@ -23,7 +26,7 @@ const overrunsSql = (levels: string) => `
   SELECT levels.*, greatest(fault_ns - start_ns, 0) / 1e9 AS fault_s, fault_end_ns / 1e9 AS fault_end_s,
     (least(fault_ns + ((to_s - from_s) * 1e9)::BIGINT, end_ns) - start_ns - fault_end_ns) / 1e9 AS overrun_s
   FROM (${levels}) levels JOIN (${FAULT_ENDS}) USING (run_id, from_s, to_s) JOIN load_times USING (run_id)
-  WHERE definition < ${serviceLevels.version} AND overrun_s > 0
+  WHERE definition < ${CORRECT_VERSION} AND overrun_s > 0
     -- the oldest windows of the 2022 benchmark did end at the lift
     AND (offered IS NULL AND abs(levels.seconds - (lift_ns - fault_ns) / 1e9) < 1e-6) IS NOT TRUE`;
 
@@ -74,7 +77,7 @@ const fromSecondsSql = (seconds: string) => `
   )
   SELECT doubtful.* EXCLUDE (fault_s, fault_end_s, overrun_s) REPLACE (
     ${DUE_COUNTS.map((name) => `coalesce(recounted.${name}, doubtful.${name}) AS ${name}`).join(', ')},
-    coalesce(length_s, doubtful.seconds) AS seconds, recounted.served AS served, NULL AS mean_ms, ${serviceLevels.version} AS definition
+    coalesce(length_s, doubtful.seconds) AS seconds, recounted.served AS served, NULL AS mean_ms, ${CORRECT_VERSION} AS definition
   ) FROM doubtful LEFT JOIN recounted USING (run_id, kind)`;
 
 /**

@@ -4,7 +4,7 @@ import type { Digest } from './core/digest.js';
 import { FAULT_ENDS, WINDOW } from './core/fault-ends.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, result } from './core/result.js';
-import { SETUP_COLUMNS, SHOWS_FAULT } from './core/run-filters.js';
+import { BELOW_LIMIT, MAY_COUNT, ONLY_TOTALS, SETUP_COLUMNS } from './core/run-filters.js';
 import { measureWindows, type PlannedWindow } from './core/windows.js';
 
 const STARTS = { due: 'when requests were due', sent: 'when requests were first sent' };
@@ -18,7 +18,10 @@ const percentile = <Name extends Percentile, Start extends keyof typeof STARTS>(
 
 const FURTHER_PERCENTILES = FURTHER_COLUMNS.map((column) => PERCENTILE_FACTS[column].name);
 
-export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${SHOWS_FAULT}`;
+const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${MAY_COUNT} AND NOT ${ONLY_TOTALS}`;
+
+/** Version 3 added the windows of runs that never reached their limit. */
+const WINDOWS_OF_VERSION_3 = `SELECT from_s, to_s FROM (${TRIALS_WITH_WINDOW}) WHERE ${BELOW_LIMIT} AND (from_s > 0 OR to_s < duration_s)`;
 
 /** A run without a fault is also measured in the window of a run with a fault, if all their settings are equal except those listed here. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
@@ -42,7 +45,7 @@ const COLUMNS = [
   amount('seconds', 's', 'Measured length of the window. That of a fault ends when the fault is lifted'),
   count(
     'served?',
-    'Successes that ended in the window, however late; null if an earlier release counted past the lift, and they cannot be counted again',
+    'Successes that ended in the window, however late; null if the stored count ran past the lift, and cannot be repeated',
   ),
   count('offered?', 'Requests that were due in the window'),
   count('ok?', 'Requests due in the window that succeeded, however late'),
@@ -84,13 +87,13 @@ const WINDOWS: Digest<PlannedWindow> = {
  */
 export const serviceLevels = result({
   name: 'service_levels',
-  version: 2,
+  version: 3,
   minVersion: 1,
   row: 'a window of a run, for reads or for writes',
   key: ['from_s', 'to_s', 'kind'],
   columns: COLUMNS,
   digests: [WINDOWS],
-  perRun: 'FROM digest_windows',
+  perRun: `SELECT * REPLACE (if((from_s, to_s) IN (${WINDOWS_OF_VERSION_3}), 3, definition) AS definition) FROM digest_windows`,
 });
 
 /** Finds runs whose row for the window of a fault is missing and cannot be computed, because their requests are not stored. */

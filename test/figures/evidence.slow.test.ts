@@ -15,6 +15,16 @@ test('a run with time before its fault is preferred, because it shows what the f
   assert.equal(run.scenario, 'memory-follower');
 });
 
+test('a run that never reached its limit is no example of it', async (context) => {
+  const data = await openSynthetic(context, {
+    operations: 4_000,
+    keep: ({ scenario, trial }) => trial === 1 && ['slow-cpu-follower', 'memory-follower'].includes(scenario),
+    change: (plan) =>
+      plan.scenario === 'memory-follower' ? { ...plan, inject_at_s: 10, fault_confirmed: false } : plan,
+  });
+  assert.equal(((await evidence.query(data, {})) as { run: RunDetails }).run.scenario, 'slow-cpu-follower');
+});
+
 test('a late crash is preferred to a fault from the start', async (context) => {
   const data = await openSynthetic(context, {
     operations: 4_000,

@@ -1,7 +1,7 @@
 import { systemLabels } from '../../format/labels.js';
 import { faultOnRole, formatEvidence, formatRoleAndFault, round } from '../../format/phrases.js';
 import { keepOneDatabase } from '../../results/core/run-filters.js';
-import { trials } from '../../results/derived/counted-runs.js';
+import { isBelowLimit, trials } from '../../results/derived/counted-runs.js';
 import { type Evidence, evidenceByRun } from '../../results/derived/evidence.js';
 import { isRestart, type NodeUse, nodeUse } from '../../results/runs/node-use.js';
 import { type RunDetails, runByName, typicalRun } from '../../results/runs/run.js';
@@ -82,7 +82,9 @@ const LIMITS = FAULT_KINDS.filter((kind) => kind.endsWith('-limit'));
 async function chooseRun(data: Queryable): Promise<RunDetails> {
   const typical = await typicalRunWithFault(data);
   if ((typical.inject_at_s ?? 0) >= MIN_LEAD_S) return typical;
-  const later = keepOneDatabase(await trials(data)).filter(({ from_s }) => from_s >= MIN_LEAD_S);
+  const later = keepOneDatabase(await trials(data)).filter(
+    (run) => run.from_s >= MIN_LEAD_S && !isBelowLimit(run),
+  );
   const onUse = later.filter(({ fault }) => /^(cpu|memory)-/.test(fault));
   const candidates =
     onUse.length > 0 ? onUse : later.filter(({ fault }) => faultDescription(fault)?.endsProcess);

@@ -50,3 +50,20 @@ test.for(['disruption_s', 'in_time'])(
     ]);
   },
 );
+
+test('a run that never reached its limit does not hide that the others stayed down', async (context) => {
+  const staysDown = (trial: number) => ({
+    ...onLeader('memory-limit', trial, true, memory),
+    outage: { fromS: 5, toS: 60 },
+  });
+  const unreached = { ...onLeader('memory-limit', 3, false, memory), outage: { fromS: 5, toS: 5 } };
+  const limited = await openDatasetOfLoads(context, {
+    down: staysDown(1),
+    downAgain: staysDown(2),
+    unreached,
+  });
+  const rows = await limited.query(
+    `SELECT trials, lower_bound, value > 10 AS is_long FROM estimates WHERE measure = 'downtime_s'`,
+  );
+  assert.deepEqual(rows, [{ trials: 2, lower_bound: true, is_long: true }]);
+});

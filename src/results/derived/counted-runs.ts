@@ -3,7 +3,7 @@
 import { groupBy } from '../../common/group.js';
 import { isLimit } from '../../vocabulary/faults.js';
 import { cached, type Queryable } from '../core/query.js';
-import { CONFIRMED, NOT_CALIBRATION, NOT_REPLACED, SHOWS_REQUESTS } from '../core/run-filters.js';
+import { MAY_COUNT, NOT_CALIBRATION, NOT_REPLACED, SHOWS_REQUESTS } from '../core/run-filters.js';
 import { type Configuration, configurationKey, configurations } from './configurations.js';
 import { machineByRun } from './machines.js';
 import { queryTrials, type Trial } from './trials.js';
@@ -23,20 +23,20 @@ interface RunPool {
 }
 
 interface RunIds {
-  /** The runs whose fault was confirmed, or needs no confirmation. */
-  confirmed: ReadonlySet<string>;
+  /** The runs whose fault was confirmed, needs no confirmation, or is a limit. */
+  usable: ReadonlySet<string>;
   /** The runs of a study that measure only writes. */
   writeOnly: ReadonlySet<string>;
 }
 
 const COMPLETE = `status = 'complete' AND ${NOT_REPLACED} AND ${NOT_CALIBRATION}`;
-const CONFIRMED_RUNS = `SELECT run_id FROM runs WHERE ${CONFIRMED}`;
+const USABLE_RUNS = `SELECT run_id FROM runs WHERE ${MAY_COUNT}`;
 const WRITE_ONLY_RUNS = `SELECT run_id FROM slices GROUP BY run_id HAVING bool_and(kind = 'write')`;
 
 /** Returns the configurations that have at least one run that counts. */
 export const measuredConfigurations = cached(async (data): Promise<MeasuredConfiguration[]> => {
   const runIds: RunIds = {
-    confirmed: await queryRunIds(data, CONFIRMED_RUNS),
+    usable: await queryRunIds(data, USABLE_RUNS),
     writeOnly: await queryRunIds(data, WRITE_ONLY_RUNS),
   };
   const machines = await machineByRun(data);
@@ -95,13 +95,13 @@ function configurationsInPool({ machine, session, runs }: RunPool, runIds: RunId
  * Under a resource limit, runs count whether or not they reached it: keeping only those that did would select
  * the fast ones. Under any other fault, the confirmed runs count, provided that they are the majority.
  */
-function runsThatCount(runs: readonly Trial[], { confirmed, writeOnly }: RunIds): Trial[] {
+function runsThatCount(runs: readonly Trial[], { usable, writeOnly }: RunIds): Trial[] {
   // A study's read runs and write runs are judged separately, because a disk fault only shows under writes.
   const groups = groupBy(runs, (run) => writeOnly.has(run.run_id));
   return [...groups.values()].flatMap((group) => {
-    const usable = group.filter((run) => confirmed.has(run.run_id) || isBelowLimit(run));
-    const isMajority = usable.length > group.length / 2;
-    return isMajority ? usable : [];
+    const candidates = group.filter((run) => usable.has(run.run_id));
+    const isMajority = candidates.length > group.length / 2;
+    return isMajority ? candidates : [];
   });
 }
 

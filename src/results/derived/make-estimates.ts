@@ -11,7 +11,7 @@ import {
   LAST_UNTIL_BACK,
 } from './estimates.js';
 import { KINDS, type Kind, outcomeShareFinder, REQUEST_SHARES } from './find-service-levels.js';
-import { impactByRun } from './impacts.js';
+import { impactByRun, impactsOfTrials } from './impacts.js';
 
 /** Computes the rows of `estimates` about outcomes of requests, outages and lost writes. */
 export async function makeEstimates(data: Queryable): Promise<EstimateRow[]> {
@@ -30,9 +30,7 @@ export async function makeEstimates(data: Queryable): Promise<EstimateRow[]> {
   const byRun = await impactByRun(data);
   const impactRows = all.flatMap((one) =>
     IMPACT_MEASURES.flatMap((measure) => {
-      const known = one.trials
-        .flatMap(({ run_id }) => byRun.get(run_id) ?? [])
-        .filter((run) => run[measure] !== null);
+      const known = impactsOfTrials(one, byRun).filter((run) => run[measure] !== null);
       // a time that did not end only tells how long the run was, so it is never mixed with those that did
       const ended = known.filter(
         ({ recovered }) => recovered !== false || !LAST_UNTIL_BACK.includes(measure),
