@@ -22,10 +22,12 @@ const SUMS = `SELECT (SELECT count(*) FROM runs) AS runs, (SELECT count(*) FROM 
 const STORED = {
   'dataset-1': [2, 74, 59.2, 193.4, 0.1, 0],
   '2-superseded-results': [2, 659, 0, 7853.2, 4, 4.14],
+  '2-both-results': [3, 405, 26.1, null, 6.12, 6.1],
   '2-package': [2, 659, 0, 7853.2, 4, 4.14],
   '2-totals': [12, 0, 28540, 202, null, null],
   '3-totals': [12, 0, 34920, null, null, null],
   '3-package-for-0.8.0': [12, 0, 34920, null, null, null],
+  '3-study': [20, 0, 3590.3, 1728, null, null],
   '4-series': [2, 0, 1439.7, null, 7, null],
   '5-stated-outages': [6, 0, null, null, null, 17.75],
 };
