@@ -45,7 +45,7 @@ test('a missing value is not less, greater or equal', () => {
   const latency = new DataFrame({ latency_ns: [50_000n, null, 2_000_000n] })['latency_ns'];
   assert.deepEqual(latency.lt(100_000).values, [true, false, false]);
   assert.deepEqual(latency.ne(50_000).values, [false, true, true]);
-  assert.deepEqual(latency.eq('50000').values, [true, false, false]);
+  assert.deepEqual(latency.eq(50_000n).values, [true, false, false]);
   const errors = new Series(['eof', null]);
   assert.deepEqual(errors.eq(errors).values, [true, false]);
   assert.deepEqual(new Series([true, null]).add(1).values, [2, NONE]);

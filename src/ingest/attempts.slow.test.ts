@@ -128,7 +128,7 @@ test('a subset has the attempts of its runs, or only their results', async () =>
   const count = (table: string) =>
     small.query(`SELECT run_id, count(*) AS n FROM ${table} GROUP BY run_id ORDER BY run_id`);
   assert.deepEqual(await count('attempts'), [{ run_id: 'one-t1', n: 400 }]);
-  assert.deepEqual(await count('service'), [
+  assert.deepEqual(await count('seconds WHERE offered > 0'), [
     { run_id: 'one-t1', n: 8 },
     { run_id: 'one-t2', n: 8 },
   ]);

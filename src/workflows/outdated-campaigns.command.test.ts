@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test, vi } from 'vitest';
-import * as setup from '../../src/setup/setup.js';
+import { StartError } from '../../collect/capture/logs.js';
+import * as capacity from '../../collect/runtimes/capacity.js';
+import { RUNTIME_KINDS } from '../../collect/runtimes/index.js';
 import { temporaryFolder, writeOutputFiles } from '../../test/helpers/data/made-up-runs.js';
 import { assertTells } from '../../test/helpers/facts.js';
 import { ScriptedRuntime } from '../../test/helpers/fakes/scripted-runtime.js';
 import { runCli } from '../../test/helpers/run-cli.js';
-import { StartError } from '../capture/logs.js';
-import * as capacity from '../runtimes/capacity.js';
-import { RUNTIME_KINDS } from '../runtimes/index.js';
+import * as setup from '../setup/setup.js';
 
 const NAME = `test-outdated-${process.pid}`;
 const PLAN = 'out/campaign/campaign.json';

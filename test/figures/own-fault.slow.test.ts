@@ -31,7 +31,7 @@ test.for(['errors', 'latency-distribution'])(
   },
 );
 
-test('in the CSV file of an open loop, `served` only counts answers within 1 s', async () => {
+test('the CSV file of an open loop has the throughput that is drawn, however late', async () => {
   const figure = figures.find(({ name }) => name === 'leader-throughput')!;
   const rows = parse<Record<string, string>>(figure.tables!(await figure.query(data, {}))['csv']!, {
     columns: true,
@@ -42,7 +42,5 @@ test('in the CSV file of an open loop, `served` only counts answers within 1 s',
   );
   assert.deepEqual(Object.fromEntries(ofWrites.map((row) => [row['measure'], row['value']])), {
     answered: '45',
-    served: '0',
-    in_time: '0',
   });
 });

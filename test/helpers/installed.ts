@@ -75,21 +75,17 @@ export async function assertExplores(installation: Installation): Promise<void> 
 }
 
 const PROGRAM = `
-import { type Configuration, type Data, figure, type Frame, openDataset, plot, type Row, type Trial, trials } from 'dqlite-reliability';
+import { type Data, figure, type Frame, openDataset, plot, type Row } from 'dqlite-reliability';
 
 const data: Data = await openDataset();
-const all: Trial[] = await trials(data);
+const all = await data.query<Row<'runs'>>('from runs');
 const runs: Frame<{ scenario: string; workers: number }> = await data.frame('select scenario, workers from runs');
 const mean: number = runs.danfo.column('workers').mean();
 const drawing = await plot(runs, { mark: 'bar', x: 'scenario', y: 'workers' });
 console.log(all.length > 0, mean > 0, 'svg' in drawing, typeof figure);
 data.close();
 
-export const as020 = (run: Row<'runs'>, trial: Trial, one: Configuration): number => run.workers * trial.workers / one.workers;
-export function as030(run: Row<'runs'>, trial: Trial, one: Configuration): [Row<'runs'>, Trial, Configuration] {
-  run.workers = trial.workers === null ? null : (one.workers ?? 1);
-  return [{ ...run, workers: null, database: 'valkey' }, { ...trial, workers: null }, { ...one, workers: null }];
-}
+export const workersOf = (run: Row<'runs'>): number => run.workers ?? 1;
 `;
 
 export async function assertCompiles({ folder }: Installation): Promise<void> {

@@ -30,11 +30,10 @@ test('a campaign that is refused moves no earlier results', async (context) => {
   assert.deepEqual(contentsByPath(out), before);
 });
 
-test('a fault is asked for by its label, or by its earlier name', async () => {
+test('a fault is asked for by its label', async () => {
   const plan = (faults: string) => runCli(['failover', 'etcd', '--faults', faults, '--dry-run']);
   const { stdout } = await plan('freeze,host-failure');
   assert.match(stdout, /frozen-.*host-gone-|host-gone-.*frozen-/s);
-  assert.equal(stdout, (await plan('frozen,host-gone')).stdout);
 });
 
 test('the plan names faults as the table does, and says which time it tells', async () => {

@@ -4,6 +4,7 @@ import { afterAll, test } from 'vitest';
 import { afterFile } from '../../../test/helpers/after-file.js';
 import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
 import { assertUserError } from '../../../test/helpers/rejects.js';
+import { packagePath } from '../../common/paths.js';
 import { listDatasets } from '../../dataset/places.js';
 import { defaultDataset, openDataset } from './data.js';
 
@@ -16,6 +17,10 @@ test('listDatasets names the shipped datasets as openDataset takes them', () => 
   const paths = listDatasets();
   for (const path of ['data/known-bugs', 'data/shipped/2022']) assert.ok(paths.includes(path), path);
   assert.ok(!paths.includes('data/shipped'));
+});
+
+test('the default dataset is the study', () => {
+  assert.equal(defaultDataset(), packagePath('data/shipped/study'));
 });
 
 test('a query with only a comment is reported as empty', async () => {

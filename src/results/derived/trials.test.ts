@@ -49,7 +49,8 @@ test('runs that were repeated, calibrate, or lack evidence of their fault are in
   writeCapture(join(folder, 'in/run-t1-a1'), { run: { repeated: true } });
   const pause = { scenario: 'pause', fault: 'pause', target_role: 'leader' } as const;
   writeCapture(join(folder, 'in/confirmed'), { run: { ...pause, fault_confirmed: true } });
-  writeCapture(join(folder, 'in/unconfirmed'), { run: { ...pause, trial: 2, fault_confirmed: false } });
+  writeCapture(join(folder, 'in/confirmed-too'), { run: { ...pause, trial: 2, fault_confirmed: true } });
+  writeCapture(join(folder, 'in/unconfirmed'), { run: { ...pause, trial: 3, fault_confirmed: false } });
   writeCapture(join(folder, 'in/calibration'), { run: { scenario: CALIBRATION_SCENARIO } });
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
@@ -57,10 +58,10 @@ test('runs that were repeated, calibrate, or lack evidence of their fault are in
   const stored = await data.query<{ run_id: string }>(
     'SELECT run_id FROM runs WHERE repeated ORDER BY run_id',
   );
-  assert.equal((await data.query('FROM runs')).length, 5);
+  assert.equal((await data.query('FROM runs')).length, 6);
   assert.deepEqual(stored, [{ run_id: 'run-t1-a1' }]);
   assert.deepEqual(
     (await trials(data)).map(({ run_id }) => run_id),
-    ['confirmed', 'run-t1'],
+    ['confirmed', 'confirmed-too', 'run-t1'],
   );
 });
