@@ -46,12 +46,13 @@ test('the throughput and latency of a run are those of its reads, once all worke
 
 test('on a quiet machine, a ratio within blocks is close to that of the plain means', async () => {
   const rows = await data.query<{ fault: string; off: number }>(
-    `SELECT fault, ratio.value * ratio.without / mean.value AS off
-     FROM (FROM estimates WHERE baseline IS NOT NULL) ratio
-       JOIN (SELECT first(run_id ORDER BY run_id) AS configuration, avg(served / seconds) AS value
-         FROM runs JOIN service_levels USING (run_id)
-         WHERE fault <> 'none' AND kind = 'read' AND from_s = inject_at_s GROUP BY scenario, severity) mean USING (configuration)
-     WHERE kind = 'read' AND measure = 'served'`,
+    `SELECT fault, ratio * baseline_mean / plain_mean AS off
+     FROM performance_summary JOIN (
+       SELECT setting, avg(served / levels.seconds) AS plain_mean
+       FROM performance JOIN (SELECT run_id, inject_at_s FROM runs) USING (run_id) JOIN service_levels levels USING (run_id, kind)
+       WHERE fault <> 'none' AND kind = 'read' AND from_s = inject_at_s GROUP BY setting
+     ) USING (setting)
+     WHERE kind = 'read' AND metric = 'throughput_per_s'`,
   );
   assert.ok(rows.length >= 5);
   for (const { fault, off } of rows) assert.ok(Math.abs(off - 1) < 0.05, `${fault}: ${off}`);

@@ -8,7 +8,7 @@ import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { printedText, runCellsInJupyter } from '../helpers/jupyter/jupyter-client.js';
 
 const CELLS = `
-import { baselineOf, configurations, openDataset, plot, ratioToBaseline } from 'dqlite-reliability';
+import { openDataset, plot, summarize } from 'dqlite-reliability';
 const data = await openDataset();
 const waits = await data.frame(\`
   select run_id, fault, longest_wait_s from recovery join runs using (run_id)
@@ -24,9 +24,9 @@ plot(waits, { mark: 'boxplot', x: 'longest_wait_s', y: 'fault' })
 const seconds = await data.sql("select * from seconds where run_id like 'crash-leader-%-t1'");
 plot(seconds, { mark: 'line', x: 'second', y: 'ok', color: 'kind' })
 
-const all = await configurations(data);
-const slowed = all.find((one) => one.scenario === 'slow-cpu-leader' && one.severity === 3);
-const ratio = ratioToBaseline(slowed, baselineOf(slowed, all), 'reads_per_s');
+const reads = await data.sql(\`with slowed as (from performance where kind = 'read' and fault = 'cpu-contention' and severity = 3)
+  from slowed union all from performance where kind = 'read' and setting in (select baseline from slowed)\`);
+const ratio = summarize(reads, { value: 'throughput_per_s', by: 'fault', baseline: { fault: 'none' } });
 ratio
 
 waits.toCSV({ filePath: 'waits.csv' });`;
@@ -45,12 +45,11 @@ alt.Chart(waits).mark_boxplot().encode(x='longest_wait_s', y='fault')
 seconds = pd.read_parquet(folder + '/results/seconds.parquet')
 one = seconds[seconds.run_id.str.contains('crash-leader-.*-t1')]
 alt.Chart(one).mark_line().encode(x='second', y='ok', color='kind')
-reads = pd.read_csv(folder + '/results/errors.csv').query('kind == "read" and outcome == "ok"')
-runs['reads_per_s'] = runs.run_id.map(reads.groupby('run_id').n.sum()) / runs.duration_s
-slowed = runs[(runs.scenario == 'slow-cpu-leader') & (runs.severity == 3)].set_index('block')
-alike = runs[(runs.scenario == 'load') & (runs.workers == 9)].set_index('block')
-ratio = slowed.reads_per_s.mean() / alike.reads_per_s.mean()
-error = (slowed.reads_per_s - ratio * alike.reads_per_s).sem() / alike.reads_per_s.mean()
+reads = pd.read_csv(folder + '/performance.csv').query('kind == "read"')
+slowed = reads[(reads.fault == 'cpu-contention') & (reads.severity == 3)].set_index('block')
+alike = reads[reads.setting == slowed.baseline.iloc[0]].set_index('block')
+ratio = slowed.throughput_per_s.mean() / alike.throughput_per_s.mean()
+error = (slowed.throughput_per_s - ratio * alike.throughput_per_s).sem() / alike.throughput_per_s.mean()
 low, high = stats.t.interval(0.95, len(slowed) - 1, ratio, error)
 waits[['run_id', 'fault', 'longest_wait_s']].to_csv('waits.csv', index=False)`;
 
@@ -58,7 +57,10 @@ test('a first analysis in an empty folder takes no more lines than in pandas, an
   assert.ok(linesOf(CELLS).length <= linesOf(PANDAS).length);
   const cwd = temporaryFolder(context);
   const env = { ...(await installLocalKernel()), DATASET: EXAMPLE };
-  const cells = [...CELLS.split('\n\n'), 'JSON.stringify([ratio.value, ratio.low, ratio.high])'];
+  const cells = [
+    ...CELLS.split('\n\n'),
+    'JSON.stringify([ratio.ratio, ratio.ratio_ci_low, ratio.ratio_ci_high].map(({ values }) => values[0]))',
+  ];
   const answers = await runCellsInJupyter(cells, cwd, cwd, env);
   assert.deepEqual(
     answers.map(({ status }) => status),

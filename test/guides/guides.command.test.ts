@@ -81,7 +81,7 @@ test('the guide to figures', async (context) => {
     'my-figures/timeline',
     'figs/tail',
     'figures/example/baseline',
-    'figures/study/reads-by-fault',
+    'figures/reads-by-fault',
     'tail',
   ])
     assert.ok(existsSync(join(cwd, `${file}.pdf`)), file);

@@ -42,9 +42,11 @@ test('of two commands at once in a new clone one builds, and the other waits for
 test('a figure of one’s own may do what a bundle cannot, and the library works with and without it', async (t) => {
   const root = await newClone(t);
   const file = join(root, 'src/figures/mine.ts');
-  const namesInLibrary = async () => {
-    const script =
-      "import { figures } from 'dqlite-reliability'; console.log(figures.map(({ name }) => name).join());";
+  const drawInLibrary = async () => {
+    const script = `import { openDataset } from 'dqlite-reliability';
+      const data = await openDataset(${JSON.stringify(packagePath('data/shipped/example'))});
+      console.log(await data.figure('mine').then(() => 'drawn', ({ message }) => message));
+      data.close();`;
     return (await execa(process.execPath, ['--input-type=module', '-e', script], { cwd: root })).stdout;
   };
   await list(root);
@@ -54,10 +56,10 @@ test('a figure of one’s own may do what a bundle cannot, and the library works
     export default { ...baseline, name: await Promise.resolve('mine'), title: import.meta.resolve('vega') };`,
   );
   assert.match((await list(root)).stdout, /^mine /m);
-  assert.match(await namesInLibrary(), /mine/);
+  assert.equal(await drawInLibrary(), 'drawn');
   await rm(file);
   assert.doesNotMatch((await list(root)).stdout, /^mine /m);
-  assert.doesNotMatch(await namesInLibrary(), /mine/);
+  assert.match(await drawInLibrary(), /unknown figure/);
 });
 
 test('figures of one’s own that do not compile are left out with the reason, and stop nothing', async (t) => {

@@ -20,11 +20,11 @@ test('--debug names the source file and the line of an error', async () => {
 test('a figure of the user shares its modules with the command, whether it imports them by name or by path', async (context) => {
   const cwd = realpathSync(temporaryFolder(context));
   const inSrc = (path: string) => JSON.stringify(relativeWithSlashes(cwd, packagePath('src', path)));
-  const source = `import { UserError, figures } from 'dqlite-reliability';
+  const source = `import { UserError, figure } from 'dqlite-reliability';
       import { UserError as ByPath } from ${inSrc('common/errors.js')};
-      import { MissingData } from ${inSrc('figures/parts/figure.js')};
+      import { figure as figureByPath, MissingData } from ${inSrc('figures/parts/figure.js')};
       import baseline from ${inSrc('figures/baseline.js')};
-      const isShared = await Promise.resolve(UserError === ByPath && figures.some(({ query }) => query === baseline.query));
+      const isShared = await Promise.resolve(UserError === ByPath && figure === figureByPath);
       export default { ...baseline, name: 'mine', query() { throw new MissingData('shared: ' + isShared); } };`;
   writeFileSync(join(cwd, 'mine.mts'), source);
   const { all } = await execaNode(MAIN, ['figures', './mine.mts', '--out', 'out'], {
