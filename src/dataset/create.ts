@@ -11,7 +11,7 @@ import { writeWithLock } from '../common/write-with-lock.js';
 import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE, TIDY_FILES } from './files.js';
-import type { TableDef } from './schema.js';
+import { isDataset } from './places.js';
 import { hasStudyFile } from './study-files.js';
 
 /** Creates or replaces the dataset `target`. `fill` writes the files into a temporary folder, so an error leaves `target` unchanged. */
@@ -28,13 +28,10 @@ export async function createDataset<T>(target: string, fill: (folder: string) =>
   });
 }
 
-/**
- * Returns the files of the dataset `target` that are not the user's own.
- * @param usualTables stand in for the list in datapackage.json, if that cannot be read
- */
-export async function generatedFiles(target: string, usualTables: readonly TableDef[]): Promise<Set<string>> {
-  const old = await readDataPackage(target).catch(() => undefined);
-  const tables = old?.resources.map(({ path }) => path) ?? usualTables.map(({ file }) => file);
+/** Returns the files of the dataset `target` that are not the user's own. */
+export async function generatedFiles(target: string): Promise<Set<string>> {
+  const old = isDataset(target) ? await readDataPackage(target) : undefined;
+  const tables = old?.resources.map(({ path }) => path) ?? [];
   const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...tables]);
   // a packed dataset also has generated documents, listed in SHA256SUMS. They describe the old data, so only README.md and its files are kept
   const checksumsPath = join(target, 'SHA256SUMS');
@@ -47,13 +44,9 @@ export async function generatedFiles(target: string, usualTables: readonly Table
 }
 
 /** Copies the user's own files, such as a README.md with notes, from the dataset `target` into the `folder` that will replace it. */
-export async function copyUserFiles(
-  target: string,
-  folder: string,
-  usualTables: readonly TableDef[],
-): Promise<void> {
+export async function copyUserFiles(target: string, folder: string): Promise<void> {
   if (!existsSync(target)) return;
-  const generated = await generatedFiles(target, usualTables);
+  const generated = await generatedFiles(target);
   for (const file of TIDY_FILES)
     if (await isUsersOwn(file, target)) await keepUnderOtherName(file, target, folder);
   // the trailing slash makes `cp` follow `target` if it is a symbolic link

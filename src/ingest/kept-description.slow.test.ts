@@ -40,7 +40,9 @@ test.for([
     const { out, ingestRows } = workplace(context);
     await ingestRows(ROWS);
     await changeDescription(out, DESCRIPTION);
-    const { title, summary, contributors, licenses, version, id, said } = await ingestRows(rows);
+    const { title, summary, contributors, licenses, version, id, said } = await ingestRows(rows, {
+      force: true,
+    });
     assert.deepEqual(
       [title, summary, contributors[0]?.title, licenses[0]?.name, version, id],
       ['Crashes', 'It halves.', 'A. Author', 'CC0-1.0', '1.3.0', undefined],
@@ -64,6 +66,64 @@ test('the same runs keep the version and the DOI, and an option replaces what it
     ['New', 1, '1.2.3', 'https://doi.org/10.1234/5'],
   );
   assert.doesNotMatch(said, /version/);
+});
+
+test.for([
+  [ROWS.slice(1), '1 run removed'],
+  [ROWS.with(0, 'ours,none,1,1001'), '1 run changed'],
+  [['redis,none,1,50'], '3 runs removed, 1 run changed'],
+] as const)('runs are only removed or changed with --force: %j', async ([rows, losses], context) => {
+  const { out, ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  const before = readFileSync(join(out, 'run_totals.csv'));
+  await assert.rejects(ingestRows(rows), new RegExp(`\\(${losses}\\).*--force`, 's'));
+  assert.deepEqual(readFileSync(join(out, 'run_totals.csv')), before);
+});
+
+test('runs may be added, even if a column then tells them apart', async (context) => {
+  const { folder, out } = workplace(context);
+  const table = join(folder, 'batches.csv');
+  for (const rows of ['10,900', '10,900\n20,1500']) {
+    writeFileSync(table, `batch,ops_per_sec\n${rows}`);
+    await ingest({ paths: [table], out, columns: 'parameters=batch' });
+  }
+  assert.equal((await readDataPackage(out)).version, '1.1.0');
+});
+
+test('other data does not get the description', async (context) => {
+  const { out, ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  await changeDescription(out, DESCRIPTION);
+  const { title, summary, contributors, licenses, version, id, said } = await ingestRows(
+    ['redis,none,1,50'],
+    { force: true },
+  );
+  assert.deepEqual(
+    [title, summary, contributors, licenses, version, id],
+    ['redis under load: mine', undefined, [], [], '1.0.0', undefined],
+  );
+  assert.match(said, /no run of “Crashes” is left/);
+});
+
+test('a renamed log is no change', async (context) => {
+  const { folder, out } = workplace(context);
+  const log = ['sent_s,latency_ms', ...Array.from({ length: 20 }, (_, second) => `${second},2`)].join('\n');
+  for (const name of ['req.csv', 'req-final.csv']) writeFileSync(join(folder, name), log);
+  await ingest({ paths: [join(folder, 'req.csv')], out });
+  await changeDescription(out, DESCRIPTION);
+  await ingest({ paths: [join(folder, 'req-final.csv')], out });
+  const { version, id } = await readDataPackage(out);
+  assert.deepEqual([version, id], ['1.2.3', 'https://doi.org/10.1234/5']);
+});
+
+test('a description that cannot be read stops the ingest', async (context) => {
+  const { out, ingestRows } = workplace(context);
+  await ingestRows(ROWS);
+  const path = join(out, 'datapackage.json');
+  const edited = readFileSync(path, 'utf8').replace('"1.0.0"', '2');
+  writeFileSync(path, edited);
+  await assert.rejects(ingestRows(ROWS, { force: true }), /version.*Correct that file/s);
+  assert.equal(readFileSync(path, 'utf8'), edited);
 });
 
 test('a title that nobody chose follows the runs', async (context) => {
@@ -95,12 +155,13 @@ test('a log that is read in another way has changed, and one that grows has only
   const changesAfter = async (trials: number, latency: string) => {
     const rows = Array.from(
       { length: trials * 20 },
-      (_, i) => `${Math.floor(i / 20)},${i % 20},1,${i % 20 < 19 ? 2 : 1}`,
+      (_, i) => `${Math.floor(i / 20)},${i % 20},1,${i < 20 || i % 20 === 19 ? 1 : 2}`,
     );
     writeFileSync(log, ['trial,start_s,service_ms,total_ms', ...rows].join('\n'));
     await ingest({
       paths: [log],
       out,
+      force: true,
       query: `select trial, start_s as sent_s, ${latency} as latency_ms from data`,
     });
     return (await readDataPackage(out)).changes;
@@ -109,7 +170,7 @@ test('a log that is read in another way has changed, and one that grows has only
   assert.equal(await changesAfter(2, 'service_ms'), undefined);
   await changesAfter(2, 'total_ms');
   assert.deepEqual(await changesAfter(3, 'total_ms'), [
-    '1.0.0 to 1.1.0: 2 runs changed',
+    '1.0.0 to 1.1.0: 1 run changed',
     '1.1.0 to 1.2.0: 1 run added',
   ]);
 });

@@ -48,6 +48,7 @@ export async function measure(plan: Plan, folders: Folders, claim: Claim) {
     report: await ingest({
       paths: [captures],
       out: folders.dataset,
+      force: true, // the claim has moved any other dataset away
       title: plan.title,
       keepRequests: plan.keepRequests,
     }),

@@ -69,10 +69,10 @@ test('a link to the folder of the input hides nothing, and other names beside it
   assert.ok(existsSync(at('results/report.html')));
 });
 
-test('ingest keeps the user’s files beside a damaged datapackage.json', async (context) => {
+test('ingest stops at a damaged datapackage.json, and keeps the user’s files', async (context) => {
   const { at, run } = workspace(context);
   writeOutputFiles(at('data'), { 'datapackage.json': '{', 'mine.csv': TABLE });
-  assert.equal((await run('ingest data/mine.csv --out data')).exitCode, 0);
+  assert.equal((await run('ingest data/mine.csv --out data')).exitCode, 1);
   assert.equal(readFileSync(at('data/mine.csv'), 'utf8'), TABLE);
 });
 

@@ -14,7 +14,11 @@ export const ingest: DefineCommand = (program) => {
       '[paths...]',
       'folders written by collect (such as data/campaign); logs with a row for each request (a table in CSV, JSON Lines or Parquet, or from a load tool that docs/measurements.md lists), or folders of them; tables with a row for each run; summaries of YCSB, go-ycsb, memtier, pgbench, sysbench and etcd’s benchmark; Jepsen histories; folders with output files of dqlite-benchmark. Subfolders are included',
     )
-    .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
+    .requiredOption(
+      '--out <dir>',
+      'folder for the dataset. If it has one, the new dataset must include its runs',
+    )
+    .option('--force', 'replace the dataset in --out, even if that removes or changes runs');
   addLogOptions(command)
     .option('--partial', 'include incomplete runs, marked as partial')
     .option(...KEEP_REQUESTS_OPTION)

@@ -5,7 +5,6 @@ import { dayOf } from '../../dataset/date.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import { migrationOf } from '../../migrate/index.js';
-import { STORED_TABLES } from '../../open/tables.js';
 import { rewrite } from './rewrite.js';
 
 /** Computes results and verdicts again. Keeps the title, summary, authors, licence, version, README.md and the user's files. Returns the number of runs. */
@@ -29,6 +28,6 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
         sources,
       };
     },
-    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder, STORED_TABLES),
+    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder),
   });
 }

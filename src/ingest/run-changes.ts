@@ -1,0 +1,97 @@
+// Compares the runs of a dataset with those of the dataset that is to replace it.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { counted } from '../common/counted.js';
+import { groupBy } from '../common/group.js';
+import { readIfThere } from '../common/read-if-there.js';
+import { openDuck, readFilesSql, runSql, settingsFor } from '../dataset/duck.js';
+import { TABLES, type TableDef } from '../dataset/schema.js';
+
+export interface RunChanges {
+  /** Such as `1 run added, 2 runs changed`. Empty if the runs are the same. */
+  summary: string;
+  /** The same for the runs that lose a value. Empty if none does. */
+  losses: string;
+  /** Whether both datasets have a run with the same content, or from the same file. */
+  sharesRun: boolean;
+}
+
+type CsvRow = Record<string, string | null>;
+/** The cells of a run's rows that are not empty. */
+type RunContent = [column: string, value: string][];
+
+/** The runs of a table are named and numbered by their lines, so these change for all that follow a removed one. */
+const POSITIONS = ['run_id', 'trial'];
+/** An import takes these from the names of files and folders. */
+const NAMES = ['scenario', 'campaign', 'status_reason'];
+
+export async function runChanges(oldFolder: string, newFolder: string): Promise<RunChanges> {
+  const [before, after] = [await runContents(oldFolder), await runContents(newFolder)];
+  const all = countChanges(before, after);
+  // added rows can turn a constant column into a parameter, which takes nothing from the other runs
+  const oldColumns = new Set(before.flatMap((run) => run.map(([column]) => column)));
+  const inOldColumns = after.map((run) => run.filter(([column]) => oldColumns.has(column)));
+  const { removed, changed } = countChanges(before, inOldColumns);
+  const oldFiles = new Set(readRows(oldFolder, TABLES.sources).map((source) => source['sha256']));
+  const sharesFile = readRows(newFolder, TABLES.sources).some((source) => oldFiles.has(source['sha256']));
+  return {
+    summary: formatCounts(all),
+    losses: formatCounts({ removed, changed }),
+    sharesRun: removed + changed < before.length || sharesFile,
+  };
+}
+
+function countChanges(
+  runsBefore: readonly RunContent[],
+  runsAfter: readonly RunContent[],
+): Record<'added' | 'removed' | 'changed', number> {
+  const byContent = (runs: readonly RunContent[]) => groupBy(runs, (run) => JSON.stringify(run));
+  const [before, after] = [byContent(runsBefore), byContent(runsAfter)];
+  const [onlyBefore, onlyAfter] = [countSurplus(before, after), countSurplus(after, before)];
+  const changed = Math.min(onlyBefore, onlyAfter);
+  return { added: onlyAfter - changed, removed: onlyBefore - changed, changed };
+}
+
+function countSurplus(
+  own: ReadonlyMap<string, RunContent[]>,
+  other: ReadonlyMap<string, RunContent[]>,
+): number {
+  return [...own].flatMap(([content, runs]) => runs.slice(other.get(content)?.length ?? 0)).length;
+}
+
+function formatCounts(counts: Record<string, number>): string {
+  const parts = Object.entries(counts).filter(([, count]) => count > 0);
+  return parts.map(([verb, count]) => `${counted(count, 'run')} ${verb}`).join(', ');
+}
+
+async function runContents(folder: string): Promise<RunContent[]> {
+  const tables = [TABLES.runs, TABLES.run_totals, TABLES.stated_outages];
+  const rows = tables.flatMap((table) => readRows(folder, table));
+  for (const table of [TABLES.attempts, TABLES.operations, TABLES.series])
+    rows.push(...(await checksumsByRun(join(folder, table.file))));
+  return [...groupBy(rows, (row) => row['run_id']).values()].map((ofRun) => {
+    const ignored = ofRun[0]?.['source'] === 'imported' ? [...POSITIONS, ...NAMES] : POSITIONS;
+    const cells = ofRun.flatMap((row) => Object.entries(row));
+    return cells.filter((cell): cell is [string, string] => cell[1] !== null && !ignored.includes(cell[0]));
+  });
+}
+
+/** A file that cannot be read has nothing left to lose. */
+async function checksumsByRun(path: string): Promise<CsvRow[]> {
+  if (!existsSync(path)) return [];
+  using duck = await openDuck(settingsFor([path]));
+  const sql = `SELECT run_id, sum(hash(*COLUMNS(* EXCLUDE run_id)))::VARCHAR AS checksum FROM ${readFilesSql(path)} GROUP BY run_id`;
+  return await runSql<CsvRow>(duck, sql).catch(() => []);
+}
+
+/** The dataset that is replaced may be damaged. */
+export function readRows(folder: string, { file }: TableDef): CsvRow[] {
+  return parse(readIfThere(join(folder, file)) ?? '', {
+    bom: true,
+    columns: true,
+    skip_records_with_error: true,
+    cast: (text) => text || null,
+  });
+}
