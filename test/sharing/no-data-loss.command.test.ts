@@ -108,3 +108,18 @@ test('pack --name chooses the folder in the package, and prints it', async (cont
   const { stdout: paths } = await execa('tar', ['-tf', at('a.tar')], { lines: true });
   assert.deepEqual(new Set(paths.map((path) => path.split('/')[0])), new Set(['Lab-A']));
 });
+
+test('report replaces its own file, and keeps one that it did not write', async (context) => {
+  const { at, run } = workspace(context);
+  writeFileSync(at('report.html'), 'My notes');
+  assert.match((await run('report --data data')).stderr, /backed up as report.html.bak/);
+  assert.equal(readFileSync(at('report.html.bak'), 'utf8'), 'My notes');
+  assert.doesNotMatch((await run('report --data data')).stderr, /backed up/);
+
+  writeFileSync(
+    at('report.html'),
+    readFileSync(at('report.html'), 'utf8').replace('</title>', ', draft</title>'),
+  );
+  await run('report --data data');
+  assert.match(readFileSync(at('report.html.2.bak'), 'utf8'), /, draft<\/title>/);
+});

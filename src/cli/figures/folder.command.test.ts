@@ -31,14 +31,15 @@ test('the page names the results file that it shows', async (t) => {
   assertTells(readFileSync(join(out, 'index.html'), 'utf8'), 'Data:', 'results.csv');
 });
 
-test('outdated figures are reported even if only other figures are drawn', async (t) => {
+test('--only reports the figures of earlier data, and a drawing of all figures moves them away', async (t) => {
   const { out, draw } = drawer(t);
   assert.doesNotMatch(await draw(5, ...CRASH), /earlier/);
   assert.doesNotMatch(await draw(5, ...CRASH, '--only', 'every-request'), /earlier/);
   assertTells(await draw(8, ...CRASH, '--only', 'every-request'), 'earlier data', 'outage-anatomy');
   assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /earlier data/);
-  assertTells(await draw(0), 'earlier data', 'outage-anatomy');
-  assert.ok(existsSync(join(out, 'outage-anatomy.pdf')));
+  assertTells(await draw(0), 'outage-anatomy', 'earlier data');
+  assert.ok(!existsSync(join(out, 'outage-anatomy.pdf')) && existsSync(join(out, 'outage-anatomy.pdf.bak')));
+  assert.doesNotMatch(await draw(0), /earlier/);
 });
 
 test('a caption with characters that pdflatex cannot typeset gets a warning', async (t) => {

@@ -3,13 +3,19 @@ import { basename } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 
-/** Copies a file to the first free name of `FILE.bak`, `FILE.2.bak` and so on. */
+/** Keeps a copy of a file that may be the user's, and says so. */
 export async function backUp(path: string): Promise<void> {
+  const backup = await copyToBackup(path);
+  say(`note: ${path} may be your own work, so it was backed up as ${basename(backup)}`);
+}
+
+/** Copies a file to the first free name of `FILE.bak`, `FILE.2.bak` and so on, and returns that name. */
+export async function copyToBackup(path: string): Promise<string> {
   for (let number = 1; ; number++) {
     const backup = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;
     try {
       await copyFile(path, backup, constants.COPYFILE_EXCL);
-      return say(`note: ${path} may be your own work, so it was backed up as ${basename(backup)}`);
+      return backup;
     } catch (cause) {
       const { code } = cause as NodeJS.ErrnoException;
       if (code === 'EEXIST') continue;

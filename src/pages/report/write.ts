@@ -1,8 +1,16 @@
 import { writeFileWhole } from '../../common/files.js';
+import { refuseOverwrite } from '../../common/inputs.js';
+import { readIfThere } from '../../common/read-if-there.js';
+import { backUp } from '../../figures/output/backup.js';
+import { checksumOf } from '../../figures/output/file-list.js';
 import { openDataset, withDataset } from '../../open/dataset.js';
 import { renderReport } from './report.js';
 
-/** Writes the report on a dataset. It is not whole if a figure could not be drawn. */
+/** A report ends with the checksum of its page, which tells it from a file that somebody wrote or edited. */
+const signed = (page: string): string => `${page}<!-- ${checksumOf(page)} -->\n`;
+const isUneditedReport = (text: string): boolean => text === signed(text.slice(0, text.lastIndexOf('<!-- ')));
+
+/** Writes the report on a dataset, and backs up any other file of that name. It is not whole if a figure could not be drawn. */
 export async function writeReport(
   folder: string,
   file: string,
@@ -13,8 +21,12 @@ export async function writeReport(
     isWhole = false;
   };
   const page = await withDataset(folder, (data) => renderReport(data, onBroken), database);
-  await writeFileWhole(file, page);
-  return { bytes: Buffer.byteLength(page), isWhole };
+  refuseOverwrite([file]);
+  const previous = readIfThere(file);
+  if (previous && !isUneditedReport(previous)) await backUp(file);
+  const report = signed(page);
+  await writeFileWhole(file, report);
+  return { bytes: Buffer.byteLength(report), isWhole };
 }
 
 /** With one thread, sums are taken in one order, so that the same dataset gives the same bytes. */
