@@ -197,7 +197,7 @@ export function dataPackageText(content: object): string {
 
 export async function updateDataPackage(
   folder: string,
-  changes: Partial<DatasetMetadata> & Pick<DataPackage, 'attachments'>,
+  changes: Partial<DatasetMetadata> & Partial<Pick<DataPackage, 'attachments' | 'resources'>>,
 ): Promise<void> {
   await readDataPackage(folder); // throws if the folder has no valid dataset
   const path = join(folder, PACKAGE_FILE);

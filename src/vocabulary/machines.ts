@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto';
+
 /** The columns of `runs` that describe a machine. */
 export interface HostColumns {
   host: string | null;
@@ -18,4 +20,14 @@ export interface RecordedMachine extends HostColumns {
   is_docker_vm?: true | undefined;
   /** The CPUs to which the containers were confined, such as `0,2`. Default: all. */
   cpuset?: string | undefined;
+}
+
+const ALIAS = /^host-[0-9a-f]{8}$/;
+
+/** The name of a host in a package, by which machines are also compared. Several names may be joined by +. */
+export function hostAlias(hosts: string): string {
+  const aliases = hosts
+    .split('+')
+    .map((host) => (ALIAS.test(host) ? host : `host-${hash('sha256', host).slice(0, 8)}`));
+  return aliases.join('+');
 }

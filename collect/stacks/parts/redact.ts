@@ -55,6 +55,10 @@ export function passwordsIn(text: string): string[] {
   return passwords.flatMap((password) => [password, decodeUrl(password)]);
 }
 
+export function withoutPasswords(text: string): string {
+  return redactor(passwordsIn(text))(text);
+}
+
 /** Returns a function that removes the values from a text, also where they are escaped as in a URL or in JSON, or encoded in base64. */
 export function redactor(values: readonly string[]): (text: string) => string {
   const pieces = values.flatMap((value) => value.match(new RegExp(`.{1,${MAX_PIECE_CHARS}}`, 'gsu')) ?? []);

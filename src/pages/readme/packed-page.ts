@@ -16,7 +16,7 @@ import { PERFORMANCE } from '../../results/performance/table.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
 import { isAboutSpeed } from '../about-speed.js';
 import { drawForPage } from '../report/page-figure.js';
-import { namedFiles } from './attachments.js';
+import { linkedFiles } from './attachments.js';
 import { withCitation } from './citation.js';
 import {
   datasetPage,
@@ -35,9 +35,14 @@ const DOTS_PER_PX = 2;
 /**
  * Returns the README for the package of a dataset, which has no manual beside it. A page with a legend gets the explanations, and the tables
  * that it left to the manual. Every link and picture leads to a file of the package.
- * @param attachments gets the pictures, and the files that the page names
+ * @param attachments gets the pictures, and the files that the page links to
+ * @param filesFolder has those files
  */
-export async function packedPage(folder: string, attachments: Attachments): Promise<string> {
+export async function packedPage(
+  folder: string,
+  attachments: Attachments,
+  filesFolder = folder,
+): Promise<string> {
   const own = readPage(folder).replace(MARKED_NUMBER, '$2');
   const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
   const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
@@ -54,8 +59,8 @@ export async function packedPage(folder: string, attachments: Attachments): Prom
   ];
   const isPacked = (name: string) =>
     [PACKAGE_FILE, PAGE_FILE, ...DOCUMENTS, ...tables, ...attachments.keys()].includes(name);
-  for (const name of namedFiles(folder, page))
-    if (!isPacked(name)) attachments.set(name, readFileSync(join(folder, name)));
+  for (const name of linkedFiles(filesFolder, page))
+    if (!isPacked(name)) attachments.set(name, readFileSync(join(filesFolder, name)));
   return withCitation(withLicence(withoutDeadLinks(page, isPacked), dataPackage), dataPackage);
 }
 

@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
+import { hostAlias } from '../../vocabulary/machines.js';
 import { cached } from '../core/query.js';
 
 type Host = Pick<
@@ -19,7 +20,9 @@ export const machineByRun = cached(async (data): Promise<ReadonlyMap<string, str
      FROM runs`,
   );
   const names = new Map<string, string>();
-  for (const [host, ofHost] of groupBy(runs, (run) => run.host)) {
+  // runs that came back in a package have the alias of their host
+  for (const ofHost of groupBy(runs, (run) => run.host && hostAlias(run.host)).values()) {
+    const host = ofHost[0]?.host;
     const models = groupBy(ofHost, (run) => run.host_cpu_model);
     for (const [model, ofModel] of models) {
       const differInCores = new Set(ofModel.map((run) => run.host_cpus)).size > 1;

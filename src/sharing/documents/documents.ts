@@ -16,7 +16,7 @@ import { roCrate } from './ro-crate.js';
 export type DocumentName = (typeof DOCUMENTS)[number] | typeof PAGE_FILE;
 
 /** Makes a document about the dataset in a folder. It adds the files that the document needs to `attachments`. */
-export type Writer = (folder: string, attachments: Attachments) => Promise<string>;
+export type Writer = (folder: string, attachments: Attachments, filesFolder?: string) => Promise<string>;
 
 export type PageWriter = (folder: string) => Promise<string>;
 

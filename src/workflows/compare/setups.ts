@@ -1,6 +1,7 @@
 import { hostOf, recordedMachines } from '../../format/setup/machines.js';
 import { describeSystems } from '../../format/setup/systems.js';
 import { listNumbers, listValues, type Run } from '../../format/setup/values.js';
+import { hostAlias } from '../../vocabulary/machines.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Side } from './sides.js';
 
@@ -39,7 +40,7 @@ export function setupOf({ name, runs: measured }: Side, allRuns: readonly Run[])
 function machineKey(run: Run): string {
   const machines = run.machines ? recordedMachines(run) : [run];
   return machines
-    .map(({ host, host_cpu_model, host_cpus }) => [host, host_cpu_model, host_cpus].join())
+    .map(({ host, host_cpu_model, host_cpus }) => [host && hostAlias(host), host_cpu_model, host_cpus].join())
     .sort()
     .join('\n');
 }

@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { test } from 'vitest';
+import { openDuck, readFilesSql, runSql } from '../../src/dataset/duck.js';
+import { ingest } from '../../src/ingest/ingest.js';
+import { withDataset } from '../../src/open/dataset.js';
+import { messageCleaner, publicQuery } from '../../src/sharing/private-text.js';
+import { merge } from '../../src/sharing/rewrite/merge.js';
+import { hostAlias } from '../../src/vocabulary/machines.js';
+import { afterFile } from '../helpers/after-file.js';
+import { madeUpClient } from '../helpers/data/made-up-client.js';
+import { temporaryFolder, writeCapture, writeOutputFiles } from '../helpers/data/made-up-runs.js';
+import { runCli } from '../helpers/run-cli.js';
+
+const [HOST, HOME, PASSWORD] = ['secret-laptop', '/home/ada', 'MadeUpWord1'];
+const ERROR = `${HOST} cannot open ${HOME}/keys/db.pem for postgres://bench:${PASSWORD}@db.example/app`;
+
+const cwd = temporaryFolder(afterFile);
+const at = (path: string) => join(cwd, path);
+const requests = Array.from({ length: 200 }, (_, i) => `${i / 10},5,${i === 100 ? `fail,${ERROR}` : 'ok,'}`);
+writeOutputFiles(cwd, { 'logs/log.csv': ['sent_s,latency_ms,outcome,error', ...requests].join('\n') });
+await ingest({ paths: [], query: `from '${at('logs/log.csv')}'`, out: at('imported') });
+
+writeCapture(at('captures/healthy'), madeUpClient({ run: { host: HOST } }));
+writeCapture(
+  at('captures/broken'),
+  madeUpClient({ run: { host: HOST, trial: 2, status: 'failed', status_reason: ERROR } }),
+);
+writeFileSync(at('captures/study.yml'), `systems: [mine=${HOME}/dqlite]\n`);
+await ingest({ paths: [at('captures')], out: at('measured') });
+await merge([at('measured'), at('imported')], at('mine'));
+writeOutputFiles(at('mine'), {
+  'README.md': '# Ours\n\nWe started the cluster with compose.yml. See [our notes](notes.txt).\n',
+  'compose.yml': `POSTGRES_PASSWORD: ${PASSWORD}`,
+  'notes.txt': 'Made on a Monday.',
+});
+const { stdout: printed } = await runCli('dataset pack mine sent.tar'.split(' '), { cwd });
+const { exitCode, stderr } = await runCli('dataset unpack sent.tar --out sent'.split(' '), { cwd });
+assert.equal(exitCode, 0, stderr);
+
+/** The text of a file, with the rows of Parquet and the compressed parts of a page. */
+async function textOf(path: string): Promise<string> {
+  if (path.endsWith('.parquet')) {
+    using duck = await openDuck();
+    return JSON.stringify(await runSql(duck, `SELECT row::VARCHAR FROM ${readFilesSql(path)} row`));
+  }
+  const text = readFileSync(path, 'utf8');
+  const compressed = text.match(/H4sI[\w+/=]+/g) ?? [];
+  return text + compressed.map((part) => gunzipSync(Buffer.from(part, 'base64'))).join('');
+}
+
+async function filesWith(folder: string, secret: string): Promise<string[]> {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  const files = names.filter((name) => statSync(join(folder, name)).isFile());
+  const texts = await Promise.all(files.map((name) => textOf(join(folder, name))));
+  return files.filter((_, index) => texts[index]!.includes(secret));
+}
+
+test.for([HOST, HOME, PASSWORD, cwd])('no file of a package has private text %#', async (secret) => {
+  assert.notDeepEqual(await filesWith(at('mine'), secret), [], 'the dataset has it');
+  assert.deepEqual(await filesWith(at('sent'), secret), []);
+});
+
+test('the rest of a message stays, and pack names the files that it attaches', async () => {
+  const errors = await withDataset(at('sent'), (data) =>
+    data.query('SELECT error FROM attempts WHERE error IS NOT NULL'),
+  );
+  const error = `${hostAlias(HOST)} cannot open db.pem for postgres://bench:[redacted]@db.example/app`;
+  assert.deepEqual(errors, [{ error }]);
+  assert.match(printed, /^attached: study.yml, notes.txt$/m);
+});
+
+test('an imported error is stored without its password', async () => {
+  assert.deepEqual(await filesWith(at('imported'), PASSWORD), []);
+});
+
+test('runs that come back in a package are of the same machine', async () => {
+  writeCapture(at('more/later'), madeUpClient({ perS: 50, run: { host: HOST, trial: 3 } }));
+  await ingest({ paths: [at('more')], out: at('later') });
+  await merge([at('later'), at('sent')], at('both'), 'one');
+  const machines = await withDataset(at('both'), (data) =>
+    data.query('SELECT DISTINCT machine FROM performance_summary WHERE machine IS NOT NULL'),
+  );
+  assert.equal(machines.length, 1);
+});
+
+test.for([
+  ['GET /api/v1/users failed', 'GET /api/v1/users failed'],
+  ['see https://example.org/home/news/1', 'see https://example.org/home/news/1'],
+  ['no space in /var/lib/data or /rootfs', 'no space in /var/lib/data or /rootfs'],
+  ['at file:///home/ada/load.js:3', 'at file://load.js:3'],
+  ['cd /Users/ada', 'cd ~'],
+  [String.raw`open C:\Users\ada\logs\a.csv: denied`, 'open a.csv: denied'],
+  ['open /root/.config/db.yml', 'open db.yml'],
+])('a message keeps the paths that are not in a home folder: %s', ([message = '', expected]) => {
+  assert.equal(messageCleaner([])(message), expected);
+});
+
+test('a query keeps the names of its files, and texts that are no files', () => {
+  const query = "from '/srv/lab a/runs*.csv' where path = '/api/users'";
+  assert.equal(publicQuery(query), "from 'runs*.csv' where path = '/api/users'");
+});
