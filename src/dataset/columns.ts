@@ -53,23 +53,23 @@ const NUMBER_TYPES = /^(U?(TINYINT|SMALLINT|INTEGER)|FLOAT|DOUBLE)$/;
 
 function append(column: unknown[], vector: DuckDBVector, keepBigint: boolean, ifNull: null | number): void {
   const { type, itemCount } = vector;
-  const { items, dataView } = vector as unknown as VectorInternals;
-  const hasValue = validityOf(vector);
+  const { items } = vector as unknown as VectorInternals;
   // each type has its own loop, so that V8 does not box the numbers
   if (NUMBER_TYPES.test(DuckDBTypeId[type.typeId])) {
+    const hasValue = validityOf(vector);
     const numbers = items as ArrayLike<number>;
     for (let i = 0; i < itemCount; i++) column.push(hasValue(i) ? numbers[i] : ifNull);
   } else if (type.typeId === DuckDBTypeId.BIGINT && !keepBigint) {
+    const hasValue = validityOf(vector);
     for (let i = 0; i < itemCount; i++) column.push(hasValue(i) ? toSafeNumber(items[i]) : ifNull);
+  } else if (type.typeId === DuckDBTypeId.VARCHAR) {
+    const stringAt = stringsOf(vector);
+    for (let i = 0; i < itemCount; i++) column.push(stringAt(i));
   } else {
-    const valueAt =
-      type.typeId === DuckDBTypeId.VARCHAR
-        ? cachedStringReader(vector, dataView)
-        : (i: number) => {
-            const value = JSDuckDBValueConverter(vector.getItem(i), type, JSDuckDBValueConverter as never);
-            return keepBigint ? value : toSafeNumber(value);
-          };
-    for (let i = 0; i < itemCount; i++) column.push(hasValue(i) ? valueAt(i) : null);
+    for (let i = 0; i < itemCount; i++) {
+      const value = JSDuckDBValueConverter(vector.getItem(i), type, JSDuckDBValueConverter as never);
+      column.push(keepBigint ? value : toSafeNumber(value));
+    }
   }
 }
 
@@ -91,10 +91,16 @@ export function stringsOf(vector: DuckDBVector): (i: number) => string | null {
   return (i) => (hasValue(i) ? stringAt(i) : null);
 }
 
-/** Turns a bigint into a number, unless that would change its value. Does the same in lists. */
+/** Turns a bigint into a number, unless that would change its value. Does the same in lists, maps and structs. */
 function toSafeNumber(value: unknown): unknown {
   if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
-  return Array.isArray(value) ? value.map(toSafeNumber) : value;
+  if (Array.isArray(value)) return value.map(toSafeNumber);
+  if (value?.constructor !== Object) return value;
+  const fields = Object.entries(value).map(([name, field]) => [
+    name,
+    name.endsWith('_ns') ? field : toSafeNumber(field),
+  ]);
+  return Object.fromEntries(fields);
 }
 
 /** How many strings {@link cachedStringReader} keeps. The number is arbitrary. */
