@@ -13,6 +13,7 @@ const ESCAPES: Record<string, string> = {
   '|': '\\textbar{}',
   '≤': '\\ensuremath{\\leq}',
   '≥': '\\ensuremath{\\geq}',
+  '∞': '\\ensuremath{\\infty}',
   '−': '\\ensuremath{-}',
   '–': '--',
   '’': "'",

@@ -17,13 +17,16 @@ export interface LatexOptions {
  */
 export function toLatex(table: TableLike, { bold }: LatexOptions = {}): string {
   const rows = bold ? tableRows(table) : [];
-  const columns = [...tableColumns(table)].map(([name, values]) => {
+  const valuesByName = tableColumns(table);
+  const columns = [...valuesByName].map(([name, values]) => {
+    // in another table than that of `summarize`, p may be anything, such as a rate of packet loss
+    const isPValue = name === 'p' && valuesByName.has('ratio_ci_low');
     const numbers = values.filter((value): value is number => Number.isFinite(value));
-    const formatNumber = numberFormat(numbers, name === 'p' ? 3 : decimalsFor(numbers));
+    const formatNumber = numberFormat(numbers, isPValue ? 3 : decimalsFor(numbers));
     const texts = values.map((value) => {
       if (isMissing(value)) return '–';
-      if (name === 'p' && value === 0) return '< 0.001';
-      return typeof value === 'number' ? formatNumber(value) : String(dateToJson(value));
+      if (isPValue && value === 0) return '< 0.001';
+      return typeof value === 'number' ? formatNumber(value) : textOf(value);
     });
     // a text such as `93% (78 to 107)` is a number to its reader
     const isNumeric = texts.every((text) => /^[<>≤≥]? ?[-−+]?[\d–∞]/.test(text));
@@ -54,6 +57,13 @@ export function toLatex(table: TableLike, { bold }: LatexOptions = {}): string {
   const warning = pdflatexWarning(latex, 'this table');
   if (warning) say(warning.trimEnd());
   return latex;
+}
+
+/** Lists, structs and intervals are written as JSON. */
+function textOf(value: unknown): string {
+  const plain = dateToJson(value);
+  if (typeof plain !== 'object') return String(plain);
+  return JSON.stringify(plain, (_, part) => (typeof part === 'bigint' ? String(part) : part));
 }
 
 const latexOf = (text: string): string => withGreekAsMath(escapeLatex(text));

@@ -205,15 +205,15 @@ test('an axis of severities has their unit, if they share one', async () => {
 
 test('a LaTeX table has equal decimals in each column, and escaped text', () => {
   const rows = [
-    { fault_name: '[5% loss] α', trials: 5, mean: 20_400.4, ratio: 1, p: null },
-    { fault_name: 'R&D', trials: 10, mean: 310.6, ratio: -0.02571, p: 1e-9 },
-    { fault_name: 'x', trials: 1, mean: 999, ratio: 0.5, p: 0.25 },
+    { fault_name: '[5% loss] α', trials: 5, mean: 20_400.4, ratio_ci_low: 1, p: null },
+    { fault_name: 'R&D', trials: 10, mean: 310.6, ratio_ci_low: -0.02571, p: 1e-9 },
+    { fault_name: 'x', trials: 1, mean: 999, ratio_ci_low: 0.5, p: 0.25 },
   ];
   assert.equal(
     toLatex(rows),
     String.raw`\begin{tabular}{@{}lrrrr@{}}
 \toprule
-fault\_name & trials & mean & ratio & p \\
+fault\_name & trials & mean & ratio\_ci\_low & p \\
 \midrule
 {}[5\% loss] \ensuremath{\alpha} & 5 & 20,400 & 1.000 & -- \\
 R\&D & 10 & 311 & \ensuremath{-}0.026 & \textless{}~0.001 \\
@@ -226,8 +226,8 @@ x & 1 & 999 & 0.500 & 0.250 \\
 
 test('a LaTeX table keeps levels exact, and gives p three decimals', () => {
   const rows = [
-    { level: 0.0001, p: 9.43e-8 },
-    { level: 0.0125, p: 2e-9 },
+    { level: 0.0001, p: 9.43e-8, ratio_ci_low: 1 },
+    { level: 0.0125, p: 2e-9, ratio_ci_low: 1 },
   ];
   assert.match(toLatex(rows), /0\.0001 & \\textless\{\}~0\.001 .*0\.0125 &/s);
 });
@@ -262,8 +262,19 @@ test('a tiny number does not lengthen the integers of its column', () => {
 
 test('a table keeps short levels exact beside large ones, and prints no false zero', () => {
   const rows = [
-    { level: 0.125, change: -0.00041234, p: 0 },
-    { level: 1024, change: 12.345, p: 0.5 },
+    { level: 0.125, change: -0.00041234, p: 0, ratio_ci_low: 1 },
+    { level: 1024, change: 12.345, p: 0.5, ratio_ci_low: 1 },
   ];
   assert.match(toLatex(rows), /0\.125 & \\textgreater\{\} \S+0\.001 & \\textless\{\}~0\.001/);
+});
+
+test('a LaTeX table has every value truly', () => {
+  const cellsOf = (values: unknown[]) =>
+    toLatex(values.map((p) => ({ p })))
+      .split('\n')
+      .slice(4, -3)
+      .map((line) => line.slice(0, -3));
+  assert.deepEqual(cellsOf([0, 0.0001, 0.0005]), ['0.0000', '0.0001', '0.0005']);
+  assert.deepEqual(cellsOf([1.5, Infinity]), ['1.5', String.raw`\ensuremath{\infty}`]);
+  assert.deepEqual(cellsOf([{ days: 2 }]), [String.raw`\{''days'':2\}`]);
 });
