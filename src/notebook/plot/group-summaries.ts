@@ -23,7 +23,7 @@ export interface Grouping {
 }
 
 export interface GroupSummary {
-  /** Null without values, and if a percentile fell on failed requests. */
+  /** Null without values, if a percentile fell on failed requests, and for the mean of an infinite value. */
   estimate: Estimate | null;
   /** Null unless the baseline's estimate is above 0. */
   ratio: (Omit<Estimate, 'trials'> & { p: number | null }) | null;
@@ -37,13 +37,14 @@ export function summarizeGroups(grouping: Grouping, center: (typeof CENTERS)[num
   const estimates = groups.map((group, index) => {
     const values = samples[index]?.map(({ value }) => value) ?? [];
     if (values.length === 0 || isUnbounded(columns, field, group)) return null;
-    return center === 'mean' ? meanOf(values) : medianEstimate(values);
+    if (center === 'median') return medianEstimate(values);
+    return values.every(Number.isFinite) ? meanOf(values) : null;
   });
 
   return estimates.map((estimate, index) => {
     const baseline = baselines[index] ?? -1;
     const divisor = estimates[baseline]?.value ?? 0;
-    if (!estimate || divisor <= 0) return { estimate, ratio: null };
+    if (!estimate || divisor <= 0 || divisor === Infinity) return { estimate, ratio: null };
     if (baseline === index || center === 'median')
       return { estimate, ratio: { value: estimate.value / divisor, low: null, high: null, p: null } };
 
@@ -57,11 +58,15 @@ export function summarizeGroups(grouping: Grouping, center: (typeof CENTERS)[num
   });
 }
 
-/** The values that a group has, each with its block. */
+/** The values that a group has, each with its block. Infinity is one: it stands for a trial that never recovered. */
 export function sampleOf(columns: Columns, field: string, group: Group): BlockValue[] {
   const values = columns.get(field) ?? [];
   const all = group.map((row) => ({ value: numberOf(values[row]), block: blockKey(columns, row) }));
-  return all.filter(({ value }) => Number.isFinite(value));
+  return all.filter(({ value }) => !Number.isNaN(value));
+}
+
+export function hasInfinity(columns: Columns, field: string, group: Group): boolean {
+  return sampleOf(columns, field, group).some(({ value }) => !Number.isFinite(value));
 }
 
 /** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */

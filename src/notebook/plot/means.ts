@@ -14,6 +14,7 @@ import {
   CENTERS,
   type Grouping,
   type GroupSummary,
+  hasInfinity,
   isUnbounded,
   summarizeGroups,
 } from './group-summaries.js';
@@ -98,7 +99,13 @@ function cellsOf(
 ): DataRow {
   const { columns, field, groups, baselines } = grouping;
   const [group = [], baseline] = [groups[index], groups[baselines[index] ?? -1]];
-  const isKnown = ![group, baseline ?? []].some((rows) => isUnbounded(columns, field, rows));
+  const lacksValue = (position: number) => {
+    const rows = groups[position] ?? [];
+    const isInfinite =
+      hasInfinity(columns, field, rows) && !Number.isFinite(summaries[position]?.estimate?.value);
+    return isInfinite || isUnbounded(columns, field, rows);
+  };
+  const isKnown = ![index, baselines[index] ?? -1].some(lacksValue);
   const divisor = baseline ? summaries[baselines[index] ?? -1]?.estimate?.value : 1;
   if (isKnown && !(Number(divisor) > 0))
     throw new UserError(

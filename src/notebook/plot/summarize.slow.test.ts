@@ -278,3 +278,39 @@ test('a LaTeX table has every value truly', () => {
   assert.deepEqual(cellsOf([1.5, Infinity]), ['1.5', String.raw`\ensuremath{\infty}`]);
   assert.deepEqual(cellsOf([{ days: 2 }]), [String.raw`\{''days'':2\}`]);
 });
+
+const RECOVERIES = [
+  ...trials('A', 'crash', [1, 1.1, 1.2, Infinity, 1]),
+  ...trials('B', 'crash', [0.5, 0.6, Infinity, Infinity, Infinity]),
+];
+
+test('a trial that never recovered ranks last in a median, and leaves no mean', () => {
+  const options = { value: 'tput', by: 'system', baseline: { system: 'A' } };
+  const medians = summarized(RECOVERIES, { ...options, center: 'median' }).rows;
+  assert.deepEqual(
+    medians.map(({ trials, median, ratio }) => [trials, median, ratio]),
+    [
+      [5, 1.1, 1],
+      [5, Infinity, Infinity],
+    ],
+  );
+  const { rows, notes } = summarized(RECOVERIES, options);
+  assert.deepEqual(
+    rows.flatMap(({ mean, ratio, p }) => [mean, ratio, p]),
+    Array(6).fill(null),
+  );
+  assert.match(notes, /No mean where tput is infinite/);
+});
+
+test.for([
+  ['mean', /Not drawn: 2 of 2/],
+  ['median', /Not drawn: 1 of 2/],
+] as const)('a %s of trials that never recovered gets no bar', async ([aggregate, note]) => {
+  const { svg } = await plot(RECOVERIES, {
+    mark: 'bar',
+    y: 'system',
+    x: { field: 'tput', aggregate },
+    interval: true,
+  });
+  assert.match(svg, note);
+});

@@ -3,7 +3,7 @@
 import { sumOf } from '../../results/core/interval.js';
 import { pairedBlocks } from '../../results/performance/ratio.js';
 import { blockKey, mayPair } from './blocks.js';
-import { type Grouping, isUnbounded, sampleOf } from './group-summaries.js';
+import { type Grouping, hasInfinity, isUnbounded, sampleOf } from './group-summaries.js';
 import { outOf } from './notes.js';
 
 /**
@@ -20,7 +20,9 @@ export function gapNotes(
     const known = sampleOf(columns, field, rows).length;
     return known > 0 && !unbounded.includes(rows) ? rows.length - known : 0;
   });
+  const lacksMean = aggregate === 'mean' && groups.some((rows) => hasInfinity(columns, field, rows));
   return [
+    lacksMean && `No mean where ${field} is infinite in a trial: use the median.`,
     unbounded.length > 0 && `No ${aggregate} where ${field} falls on failed requests in a trial.`,
     sumOf(gaps) > 0 &&
       `Left out of the ${aggregate}: ${outOf(sumOf(gaps), groups.flat().length)} rows without ${field}.`,
