@@ -177,15 +177,15 @@ describe.for([
     const rows = await withDataset(join(cwd, form), (data) =>
       data.query<PerformanceRow>(`from performance where kind = 'write'`),
     );
-    const { svg } = await plot(rows, {
+    const drawing = plot(rows, {
       mark: 'bar',
       x: 'throughput_per_s',
       y: 'fault',
       baseline: 'none',
       labels: true,
     });
-    assert.match(svg, /mark-text role-mark.*>50\s?%/s);
-    assert.equal(/mix rows that differ in .*setting/.test(svg), form === 'two-machines');
+    if (form === 'two-machines') await assert.rejects(drawing, /mix rows that differ in .*setting/);
+    else assert.match((await drawing).svg, /mark-text role-mark.*>50\s?%/s);
   });
 
   test('compare', async () => {

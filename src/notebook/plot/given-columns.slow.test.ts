@@ -10,6 +10,7 @@ import { type Data, openDataset } from '../data/data.js';
 import type { DataRow } from '../data/rows.js';
 import type { Drawing } from '../display/drawing.js';
 import { plot } from './plot.js';
+import { summarize } from './summarize.js';
 
 // The machine's speed drifts from block to block. The leader always keeps 1/4 of it, and a follower 9/10.
 const lines = [1001.5, 2002.5, 4003.5].flatMap((speed, i) => [
@@ -137,9 +138,9 @@ test.for([
   assert.deepEqual([ratio, low], [0.5, 0]);
 });
 
-test('a mean that has just one run twice gets a note', async () => {
+test('a mean that has just one run twice is refused', async () => {
   const rows = ['a', 'b', 'b'].map((run_id, ms) => ({ system: 'mine', run_id, ms }));
-  assert.match((await plot(rows, { ...BARS, y: 'system', x: 'ms' })).svg, /same run more than once/);
+  await assert.rejects(plot(rows, { ...BARS, y: 'system', x: 'ms' }), /same run_id more than once/);
 });
 
 test('a label gets a note until both setting and kind are selected', async () => {
@@ -150,7 +151,6 @@ test('a label gets a note until both setting and kind are selected', async () =>
 });
 
 test.for([
-  { ...BARS, x: 'throughput_per_s' },
   { mark: 'bar', y: 'label', x: { field: 'throughput_per_s', aggregate: 'mean' } },
   { mark: 'boxplot', y: 'label', x: 'throughput_per_s' },
 ] as const)('a label on two roles gets a note: %j', async (options) => {
@@ -162,18 +162,20 @@ test.for([
 });
 
 test.for(['release', 'workload', 'variant', 'rate', 'source'])(
-  'a mean over two values of %s gets a note',
+  'a mean over two values of %s is refused',
   async (name) => {
     const rows = ['a', 'b'].map((value, ms) => ({ fault: 'none', [name]: value, ms }));
-    const { svg } = await plot(rows, { ...BARS, y: 'fault', x: 'ms' });
-    assert.match(svg, new RegExp(`mix rows that differ in ${name}\\.`));
+    const cause = new RegExp(`mix rows that differ in ${name},`);
+    await assert.rejects(plot(rows, { ...BARS, y: 'fault', x: 'ms' }), cause);
+    await assert.rejects(plot(rows, { mark: 'bar', y: 'fault', x: 'ms', baseline: 'none' }), cause);
+    assert.throws(() => summarize(rows, { value: 'ms', by: 'fault' }), cause);
   },
 );
 
-test('a mean of two columns of each run gets a note, until a colour separates them', async () => {
+test('a mean of two columns of each run is refused, until a colour separates them', async () => {
   const long = await data.frame('from performance unpivot (value for statistic in (seconds, p99_ms))');
   const options = { ...BARS, y: 'setting', x: 'value' } as const;
-  assert.match((await plot(long, options)).svg, /have the same run more than once/);
+  await assert.rejects(plot(long, options), /same run_id more than once/);
   assert.doesNotMatch((await plot(long, { ...options, color: 'statistic' })).svg, /more than once/);
 });
 

@@ -54,8 +54,8 @@ test('a baseline with a colour of its own serves all colours', async () => {
   ]);
 });
 
-test('notes tell of mixed means, single trials, and values beyond an axis', async () => {
-  assert.match(await draw([...reads, ...writes], { interval: true }), /mix rows that differ in kind/);
+test('mixed means are refused, and notes tell of single trials, and values beyond an axis', async () => {
+  await assert.rejects(draw([...reads, ...writes], { interval: true }), /mix rows that differ in kind/);
   assert.match(await draw(reads.slice(0, 4), { interval: true }), /No interval: 1 of 2/);
   assert.match(await draw(seconds.slice(1, 3), { ...overTime, interval: true }), /No interval: 2 of 2/);
   assert.match(

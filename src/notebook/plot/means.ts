@@ -18,7 +18,7 @@ import {
   isUnbounded,
   summarizeGroups,
 } from './group-summaries.js';
-import { mixedNotes, repeatedRunNotes } from './mixed-means.js';
+import { mixedNotes, repeatedRunNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
 import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions, splitsOf } from './options.js';
 import { valueAxisOf } from './panel.js';
@@ -66,6 +66,7 @@ function valueChannels({ mark }: Options): ('x' | 'y' | 'color')[] {
 /** Adds the interval and the single values of each aggregate, and divides all by the baseline. */
 export function withSummaries(rows: DrawnRows, columns: Columns, options: Options): DrawnRows {
   if (!needsAggregate(options)) return rows;
+  if (needsMean(options)) requireTrials(rows.groups, columns);
   const result = { ...rows, values: rows.values.map((row) => ({ ...row })) };
   for (const name of valueChannels(options)) {
     const channel = rows[name];

@@ -1,5 +1,6 @@
-// Notes on means and boxes whose rows may not be trials of the same configuration.
+// Finds means and boxes whose rows are not trials of the same configuration.
 
+import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { isMissing } from '../../frames/values.js';
 import { METRICS } from '../../results/performance/table.js';
@@ -14,10 +15,33 @@ const OTHER_PARTS = ['setting', 'release', 'workload', 'variant', 'rate', 'fault
 const BESIDE_SETTING = ['source', 'kind', 'metric'];
 export const CONFIGURATION_COLUMNS = [...MAIN_PARTS, ...OTHER_PARTS, ...BESIDE_SETTING];
 
+/** An interval, a ratio or a p-value takes its rows for trials. @throws UserError if those of a group are not */
+export function requireTrials(groups: Groups, columns: Columns): void {
+  const names = mixedColumns(groups, columns).join(' and ');
+  if (names)
+    throw new UserError(
+      `some groups mix rows that differ in ${names}, so they are not trials of one configuration\n` +
+        `Choose one value of ${names}, or also group by that. To pool such rows on purpose, leave it out of the table`,
+    );
+  if (repeatsRun(groups, columns))
+    throw new UserError(
+      'some groups have the same run_id more than once, so their rows are not separate trials\n' +
+        'Keep one row for each run, or also group by the column in which its rows differ',
+    );
+}
+
+function mixedColumns(groups: Groups, columns: Columns): string[] {
+  const differing = new Set(groups.flatMap((rows) => differingColumns(columns, rows)));
+  return CONFIGURATION_COLUMNS.filter((name) => differing.has(name));
+}
+
+function repeatsRun(groups: Groups, columns: Columns): boolean {
+  return columns.has('run_id') && groups.some((rows) => distinctIn(columns, 'run_id', rows) < rows.length);
+}
+
 /** Names the configuration columns in which the rows of a mark differ. `shown` are the columns that group them. */
 export function mixedNotes(marks: string, groups: Groups, columns: Columns, shown: string[]): string[] {
-  const differing = new Set(groups.flatMap((rows) => differingColumns(columns, rows)));
-  const names = CONFIGURATION_COLUMNS.filter((name) => differing.has(name));
+  const names = mixedColumns(groups, columns);
   if (names.length > 0) return [`Some ${marks} mix rows that differ in ${names.join(' and ')}.`];
 
   if (groups.every(({ length }) => length < 2)) return [];
@@ -32,9 +56,7 @@ export function mixedNotes(marks: string, groups: Groups, columns: Columns, show
 }
 
 export function repeatedRunNotes(groups: Groups, columns: Columns): string[] {
-  const repeatsRun = (rows: Groups[number]) => distinctIn(columns, 'run_id', rows) < rows.length;
-  if (!columns.has('run_id') || !groups.some(repeatsRun)) return [];
-  return ['Some means have the same run more than once.'];
+  return repeatsRun(groups, columns) ? ['Some means have the same run more than once.'] : [];
 }
 
 function differingColumns(columns: Columns, rows: Groups[number]): string[] {

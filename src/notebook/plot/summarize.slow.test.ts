@@ -178,10 +178,11 @@ test('dash keeps two percentiles of a system apart', async () => {
 
 test('a palette by name keeps a colour when another name is left out, and must have every name', async () => {
   const options = { mark: 'bar', x: 'tput', y: 'system', color: 'system', interval: true } as const;
-  const drawing = await plot(RUNS.slice(6), { ...options, palette: { Ours: '#ff0000', Raft: '#0000ff' } });
+  const healthy = RUNS.filter(({ fault }) => fault === 'none');
+  const drawing = await plot(healthy.slice(3), { ...options, palette: { Ours: '#ff0000', Raft: '#0000ff' } });
   assert.ok('svg' in drawing && drawing.svg.includes('#0000ff') && !drawing.svg.includes('#ff0000'));
   await assert.rejects(
-    async () => plot(RUNS, { ...options, palette: { Ours: 'red' } }),
+    async () => plot(healthy, { ...options, palette: { Ours: 'red' } }),
     /no colour for Raft/,
   );
   await assert.rejects(
@@ -303,10 +304,10 @@ test('a trial that never recovered ranks last in a median, and leaves no mean', 
 });
 
 test.for([
-  ['mean', /Not drawn: 2 of 2/],
-  ['median', /Not drawn: 1 of 2/],
+  ['mean', /Not drawn: 2 of 3/],
+  ['median', /Not drawn: 1 of 3/],
 ] as const)('a %s of trials that never recovered gets no bar', async ([aggregate, note]) => {
-  const { svg } = await plot(RECOVERIES, {
+  const { svg } = await plot([...RECOVERIES, ...trials('C', 'crash', [2, 3])], {
     mark: 'bar',
     y: 'system',
     x: { field: 'tput', aggregate },

@@ -10,7 +10,7 @@ import type { Frame } from '../data/frame.js';
 import { nearestColumn } from '../data/nearest-column.js';
 import { type Columns, columnsByAnyName, type DataRow, type TableLike } from '../data/rows.js';
 import { CENTERS, type Grouping, type GroupSummary, sampleOf, summarizeGroups } from './group-summaries.js';
-import { mixedNotes, repeatedRunNotes } from './mixed-means.js';
+import { mixedNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
 import { gapNotes, pairingNotes } from './summary-notes.js';
 
@@ -29,7 +29,7 @@ const OPTION_NAMES = ['value', 'by', 'baseline', 'center'];
 
 /**
  * Returns a frame with a row for each group: its mean or median, its ratio to a baseline, their 95% confidence intervals, and a p-value.
- * @throws UserError if a column or an option does not exist
+ * @throws UserError if a column or an option does not exist, or if a group mixes configurations
  * @example summarize(writes, { value: 'p99_ms', by: ['database', 'fault'], baseline: { fault: 'none' } })
  */
 export function summarize(table: TableLike, options: SummarizeOptions): Frame {
@@ -43,6 +43,7 @@ export function summarize(table: TableLike, options: SummarizeOptions): Frame {
 
   const keyColumns = by.map((name) => columns.get(name) ?? []);
   const groups = by.length > 0 ? groupEqualRows(keyColumns) : [[...(columns.get(field) ?? []).keys()]];
+  requireTrials(groups, columns);
   const keys = groups.map(
     ([row = 0]): DataRow => Object.fromEntries(by.map((name, i) => [name, keyColumns[i]?.[row]])),
   );
@@ -117,7 +118,6 @@ function baselinesOf(
 
 function notesOn(grouping: Grouping, summaries: GroupSummary[], by: string[], center: string): string[] {
   const { columns, field, groups, baselines } = grouping;
-  const mixed = mixedNotes(`${center}s`, groups, columns, by);
   const emptyRows = groups.filter((group) => sampleOf(columns, field, group).length === 0).flat().length;
   const alone = baselines.filter((index) => index === undefined).length;
   const atZero = baselines.filter((index) => Number(summaries[index ?? -1]?.estimate?.value) <= 0).length;
@@ -126,7 +126,7 @@ function notesOn(grouping: Grouping, summaries: GroupSummary[], by: string[], ce
     ...(emptyRows > 0
       ? [`No ${center} for ${counted(emptyRows, 'row')} in groups without any ${field}.`]
       : []),
-    ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)),
+    ...mixedNotes(`${center}s`, groups, columns, by),
     ...(center === 'mean' ? pairingNotes(grouping) : []),
     ...(atZero > 0
       ? [`No ratio for ${outOf(atZero, groups.length)} groups, whose baseline is not above 0.`]
