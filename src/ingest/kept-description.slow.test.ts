@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
@@ -83,16 +83,18 @@ test.for([
 test('runs may be added, even if a column then tells them apart', async (context) => {
   const { folder, out } = workplace(context);
   const table = join(folder, 'batches.csv');
-  for (const rows of ['10,900', '10,900\n20,1500']) {
-    writeFileSync(table, `batch,ops_per_sec\n${rows}`);
-    await ingest({ paths: [table], out, columns: 'parameters=batch' });
+  const rows = ['10,on,900', '20,on,1500', '20,off,700'];
+  for (const count of [1, 2, 3]) {
+    writeFileSync(table, ['batch,cache,ops_per_sec', ...rows.slice(0, count)].join('\n'));
+    await ingest({ paths: [table], out, columns: 'parameters=batch+cache' });
   }
-  assert.equal((await readDataPackage(out)).version, '1.1.0');
+  assert.equal((await readDataPackage(out)).version, '1.2.0');
 });
 
 test('other data does not get the description', async (context) => {
   const { out, ingestRows } = workplace(context);
   await ingestRows(ROWS);
+  writeFileSync(join(out, 'README.md'), '# Crashes');
   await changeDescription(out, DESCRIPTION);
   const { title, summary, contributors, licenses, version, id, said } = await ingestRows(
     ['redis,none,1,50'],
@@ -103,6 +105,10 @@ test('other data does not get the description', async (context) => {
     ['redis under load: mine', undefined, [], [], '1.0.0', undefined],
   );
   assert.match(said, /no run of “Crashes” is left/);
+  assert.deepEqual(
+    readdirSync(out).filter((name) => name.startsWith('README')),
+    ['README.md.bak'],
+  );
 });
 
 test('a renamed log is no change', async (context) => {
@@ -114,6 +120,24 @@ test('a renamed log is no change', async (context) => {
   await ingest({ paths: [join(folder, 'req-final.csv')], out });
   const { version, id } = await readDataPackage(out);
   assert.deepEqual([version, id], ['1.2.3', 'https://doi.org/10.1234/5']);
+});
+
+test('two logs that swap their names have changed', async (context) => {
+  const { folder, out } = workplace(context);
+  const paths = [join(folder, 'old.csv'), join(folder, 'new.csv')];
+  const ingestLogs = (latencies: number[]) => {
+    for (const [index, path] of paths.entries())
+      writeFileSync(
+        path,
+        [
+          'sent_s,latency_ms',
+          ...Array.from({ length: 20 }, (_, second) => `${second},${latencies[index]}`),
+        ].join('\n'),
+      );
+    return ingest({ paths, out });
+  };
+  await ingestLogs([2, 20]);
+  await assert.rejects(ingestLogs([20, 2]), /2 runs changed/);
 });
 
 test('a description that cannot be read stops the ingest', async (context) => {

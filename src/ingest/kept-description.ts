@@ -1,8 +1,15 @@
 // Another ingest into the folder of a dataset corrects that dataset, so what its owner wrote about it stays.
 
-import { basename, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
-import { type DataPackage, type DatasetMetadata, readDataPackage } from '../dataset/datapackage.js';
+import { move } from '../common/move.js';
+import {
+  type DataPackage,
+  type DatasetMetadata,
+  README_FILE,
+  readDataPackage,
+} from '../dataset/datapackage.js';
 import { licensingOf } from '../dataset/licence.js';
 import { isDataset } from '../dataset/places.js';
 import { type Row, TABLES } from '../dataset/schema.js';
@@ -51,6 +58,15 @@ export function keptDescription(out: string, previous: DataPackage, runs: RunCha
     kept: { ...kept, version: next, changes: [...changes, line] },
     note: remarks.filter(Boolean).join('. '),
   };
+}
+
+/** Renames the README.md of a replaced dataset, which a package would otherwise show as that of the new runs. */
+export async function setReadmeAside(folder: string): Promise<void> {
+  const path = join(folder, README_FILE);
+  if (!existsSync(path)) return;
+  let backup = `${path}.bak`;
+  for (let number = 2; existsSync(backup); number++) backup = `${path}.${number}.bak`;
+  await move(path, backup);
 }
 
 /** A version that was written by hand may have any form. */

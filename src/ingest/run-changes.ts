@@ -25,10 +25,11 @@ type RunContent = [column: string, value: string][];
 /** The runs of a table are named and numbered by their lines, so these change for all that follow a removed one. */
 const POSITIONS = ['run_id', 'trial'];
 /** An import takes these from the names of files and folders. */
-const NAMES = ['scenario', 'campaign', 'status_reason'];
+const NAMES = ['campaign', 'status_reason'];
 
 export async function runChanges(oldFolder: string, newFolder: string): Promise<RunChanges> {
-  const [before, after] = [await runContents(oldFolder), await runContents(newFolder)];
+  const before = await runContents(oldFolder, scenariosIn(newFolder));
+  const after = await runContents(newFolder, scenariosIn(oldFolder));
   const all = countChanges(before, after);
   // added rows can turn a constant column into a parameter, which takes nothing from the other runs
   const oldColumns = new Set(before.flatMap((run) => run.map(([column]) => column)));
@@ -66,23 +67,48 @@ function formatCounts(counts: Record<string, number>): string {
   return parts.map(([verb, count]) => `${counted(count, 'run')} ${verb}`).join(', ');
 }
 
-async function runContents(folder: string): Promise<RunContent[]> {
-  const tables = [TABLES.runs, TABLES.run_totals, TABLES.stated_outages];
-  const rows = tables.flatMap((table) => readRows(folder, table));
-  for (const table of [TABLES.attempts, TABLES.operations, TABLES.series])
-    rows.push(...(await checksumsByRun(join(folder, table.file))));
+function scenariosIn(folder: string): Set<string | null | undefined> {
+  return new Set(readRows(folder, TABLES.runs).map((run) => run['scenario']));
+}
+
+/** A scenario is named after its file. Its name only counts if the other dataset has it too, as when two files were swapped. */
+async function runContents(folder: string, otherScenarios: ReadonlySet<unknown>): Promise<RunContent[]> {
+  const runs = readRows(folder, TABLES.runs).map(withSettingsAsColumns);
+  const rows = [...runs, ...readRows(folder, TABLES.run_totals), ...readRows(folder, TABLES.stated_outages)];
+  for (const table of [
+    TABLES.attempts,
+    TABLES.operations,
+    TABLES.series,
+    TABLES.slice_requests,
+    TABLES.samples,
+  ])
+    rows.push(...(await checksumsByRun(folder, table)));
   return [...groupBy(rows, (row) => row['run_id']).values()].map((ofRun) => {
-    const ignored = ofRun[0]?.['source'] === 'imported' ? [...POSITIONS, ...NAMES] : POSITIONS;
+    const { source, scenario } = ofRun[0] ?? {};
+    const names = otherScenarios.has(scenario) ? NAMES : [...NAMES, 'scenario'];
+    const ignored = source === 'imported' ? [...POSITIONS, ...names] : POSITIONS;
     const cells = ofRun.flatMap((row) => Object.entries(row));
     return cells.filter((cell): cell is [string, string] => cell[1] !== null && !ignored.includes(cell[0]));
   });
 }
 
-/** A file that cannot be read has nothing left to lose. */
-async function checksumsByRun(path: string): Promise<CsvRow[]> {
+/** The parameters of an imported run are fields of one JSON text. */
+function withSettingsAsColumns({ client_settings: json, ...run }: CsvRow): CsvRow {
+  const settings = Object.entries(JSON.parse(json ?? '{}'));
+  return {
+    ...run,
+    ...Object.fromEntries(
+      settings.map(([name, value]) => [`client_settings.${name}`, JSON.stringify(value)]),
+    ),
+  };
+}
+
+/** The text of errors does not count, because passwords are removed from it. A file that cannot be read has nothing left to lose. */
+async function checksumsByRun(folder: string, { name, file }: TableDef): Promise<CsvRow[]> {
+  const path = join(folder, file);
   if (!existsSync(path)) return [];
   using duck = await openDuck(settingsFor([path]));
-  const sql = `SELECT run_id, sum(hash(*COLUMNS(* EXCLUDE run_id)))::VARCHAR AS checksum FROM ${readFilesSql(path)} GROUP BY run_id`;
+  const sql = `SELECT run_id, sum(hash(*COLUMNS(lambda name: name NOT IN ('run_id', 'error'))))::VARCHAR AS ${name} FROM ${readFilesSql(path)} GROUP BY run_id`;
   return await runSql<CsvRow>(duck, sql).catch(() => []);
 }
 
