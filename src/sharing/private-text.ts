@@ -6,13 +6,19 @@ import { hostAlias } from '../vocabulary/machines.js';
 
 /** Other paths may be those of a request or of a container, and tell nothing of the author. */
 const HOME_PATH =
-  /(?<![\w.~-]|:\/)(?:\/root(?![\w-])|(?:\/home\/|\/Users\/|[A-Z]:\\+Users\\+)[\w.-]+)((?:(?:\/|\\+)[\w.@+-]+)*)/g;
-/** A text in SQL that begins as an absolute path does. */
-const QUOTED_PATH = /(?<=')(?:\/|~\/|[A-Za-z]:[\\/])[^'\n]*\.\w+(?=')/g;
+  /(?<![\w.~-]|:\/)(?:\/root(?![\w-])|(?:(?:\/var|\/mnt\/[a-z])?\/(?:home|Users)\/|[A-Z]:\\+Users\\+)[\p{L}\w.-]+)((?:(?:\/|\\+)[\p{L}\w.@+-]+)*)/gu;
+/** An absolute path where SQL takes a file: after FROM or JOIN, or as the first argument of a reader, also in a list. */
+const QUOTED_PATH =
+  /(?<=(?:\bfrom|\bjoin|\b(?:read_\w+|glob)\s*\((?:\s*\[(?:\s*'[^']*'\s*,)*)?)\s*')(?:\/|~\/|[a-z]:[\\/])[^'\n]*(?=')/gi;
 
 /** Replaces each path in a home folder with the name of its file. */
 export function withoutHomeFolders(text: string): string {
   return text.replace(HOME_PATH, (_, belowHome: string) => win32.basename(belowHome) || '~');
+}
+
+/** Each line is cleaned apart, so that a short password does not also remove an equal value elsewhere. */
+export function publicStudy(text: string): string {
+  return withoutHomeFolders(text).replace(/.+/g, withoutPasswords);
 }
 
 export function publicQuery(sql: string): string {

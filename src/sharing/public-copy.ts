@@ -16,7 +16,7 @@ import { rewriteErrors } from '../dataset/rewrite-errors.js';
 import { TABLES, type TableDef } from '../dataset/schema.js';
 import { readStudyFiles, writeStudyFiles } from '../dataset/study-files.js';
 import { hostAlias, type RecordedMachine } from '../vocabulary/machines.js';
-import { messageCleaner, publicQuery, withoutHomeFolders } from './private-text.js';
+import { messageCleaner, publicQuery, publicStudy } from './private-text.js';
 
 type CsvRow = Record<string, string | null>;
 type CellRewrites = Record<string, (text: string) => string>;
@@ -42,7 +42,7 @@ export async function publicCopy(folder: string, out: string): Promise<void> {
 
   const studyFiles = readStudyFiles(folder, description).map((file) => ({
     ...file,
-    content: Buffer.from(withoutHomeFolders(file.content.toString())),
+    content: Buffer.from(publicStudy(file.content.toString())),
   }));
   for (const name of [PACKAGE_FILE, README_FILE])
     if (existsSync(join(folder, name))) await writeFile(join(out, name), readFileSync(join(folder, name)));

@@ -28,7 +28,10 @@ writeCapture(
   at('captures/broken'),
   madeUpClient({ run: { host: HOST, trial: 2, status: 'failed', status_reason: ERROR } }),
 );
-writeFileSync(at('captures/study.yml'), `systems: [mine=${HOME}/dqlite]\n`);
+writeFileSync(
+  at('captures/study.yml'),
+  `systems: [mine=${HOME}/dqlite]\n# postgres://bench:${PASSWORD}@db\n`,
+);
 await ingest({ paths: [at('captures')], out: at('measured') });
 await merge([at('measured'), at('imported')], at('mine'));
 writeOutputFiles(at('mine'), {
@@ -91,6 +94,7 @@ test.for([
   ['see https://example.org/home/news/1', 'see https://example.org/home/news/1'],
   ['no space in /var/lib/data or /rootfs', 'no space in /var/lib/data or /rootfs'],
   ['at file:///home/ada/load.js:3', 'at file://load.js:3'],
+  ['open /mnt/c/Users/jürgen/x.db', 'open x.db'],
   ['cd /Users/ada', 'cd ~'],
   [String.raw`open C:\Users\ada\logs\a.csv: denied`, 'open a.csv: denied'],
   ['open /root/.config/db.yml', 'open db.yml'],
@@ -99,6 +103,10 @@ test.for([
 });
 
 test('a query keeps the names of its files, and texts that are no files', () => {
-  const query = "from '/srv/lab a/runs*.csv' where path = '/api/users'";
-  assert.equal(publicQuery(query), "from 'runs*.csv' where path = '/api/users'");
+  const query =
+    "from '/srv/lab a/runs*.csv', read_csv(['/srv/a/*', '/srv/b.csv']) where path = '/api/users.json'";
+  assert.equal(
+    publicQuery(query),
+    "from 'runs*.csv', read_csv(['*', 'b.csv']) where path = '/api/users.json'",
+  );
 });
