@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { UserError } from '../../common/errors.js';
 import { dateToJson } from '../../common/instants.js';
 import { escapeLatex, pdflatexWarning, withGreekAsMath } from '../../common/latex.js';
@@ -59,11 +60,11 @@ export function toLatex(table: TableLike, { bold }: LatexOptions = {}): string {
   return latex;
 }
 
-/** Lists, structs and intervals are written as JSON. */
+/** Lists, structs and intervals are written as a cell shows them. */
 function textOf(value: unknown): string {
   const plain = dateToJson(value);
   if (typeof plain !== 'object') return String(plain);
-  return JSON.stringify(plain, (_, part) => (typeof part === 'bigint' ? String(part) : part));
+  return inspect(plain, { depth: null, maxArrayLength: null, breakLength: Infinity, compact: true });
 }
 
 const latexOf = (text: string): string => withGreekAsMath(escapeLatex(text));

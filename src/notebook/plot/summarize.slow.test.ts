@@ -277,7 +277,7 @@ test('a LaTeX table has every value truly', () => {
       .map((line) => line.slice(0, -3));
   assert.deepEqual(cellsOf([0, 0.0001, 0.0005]), ['0.0000', '0.0001', '0.0005']);
   assert.deepEqual(cellsOf([1.5, Infinity]), ['1.5', String.raw`\ensuremath{\infty}`]);
-  assert.deepEqual(cellsOf([{ days: 2 }]), [String.raw`\{''days'':2\}`]);
+  assert.deepEqual(cellsOf([{ days: Infinity }]), [String.raw`\{ days: Infinity \}`]);
 });
 
 const RECOVERIES = [
