@@ -186,7 +186,7 @@ test('a palette by name keeps a colour when another name is left out, and must h
     /no colour for Raft/,
   );
   await assert.rejects(
-    async () => plot(RUNS, { ...options, palette: ['red'] }),
+    async () => plot(healthy, { ...options, palette: ['red'] }),
     /each of Ours, Raft, but has only 1/,
   );
 });
