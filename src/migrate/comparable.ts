@@ -4,6 +4,7 @@ import { type Catalog, hasRows } from '../dataset/catalog.js';
 import { inspectCsv } from '../dataset/csv-file.js';
 import { type Column, NOT_KNOWN } from '../dataset/schema.js';
 import { isCurrentSql, type Result } from '../results/core/result.js';
+import { BLOCK_ID_STEP } from '../results/performance/block-ids.js';
 import { TRANSLATED_VERSION } from './translated.js';
 
 export interface ComparableRows {
@@ -43,8 +44,15 @@ function missingPercentiles(folder: string, result: Result): Column[] {
   return percentiles.filter(({ name }) => header && !header.includes(name));
 }
 
+export function currentCell(column: string, text: string, row: Record<string, unknown>): string {
+  if (column === 'label') return currentLabel(text, row);
+  // up to 0.9.0, every dataset numbered its blocks from 1
+  const isSameBlock = column === 'block_id' && (Number(row[column]) - Number(text)) % BLOCK_ID_STEP === 0;
+  return isSameBlock ? String(row[column]) : text;
+}
+
 /** Up to 0.8.0, the label of an imported fault could have the name that the import made up for its scenario. */
-export function currentLabel(label: string, { fault, target_role }: Record<string, unknown>): string {
+function currentLabel(label: string, { fault, target_role }: Record<string, unknown>): string {
   const name = `, ${[fault, target_role].filter((part) => part !== NOT_KNOWN).join('-')}`;
   const index = `${label},`.lastIndexOf(`${name},`);
   return index < 0 ? label : label.slice(0, index) + label.slice(index + name.length);

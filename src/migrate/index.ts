@@ -6,7 +6,7 @@ import type { TableDef } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
 import type { Result } from '../results/core/result.js';
 import { RESULTS } from '../results/index.js';
-import { type ComparableRows, comparableRows, currentLabel } from './comparable.js';
+import { type ComparableRows, comparableRows, currentCell } from './comparable.js';
 import { defineTables1, RUNS_1 } from './dataset-1.js';
 import { declareResults } from './declare-results.js';
 import { isGarbledTitle } from './description.js';
@@ -32,8 +32,8 @@ export interface Migration {
   declareResults(catalog: Catalog, recomputed: readonly Result[]): void;
   /** The part of a stored result that must equal the recomputed one, if any. The catalog has each stored result as `stored_NAME`. */
   comparableRows(catalog: Catalog, result: Result): Promise<ComparableRows | undefined>;
-  /** A label in `performance.csv` or `performance_summary.csv`, as it is written today. */
-  currentLabel(label: string, row: Record<string, unknown>): string;
+  /** A cell of `performance.csv` or `performance_summary.csv`, as it is written today. */
+  currentCell(column: string, text: string, row: Record<string, unknown>): string;
   /** Whether the results are translated from replaced tables. They then cannot be compared with computed ones. */
   hasTranslatedResults(data: Queryable): Promise<boolean>;
 }
@@ -52,7 +52,7 @@ export async function migrationOf(folder: string): Promise<Migration> {
     defineTables: (duck) => (format === 1 ? defineTables1(duck, folder) : defineTables(duck, folder)),
     declareResults: (catalog, recomputed) => declareResults(catalog, folder, format, recomputed),
     comparableRows: (catalog, result) => comparableRows(catalog, folder, result),
-    currentLabel,
+    currentCell,
     hasTranslatedResults,
   };
 }

@@ -1,21 +1,32 @@
 // The blocks by which a plot pairs the trials of a mark with those of its baseline.
 
+import { UserError } from '../../common/errors.js';
+import { type BlockValue, pairedBlocks } from '../../results/performance/ratio.js';
 import type { Columns } from '../data/rows.js';
-import { CONFIGURATION_COLUMNS } from './mixed-means.js';
-
-type Rows = readonly number[];
 
 /** Rows are in the same block if they have the same key. */
 export function blockKey(columns: Columns, row: number): string {
-  const names = columns.has('block_id') ? ['source', 'block_id'] : ['block'];
-  return JSON.stringify(names.map((name) => columns.get(name)?.[row]));
+  // every session numbers the `block` of `performance` from 1
+  const isOfPerformance = columns.has('setting') || columns.has('fault_label');
+  const name = columns.has('block_id') || isOfPerformance ? 'block_id' : 'block';
+  return String(columns.get(name)?.[row]);
 }
 
-/** Every dataset counts `block_id` from 1. Marks with the same configuration may be of two datasets, so it does not pair them. */
-export function mayPair(columns: Columns, own: Rows, baseline: Rows): boolean {
-  if (!columns.has('block_id')) return columns.has('block');
-  const names = columns.has('setting') ? ['setting', 'kind'] : CONFIGURATION_COLUMNS;
-  const configurationOf = (row: number) => JSON.stringify(names.map((name) => columns.get(name)?.[row]));
-  const ofBaseline = new Set(baseline.map(configurationOf));
-  return !own.some((row) => ofBaseline.has(configurationOf(row)));
+/** Whether a ratio is paired, and does not use all trials. */
+export function leavesOutTrials(own: readonly BlockValue[], baseline: readonly BlockValue[]): boolean {
+  const common = pairedBlocks(own, baseline);
+  return common.length > 0 && [...own, ...baseline].some(({ block }) => !common.includes(block));
+}
+
+/** @throws UserError if only `block` says which trials belong together, and pairing them would change the ratio */
+export function requireSameBlocks(
+  columns: Columns,
+  own: readonly BlockValue[],
+  baseline: readonly BlockValue[],
+): void {
+  if (columns.has('block_id') || !leavesOutTrials(own, baseline)) return;
+  throw new UserError(
+    'a group and its baseline have different values of block, so they may be of two experiments\n' +
+      'To use all trials unpaired, leave out block. To pair the common blocks, name it block_id',
+  );
 }

@@ -60,11 +60,10 @@ test('a plot is the same whatever was queried before it', async (context) => {
 test.for([
   '*',
   'label, setting, kind, block_id, throughput_per_s',
-  'label, setting, kind, trial as block, throughput_per_s',
+  'label, trial as block, throughput_per_s',
 ])('trials are paired with the columns %s', async (columns) => {
   const drawing = await plot(await data.frame(`select ${columns} ${ON_LEADER}`), RATIOS);
   assert.deepEqual(await lastBar(drawing), [0.25, 0.25, 0.25]);
-  assert.doesNotMatch(drawing.svg, /paired|mix/);
 });
 
 test.for([
@@ -82,14 +81,13 @@ test.for([
   assert.deepEqual(await lastBar(drawing), [ratio, ratio, ratio]);
 });
 
-test('without a block column, trials are not paired, and a note names the column', async () => {
-  const drawing = await plot(await data.sql(`select label, setting, throughput_per_s ${ON_LEADER}`), RATIOS);
+test.for(['label, setting', 'label, setting, block'])('trials are not paired by %s', async (columns) => {
+  const drawing = await plot(await data.sql(`select ${columns}, throughput_per_s ${ON_LEADER}`), RATIOS);
   const [ratio, low] = await lastBar(drawing);
   assert.deepEqual([ratio, low], [0.25, 0]);
-  assert.match(drawing.svg, /Not paired with the baseline: select block_id/);
 });
 
-test.for(['*', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_s'])(
+test.for(['*', '* exclude (block_id)', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_s'])(
   'two imports with equal means have the ratio 1 with the columns %s',
   async (columns, context) => {
     // Paired, only the first two blocks would count.
@@ -106,7 +104,6 @@ test.for(['*', 'block_id, throughput_per_s', 'setting, block_id, throughput_per_
     ];
     const drawing = await plot(rows as DataRow[], { ...RATIOS, y: 'day', baseline: 'monday' });
     assert.equal((await lastBar(drawing))[0], 1);
-    assert.match(drawing.svg, /Not paired: .*two datasets/);
   },
 );
 
@@ -117,25 +114,25 @@ test('a ratio that leaves out a block says so', async () => {
   const rows = [...trialsOf({ label: 'No fault' }, [70, 90, 140]), ...trialsOf({ label: 'hog' }, [49, 51])];
   const drawing = await plot(rows, RATIOS);
   assert.equal((await lastBar(drawing))[0], 0.625);
-  assert.match(drawing.svg, /only the common blocks.*leave out block_id/);
+  assert.match(drawing.svg, /only the blocks that the baseline has/);
 });
 
-test.for([
-  [{ day: 'monday' }, { day: 'friday' }],
-  [
-    { day: 'monday', setting: 'hog', database: 'a' },
-    { day: 'friday', setting: 'hog', database: 'b' },
-  ],
-  [
-    { day: 'monday', fault: 'none', source: 'mine' },
-    { day: 'friday', fault: 'hog', source: 'theirs' },
-  ],
-])('equally many blocks of %j are not paired', async ([first = {}, second = {}]) => {
-  const rows = [...trialsOf(first, [100, 200, 400]), ...trialsOf(second, [50, 100, 200])];
-  const [ratio, low] = await lastBar(
-    await plot(rows as DataRow[], { ...RATIOS, y: 'day', baseline: 'monday' }),
-  );
-  assert.deepEqual([ratio, low], [0.5, 0]);
+test('unequal values of block are refused, and each answer gives its ratio', async () => {
+  const trials = [...trialsOf({ label: 'No fault' }, [70, 90, 140]), ...trialsOf({ label: 'hog' }, [49, 51])];
+  const rows = trials.map(({ block_id, ...row }) => ({ ...row, block: block_id }));
+  await assert.rejects(plot(rows, RATIOS), /leave out block\. .* name it block_id/);
+  const unpaired = rows.map(({ block, ...row }) => row);
+  assert.equal((await lastBar(await plot(unpaired, RATIOS)))[0], 0.5);
+});
+
+test('two imports with the same run names and blocks share no block_id', async (context) => {
+  const idsOf = async (rate: number) => {
+    const dataset = await openTable(context, `block,fault,throughput_per_s\n1,none,${rate}\n2,none,90\n`);
+    return (await dataset.sql('from performance')).map(({ block_id }) => block_id);
+  };
+  const [monday, friday, mondayAgain] = [await idsOf(70), await idsOf(71), await idsOf(70)];
+  assert.equal(new Set([...monday, ...friday]).size, 4);
+  assert.deepEqual(mondayAgain, monday);
 });
 
 test('a mean that has just one run twice is refused', async () => {

@@ -5,7 +5,7 @@ import { type BlockValue, pValueOfInterval, ratioOfMeans } from '../../results/p
 import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
 import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns } from '../data/rows.js';
-import { blockKey, mayPair } from './blocks.js';
+import { blockKey, requireSameBlocks } from './blocks.js';
 import { numberOf } from './encoding.js';
 
 export const CENTERS = ['mean', 'median'] as const;
@@ -48,9 +48,9 @@ export function summarizeGroups(grouping: Grouping, center: (typeof CENTERS)[num
     if (baseline === index || center === 'median')
       return { estimate, ratio: { value: estimate.value / divisor, low: null, high: null, p: null } };
 
-    const canPair = mayPair(columns, groups[index] ?? [], groups[baseline] ?? []);
-    const divisors = (samples[baseline] ?? []).map((row) => (canPair ? row : { ...row, block: 'baseline' }));
-    const ratio = ratioOfMeans(samples[index] ?? [], divisors);
+    const [dividends = [], divisors = []] = [samples[index], samples[baseline]];
+    requireSameBlocks(columns, dividends, divisors);
+    const ratio = ratioOfMeans(dividends, divisors);
     const { value, high } = ratio;
     // the interval is clipped at 0
     const low = hasNegatives && high !== null ? 2 * value - high : ratio.low;

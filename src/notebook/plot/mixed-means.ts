@@ -13,7 +13,7 @@ const MAIN_PARTS = ['database', 'workers', 'fault', 'target_role', 'severity'];
 /** A note names only the first of these that differs, and only if no main part does. */
 const OTHER_PARTS = ['setting', 'release', 'workload', 'variant', 'rate', 'fault_label', 'label'];
 const BESIDE_SETTING = ['source', 'kind', 'metric'];
-export const CONFIGURATION_COLUMNS = [...MAIN_PARTS, ...OTHER_PARTS, ...BESIDE_SETTING];
+const CONFIGURATION_COLUMNS = [...MAIN_PARTS, ...OTHER_PARTS, ...BESIDE_SETTING];
 
 /** An interval, a ratio or a p-value takes its rows for trials. @throws UserError if those of a group are not */
 export function requireTrials(groups: Groups, columns: Columns): void {

@@ -82,7 +82,7 @@ export interface PlotOptions<R> {
   readonly points?: boolean;
   /**
    * Divides each mean by that of this bar, colour or panel, such as `No fault`, where the others are equal. Trials of `performance`
-   * are paired by block, and so are other rows with a column `block`.
+   * are paired by `block_id`, and so are other rows with a column `block`.
    */
   readonly baseline?: Name;
   /** Writes its value at each bar or point, or that of a column. */

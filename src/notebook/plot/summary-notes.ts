@@ -1,8 +1,7 @@
 // What the statistics of groups leave out, for `summarize` and `plot`.
 
 import { sumOf } from '../../results/core/interval.js';
-import { pairedBlocks } from '../../results/performance/ratio.js';
-import { blockKey, mayPair } from './blocks.js';
+import { leavesOutTrials } from './blocks.js';
 import { type Grouping, hasInfinity, isUnbounded, sampleOf } from './group-summaries.js';
 import { outOf } from './notes.js';
 
@@ -29,22 +28,8 @@ export function gapNotes(
   ].filter((note) => note !== false);
 }
 
-/** Says why rows of `performance` are not paired with their baseline, or that pairing leaves some out. */
-export function pairingNotes({ columns, groups, baselines }: Grouping): string[] {
-  const blocksOf = (group: readonly number[]) =>
-    group.map((row) => ({ block: blockKey(columns, row), value: 0 }));
-  const isOfPerformance = ['setting', 'fault', 'fault_label', 'label'].some((name) => columns.has(name));
-  const notes = baselines.flatMap((baselineIndex, index) => {
-    const [own = [], baseline] = [groups[index], groups[baselineIndex ?? -1]];
-    if (!baseline || own === baseline || own.length < 2) return [];
-    if (!columns.has('block_id'))
-      return isOfPerformance && !columns.has('block') ? 'Not paired with the baseline: select block_id.' : [];
-    if (!mayPair(columns, own, baseline))
-      return 'Not paired: these rows may be of two datasets. If not, use block in place of block_id.';
-    const common = pairedBlocks(blocksOf(own), blocksOf(baseline));
-    const usesAll =
-      common.length === 0 || blocksOf([...own, ...baseline]).every(({ block }) => common.includes(block));
-    return usesAll ? [] : 'Ratios use only the common blocks. For rows of two datasets, leave out block_id.';
-  });
-  return [...new Set(notes)];
+export function pairingNotes({ columns, field, groups, baselines }: Grouping): string[] {
+  const samples = groups.map((group) => sampleOf(columns, field, group));
+  const isPartial = samples.some((own, index) => leavesOutTrials(own, samples[baselines[index] ?? -1] ?? []));
+  return isPartial ? ['Ratios use only the blocks that the baseline has too.'] : [];
 }

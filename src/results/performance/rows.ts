@@ -1,6 +1,5 @@
 // Computes the table `performance`: each run's measurements, with its configuration, baseline and notes.
 
-import { naturalOrder } from '../../common/natural-order.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
@@ -16,6 +15,7 @@ import {
   rowMeasurements,
   windowKey,
 } from './baseline-windows.js';
+import { blockIdsOf } from './block-ids.js';
 import type { Measured } from './measured.js';
 import { configurationNames, type PlaceNames, placeNames, sourceNames } from './names.js';
 import { hasOutage, noteAppliesTo, notesOfRun, trendNote } from './notes.js';
@@ -77,15 +77,9 @@ async function readInputs(data: Queryable): Promise<TableInputs> {
   const series = await seriesByRun(data);
   const configurations = await configurationsWithRows(data);
   const namesOf = configurationNames(configurations);
-  const blockIds = numberBlocks(configurations);
-  return { configurations, measurements, matches, series, blockIds, namesOf, trendOf };
-}
-
-/** Numbers the blocks of all sessions and machines, starting at 1. */
-function numberBlocks(configurations: readonly MeasuredConfiguration[]): Map<string, number> {
   const runs = configurations.flatMap(({ trials }) => trials);
-  const blocks = [...new Set(runs.map((run) => run.in_block))].sort(naturalOrder);
-  return new Map(blocks.map((block, index) => [block, index + 1]));
+  const blockIds = await blockIdsOf(data, runs);
+  return { configurations, measurements, matches, series, blockIds, namesOf, trendOf };
 }
 
 function configurationRows(configuration: MeasuredConfiguration, inputs: TableInputs): UnlabelledRow[] {

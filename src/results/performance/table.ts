@@ -106,7 +106,7 @@ export const PERFORMANCE = {
     ),
     integer(
       'block_id?',
-      'Equal for the runs of one block, by which ratios are paired. Unlike block, it differs between sessions and machines',
+      'Equal for the runs of one block, by which ratios are paired. Unlike block, it differs between sessions, machines and datasets',
     ),
     NAME_COLUMNS.label,
     NAME_COLUMNS.source,

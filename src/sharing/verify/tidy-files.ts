@@ -53,7 +53,7 @@ function firstDifference(
   for (const [row, cells] of stored.entries()) {
     for (const [index, { name: column }] of columns.entries()) {
       const [text, value] = [cells[index] ?? '', computed[row]?.[column] ?? ''];
-      const current = column === 'label' ? migration.currentLabel(text, computed[row] ?? {}) : text;
+      const current = migration.currentCell(column, text, computed[row] ?? {});
       if (!isSame(text, value) && !isSame(current, value))
         return [
           { file, row: row + 1, column, problem: `is stale: it has "${text}", but the runs give "${value}"` },
