@@ -1,7 +1,7 @@
 // Reads take 1 ms and writes 10 ms. Under the fault they take 2 and 30 ms, and the writes come first.
 import assert from 'node:assert/strict';
 import type { DataFrame as Frame, Series } from 'danfojs-node';
-import { test, vi } from 'vitest';
+import { test } from 'vitest';
 import { danfojs } from './danfo.js';
 
 const { DataFrame, concat } = danfojs();
@@ -72,20 +72,15 @@ test('an array goes by position', () => {
   assert.deepEqual(ms(means(fault)).div(ms(means(baseline)).values as number[]).values, [30, 0.2]);
 });
 
-test('the groups of one system meet those of another with a warning, unless reads would meet writes', () => {
-  using warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+test('the groups of one system are not paired with those of another', () => {
   const other = new DataFrame({ kind: ['read', 'write'], node: ['b', 'b'], ms: [2, 20] });
   const both = ['node', 'kind'];
-  assert.deepEqual(ms(means(other, ['node'])).div(ms(means(baseline, ['node']))).values, [2]);
-  assert.match(String(warn.mock.calls), /different groups/);
-  assert.deepEqual(ms(means(other, both)).div(ms(means(baseline, both))).values, [2, 2]);
-  assert.deepEqual(ms(means(other)).div(ms(means(baseline, both))).values, [2, 2]);
-  assert.deepEqual(concat({ dfList: [ms(means(other)), ms(means(baseline, both))], axis: 1 }).values, [
-    [2, 1],
-    [20, 10],
-  ]);
-  assert.throws(
-    () => ms(means(other, both)).div(ms(means(fault, both))),
-    /lacks the group node = b.*\n.*merge/,
-  );
+  for (const keys of [['node'], both])
+    assert.throws(
+      () => ms(means(other, keys)).div(ms(means(baseline, keys))),
+      /lacks the group node = b.*\n.*merge.*values/,
+    );
+  assert.throws(() => ms(means(other)).div(ms(means(baseline, both))), /grouped by node, kind/);
+  const dfList = [ms(means(other)), ms(means(baseline, both))];
+  assert.throws(() => concat({ dfList, axis: 1 }), /other keys/);
 });

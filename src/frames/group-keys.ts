@@ -57,19 +57,6 @@ export function groupIds(own: GroupKeys, given: GroupKeys): [own: number[], give
 export const areSameIds = (own: readonly number[], given: readonly number[]): boolean =>
   own.length === given.length && own.every((id, row) => id === given[row]);
 
-/** Whether pairing the rows of two results, `rows` of `given` or else all in order, would part a value of a key that both have. */
-export function partsGroups(own: GroupKeys, given: GroupKeys, rows?: readonly number[]): boolean {
-  const shared = given.names.filter((name) => own.names.includes(name));
-  const names = shared.length > 0 ? shared : given.names;
-  const givenCells = cellsFor(given, names) ?? [];
-  return (cellsFor(own, names) ?? []).some((values, key) => {
-    const ids = rowIds([values.concat(givenCells[key])]);
-    const givenIds = ids.splice(values.length);
-    const known = new Set(givenIds);
-    return ids.some((id, row) => known.has(id) && id !== givenIds[rows?.[row] ?? row]);
-  });
-}
-
 /**
  * Returns, for each row of `own`, the position of its group in `given`, or undefined if the rows match by position.
  * @throws UserError if `given` lacks a group, or has one twice

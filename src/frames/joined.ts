@@ -10,12 +10,11 @@ import {
   type Label,
   lazyColumn,
 } from './cells.js';
-import { areSameIds, createKeys, groupIds, keysDiffer, partsGroups, stackKeys } from './group-keys.js';
-import { isTable, labelKey, warnOfOtherGroups, warnOfReset } from './labels.js';
+import { areSameIds, createKeys, groupIds, keysDiffer, stackKeys } from './group-keys.js';
+import { isTable, labelKey, otherGroupsAfterReset } from './labels.js';
 import { checkOptions } from './options.js';
 import { selectRows, valuesAt } from './positions.js';
 import { type Danfo, isMissing, normalizeColumn, positionsById, rowIds } from './values.js';
-import { warnOnce } from './warnings.js';
 
 /** Which rows a join keeps if their keys are not in the other frame: none (`inner`), those of one frame, or all (`outer`). */
 export type JoinType = (typeof JOIN_TYPES)[number];
@@ -156,10 +155,8 @@ function sideBySide(tables: readonly FrameOrSeries[]): ContentInit {
     if (keys && !keys.isReset) return { ...sideBySideByKeys(contents, keys), columns };
     const isSame = (other: GroupKeys) => areSameIds(...(groupIds(firstKeys!, other) ?? [[0], []]));
     if (!foreignKeys.every(isSame)) {
-      if ([firstKeys!, ...otherKeys].some(({ isReset }) => isReset)) warnOfReset('concat');
-      else if (foreignKeys.some((other) => partsGroups(firstKeys!, other)))
-        throw keysDiffer('concat', 'dfList has tables with other keys, or with none');
-      else warnOfOtherGroups('concat');
+      if ([firstKeys!, ...otherKeys].some(({ isReset }) => isReset)) throw otherGroupsAfterReset('concat');
+      throw keysDiffer('concat', 'dfList has tables with other keys, or with none');
     }
   }
   const lists = tables.map(labelsOf);
@@ -188,11 +185,6 @@ function sideBySideByKeys(contents: readonly Content[], stacked: GroupKeys): Con
   if (idLists.every((list) => areSameIds(list, idLists[0]!)))
     return { ...contents[0]!, cells: contents.flatMap(({ cells }) => cells) };
   const firstRows = positionsById(ids).map(([row]) => row!);
-  if (firstRows.length === ids.length)
-    warnOnce(
-      'no shared group',
-      'concat: the results share no group, so each group gets a row of its own\nTo put them side by side, call .resetIndex() on each',
-    );
   const cells = contents.flatMap((content, i) => {
     const positions = new Map(idLists[i]!.map((id, row) => [id, row]));
     if (positions.size < content.rowCount) throw keysDiffer('concat', 'has a group twice');

@@ -1,8 +1,7 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { contentOf, type FrameOrSeries, fromContent, type Label, valuesOf } from './cells.js';
-import { areSameIds, groupIds, matchGroups, partsGroups } from './group-keys.js';
-import { warnOnce } from './warnings.js';
+import { areSameIds, groupIds, matchGroups } from './group-keys.js';
 
 export const isTable = (value: unknown): value is FrameOrSeries =>
   typeof value === 'object' && value !== null && '$isSeries' in value;
@@ -23,55 +22,24 @@ export function matchRows(table: FrameOrSeries, other: FrameOrSeries, method: st
   const ids = groupIds(own, given);
   if (own.isReset || given.isReset) {
     const rows = matchByLabels(table, other, method);
-    if (!ids || !areSameIds(ids[0], rows?.map((row) => ids[1][row]!) ?? ids[1])) warnOfReset(method);
+    if (!ids || !areSameIds(ids[0], rows?.map((row) => ids[1][row]!) ?? ids[1]))
+      throw otherGroupsAfterReset(method);
     return rows;
   }
-  const givenIds = new Set(ids?.[1]);
-  const isUnrelated = !ids?.[0].some((id) => givenIds.has(id)) && goesByPosition(table, other);
-  if (isUnrelated) return matchByLabels(table, other, method);
-  const hasAllGroups = ids?.[0].every((id) => givenIds.has(id));
-  if (hasAllGroups || table.shape[0] !== other.shape[0]) return matchGroups(own, given, method);
-  const rows = matchByLabels(table, other, method);
-  if (partsGroups(own, given, rows)) return matchGroups(own, given, method);
-  warnOfOtherGroups(method);
-  return rows;
+  return matchGroups(own, given, method);
 }
 
-export function warnOfOtherGroups(method: string): void {
-  warnOnce(
-    'other groups',
-    `${method}: the results have different groups, so the first group meets the first, and so on. pandas matches only by the keys\nIf that is meant, pass .values`,
-  );
-}
-
-export function warnOfReset(method: string): void {
-  warnOnce(
-    'reset groups',
-    `${method}: after resetIndex, rows are matched by position, and here they belong to different groups\nTo match by the keys, leave out resetIndex. If position is meant, pass .values`,
+export function otherGroupsAfterReset(method: string): UserError {
+  return new UserError(
+    `${method}: after resetIndex, rows are matched by position, and here they belong to different groups
+To match by the keys, leave out resetIndex. If position is meant, pass .values`,
   );
 }
 
 function matchByLabels(table: FrameOrSeries, other: FrameOrSeries, method: string): number[] | undefined {
   const [own, others] = [contentOf(table), contentOf(other)];
   if (own.index === others.index && own.rowCount === others.rowCount) return undefined;
-  if (!goesByPosition(table, other)) return matchLabels(table['$index'], other['$index'], method);
-  warnOnce(
-    'position',
-    `${method}: the labels differ, so values are matched by position. pandas matches only by label\nIf position is meant, pass .values`,
-  );
-  return undefined;
-}
-
-/** Whether two tables of one length have labels that cannot be meant to match: they share none, or some differ and one table only numbers its rows. */
-function goesByPosition(table: FrameOrSeries, other: FrameOrSeries): boolean {
-  if (table.shape[0] !== other.shape[0]) return false;
-  const wanted: readonly Label[] = table['$index'];
-  const given: readonly Label[] = other['$index'];
-  if (wanted.every((label, i) => label === given[i])) return false;
-  const labels = new Set(given.map(labelKey));
-  const isGiven = (label: Label) => labels.has(labelKey(label));
-  const isNumbered = [wanted, given].some((all) => all.every((label, i) => label === i));
-  return isNumbered ? !wanted.every(isGiven) : !wanted.some(isGiven);
+  return matchLabels(table['$index'], other['$index'], method);
 }
 
 /** Like {@link matchRows}, for any labels, such as the names of columns. */

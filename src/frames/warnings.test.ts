@@ -55,12 +55,11 @@ test('a statistic of a frame without an axis is one of each row', () => {
   }
 });
 
-test('results of groups go by position after resetIndex', () => {
+test('results of groups go by position after resetIndex, if the groups are the same', () => {
   const sums = (frame: ReturnType<typeof waits>) => frame.groupby(['node']).sum()['wait_s_sum'].resetIndex();
   assert.deepEqual(sums(waits()).sub(sums(waits())).values, [0, 0]);
   assert.deepEqual(warnings, []);
-  assert.deepEqual(sums(waits()).sub(sums(waits().sortValues('wait_s'))).values, [12, -12]);
-  assertOneWarning('resetIndex', 'different groups');
+  assert.throws(() => sums(waits()).sub(sums(waits().sortValues('wait_s'))), /resetIndex.*different groups/);
 });
 
 test('a column that loses or reorders rows in place leaves its frame as it was', () => {
@@ -85,16 +84,17 @@ test('a function that subtracts from Unix times in ns rounds them', () => {
   assertOneWarning('digits', '.sub(');
 });
 
-test('a Series of the same length goes by position, if its labels cannot be meant', () => {
-  assert.deepEqual(waitsOf('leader').addColumn('n', new Series([6, 7]))['n'].values, [6, 7]);
-  assert.deepEqual(waitsOf('leader').query(new Series([false, true]))['wait_s'].values, [9]);
-  assert.deepEqual(
-    waitsOf('leader').resetIndex().addColumn('n', waitsOf('leader')['wait_s'])['n'].values,
-    [8, 9],
-  );
-  assert.deepEqual(waitsOf('leader')['wait_s'].div(waitsOf('follower')['wait_s']).values, [4, 3]);
-  assert.deepEqual(waits().tail(3)['wait_s'].sub(waits().head(3)['wait_s']).values, [-6, 7, -6]);
-  assertOneWarning('addColumn', 'position', '.values');
+test('a Series with other labels is refused, and its values go by position', () => {
+  const [leader, follower] = [waitsOf('leader'), waitsOf('follower')];
+  for (const call of [
+    () => leader.addColumn('n', new Series([6, 7])),
+    () => leader.query(new Series([false, true])),
+    () => leader.resetIndex().addColumn('n', leader['wait_s']),
+    () => leader['wait_s'].div(follower['wait_s']),
+    () => waits().tail(3)['wait_s'].sub(waits().head(3)['wait_s']),
+  ])
+    assert.throws(call, /lacks the label.*\n.*\.values/);
+  assert.deepEqual(leader['wait_s'].div(follower['wait_s'].values).values, [4, 3]);
 });
 
 test('selections that share only some of their rows are refused', () => {
