@@ -4,6 +4,7 @@ import type { Dataset, QueryParameters } from '../../dataset/open.js';
 import { QUERY_TABLES } from '../../open/tables.js';
 import { faultHint } from '../../results/derived/fault-hint.js';
 import { leftOutWarning, noRowsWarning } from '../../results/derived/left-out.js';
+import { recordNulls } from './declarations.js';
 import { type NotebookParameters, toQueryParameters } from './parameters.js';
 import { explainErrors } from './query-errors.js';
 import { type QueryResult, rowCountOf } from './rows.js';
@@ -57,7 +58,8 @@ export function notebookQueries(dataset: Dataset): NotebookQueries {
     run((values) => dataset.frame(sql, values), sql, parameters);
   return {
     query: (sql, parameters) => trackWhileRunning(rows(sql, parameters)),
-    sql: (sql, parameters) => trackWhileRunning(withHint(sql, rows(sql, parameters))),
+    sql: (sql, parameters) =>
+      trackWhileRunning(withHint(sql, rows(sql, parameters)).then((result) => recordNulls(sql, result))),
     frame: (sql, parameters) => trackWhileRunning(withHint(sql, frame(sql, parameters))),
   };
 }

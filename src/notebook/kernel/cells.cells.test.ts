@@ -142,6 +142,25 @@ test('compiler errors are shortened to three lines', () => {
   );
 });
 
+test('a cell that computes with a null of a query does not compile, unless it handles the null', async () => {
+  await runs(`import { openDataset } from 'dqlite-reliability';
+    const gaps = await openDataset(${JSON.stringify(EXAMPLE)});
+    const earlier = await gaps.sql('select unnest([100, null, $last]) as ms, 4 as n', { last: 110 });`);
+  for (const cell of [
+    'earlier.map((row) => row.ms / 2)',
+    'earlier.map(({ ms }) => Math.round(ms))',
+    "(await gaps.sql('select unnest([1, null]) as ms')).filter((row) => row.ms < 5)",
+  ]) {
+    told = [];
+    assert.equal(await cells.execute(cell), false, cell);
+    assert.match(told.join(), /^1:\d+ - (row\.)?ms is null in some rows/);
+  }
+  await runs('earlier.map(({ ms, n }) => (ms === null ? n / 2 : ms / 2)).join()');
+  await runs('earlier.map((row) => (row.ms ?? 2) / 2 + earlier[0].ms!).join()');
+  await runs("(await gaps.sql('select unnest([2, 4]) as ms')).map((row) => row.ms / 2).join()");
+  assert.deepEqual(printed, ['50,2,55', '150,101,155', '1,2']);
+});
+
 test('rows of a query are typed if DuckDB knows their types', async () => {
   await runs(`import { openDataset } from 'dqlite-reliability';
     const data = await openDataset(${JSON.stringify(EXAMPLE)});

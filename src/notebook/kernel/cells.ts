@@ -9,6 +9,7 @@ import { isDataset } from '../display/dataset.js';
 import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from '../display/show.js';
 import { completeInQuery, completeInString } from './completion.js';
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
+import { hasArithmetic, nullOperands } from './null-operands.js';
 import { shortDiagnostics, shortError } from './short-error.js';
 import { expandShorthands } from './shorthands.js';
 
@@ -125,8 +126,12 @@ export function createCellExecutor(
       const oldLocals = { ...executor.locals };
       let ok = false;
       try {
-        queryTypes = await Promise.race([declareQueries(source, oldLocals), interrupted]);
-        ok = await execute(source);
+        queryTypes = await Promise.race([
+          declareQueries(source, oldLocals, hasArithmetic(source)),
+          interrupted,
+        ]);
+        errors = nullOperands(source, queryTypes + knownTypes);
+        ok = errors.length === 0 && (await execute(source));
         if (newTypes !== undefined) {
           const newQueryTypes = await declareQueries(source, executor.locals);
           // A cell that opens a dataset and queries it was compiled without row types, because the dataset was not open yet.

@@ -1,8 +1,5 @@
-import { createRequire } from 'node:module';
 import type TypeScript from 'typescript';
-
-const converterPath = createRequire(import.meta.url).resolve('tslab/dist/converter');
-const ts: typeof TypeScript = createRequire(converterPath)('@tslab/typescript-for-tslab');
+import { ts } from './typescript.js';
 
 /** Rewrites `{ kind }` in a compiled cell if `kind` is from an earlier cell. tslab keeps such variables in `exports`, but misses this use. */
 export function expandShorthands(script: string, locals: object): string {
