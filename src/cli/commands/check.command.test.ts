@@ -181,3 +181,9 @@ test('judges Jepsen histories, draws the witness, and goes on after a file that 
 function check(...args: string[]) {
   return runCli(['check', ...args]);
 }
+
+test('a dataset without requests does not pass when nothing could be checked', async () => {
+  const { exitCode, stderr } = await check('--data', packagePath('data/leader-lost'));
+  assert.equal(exitCode, 1);
+  assert.match(stderr, /nothing could be checked: this dataset has no requests/);
+});

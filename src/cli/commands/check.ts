@@ -147,8 +147,10 @@ See docs/reference/check.md for how runs are judged.`,
         throw new UserError(
           `nothing could be checked: ${seriesRuns.length > 0 ? 'time series' : 'totals'} show neither consistency nor lost writes. Record a row for each request`,
         );
-      if (checkedRuns.length + keyless.length === 0 && !hasTotals)
-        printAside('note: nothing was checked, because this dataset has no requests\n');
+      if (checkedRuns.length + keyless.length === 0 && !hasLimits)
+        throw new UserError(
+          'nothing could be checked: this dataset has no requests. To check its outages, give a limit, such as --max-disruption 15s',
+        );
       print(verdictSummary(checkedRuns));
       const isWithinLimits = !hasLimits || (await checkLimits(options));
       const invalid = checkedRuns.filter(({ verdict }) => verdict === 'invalid');
