@@ -79,7 +79,7 @@ export function describeImportedRun(
     evidence: [],
     samples: [],
     problems: isOwnLoad ? [] : fileProblems(row, files),
-    notes: log ? logNotes(log, settings, isUnknown) : isOwnLoad ? [] : importNotes(settings, files),
+    notes: log ? logNotes(log, settings, isUnknown) : isOwnLoad ? [] : importNotes(settings),
   };
 }
 
@@ -112,7 +112,7 @@ function logNotes({ files }: Log, settings: StatedRun | undefined, isUnknown: bo
   return notes;
 }
 
-function importNotes(settings: StatedRun | undefined, files: BenchmarkRun['files']): string[] {
+function importNotes(settings: StatedRun | undefined): string[] {
   const notes: string[] = [];
   const fault = settings?.fault ?? NO_FAULT;
   if (!settings)
@@ -125,8 +125,6 @@ function importNotes(settings: StatedRun | undefined, files: BenchmarkRun['files
       `the fault ${fault} is unknown here; the dataset keeps this name for it${suggestion ? ` (did you mean ${suggestion}?)` : ''}`,
     );
   }
-  const gzipCount = files.filter(({ path }) => path.endsWith('.gz')).length;
-  if (gzipCount > 0) notes.push(`${gzipCount} of its files are compressed (.gz), and were unpacked`);
   return notes;
 }
 

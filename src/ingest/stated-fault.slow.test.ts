@@ -113,8 +113,6 @@ const READINGS: [string, string, object, RegExp][] = [
   ['decimal commas and one outage', withMark(',', 11), {}, /fault came at 10.25 s.*\n.*decimal commas/],
   ['decimal commas and two outages', withMark(',', 10, 25), {}, /2 faults.*\n.*as a list/],
   ['decimal points', withMark('.', 10), {}, /2 faults.*\n.*write only 10.25/],
-  ['a lift with a decimal comma', withMark('.', 11), { liftAt: '20,5' }, /10.25 s until 20.5 s/],
-  ['one fault for two lifts', withMark('.', 11), { injectAt: 10, liftAt: '20,25' }, /10 s until 20.25 s/],
   [
     'an option that overrides itself',
     withMark('.', 11),
@@ -126,3 +124,13 @@ for (const [name, log, options, note] of READINGS)
   test(`the log decides between one time and a list: ${name}`, async (context) => {
     assert.match((await readLog(context, log, { injectAt: '10,25', ...options })).notes, note);
   });
+
+test.for([
+  [{ injectAt: '10,25', liftAt: '20,5' }, [10.25, 20.5]],
+  [{ injectAt: 10, liftAt: '20,25' }, [10, 20.25]],
+  [{ injectAt: 10 }, [10, null]],
+] as const)('the times %j have one reading, and get no note', async ([options, times], context) => {
+  const { runs, notes } = await readLog(context, withMark('.', 11), options);
+  assert.deepEqual([runs[0]?.inject_at_s, runs[0]?.lift_at_s], times);
+  assert.doesNotMatch(notes, /came at/);
+});

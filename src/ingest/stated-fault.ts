@@ -27,7 +27,18 @@ export function stateFault(run: RunToIngest, clock: Clock, commas?: CommaEvidenc
   const { times, why } = chooseReading(run, stated, clock, commas);
   const { faults, note } = faultsAt(run, times, clock);
   scheduleFaults(run, faults, clock.startNs);
-  return why ? [note, why] : [note];
+  if (why) return [note, why];
+  return repeatsOptions(faults, times, clock) ? [] : [note];
+}
+
+/** Whether the times are used as they were typed, on a clock that starts with the load. */
+function repeatsOptions(faults: readonly ScheduledFault[], times: StatedTimes, clock: Clock): boolean {
+  const typed = [...(times.inject ?? []), ...(times.lift ?? [])].map(({ text }) => Number.parseFloat(text));
+  const used = [
+    ...faults.map((fault) => fault.inject_at_s),
+    ...faults.flatMap((fault) => fault.lift_at_s ?? []),
+  ];
+  return typed.join() === used.join() && (clock.isUnix || clock.zeroNs < 1e9);
 }
 
 /** Decides whether options such as --inject-at 10,25 state one fault or several. */

@@ -108,11 +108,10 @@ test('a package can be unpacked after people renamed its folder, and systems add
   assert.deepEqual(tablesOf(join(folder, 'theirs')), await tablesIn(packed));
 });
 
-test('pack tells how to add a DOI and an author to a dataset', async (context) => {
+test('pack tells how to add an author to a dataset', async (context) => {
   const { folder, data } = await madeUpDataset(context);
   const args = ['dataset', 'pack', data, join(folder, 'a.tar')];
   const { stderr } = await runCli(args);
-  assert.match(stderr, /^note: .* no DOI\. .* describe \S+ --doi /m);
   assert.match(stderr, /^note: the dataset names no author.* --by /m);
 });
 

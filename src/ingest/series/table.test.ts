@@ -502,9 +502,3 @@ test('failures that YCSB does not count get a note', async (context) => {
   const output = rows((i) => uncountedYcsbLine(i, ['READ', 'READ-FAILED']));
   assert.match((await read(context, output)).notes, /includes failed requests/);
 });
-
-test('the notes about a series do not call it totals', async (context) => {
-  const folder = writeFiles(context, { 'a.csv': `time_s,tps\n${rows((i, rate) => `${i},${rate}`)}` });
-  const { notes } = await discoverRuns({ paths: [folder] });
-  assert.equal(notes.find(({ note }) => note.startsWith('no fault'))?.about, 'time series');
-});

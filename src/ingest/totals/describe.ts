@@ -51,10 +51,7 @@ export function describeTotals(
     notes.push(
       `left out ${counted(untold.size, 'run')} that the mapping does not name, such as ${first.name}`,
     );
-  } else if (first) {
-    if (hasSeveralFiles && !locations.every(isOnlySeries)) throw draftMapping([...untold]);
-    notes.push('no fault is stated (see --fault, or add a column fault)');
-  }
+  } else if (first && hasSeveralFiles && !locations.every(isOnlySeries)) throw draftMapping([...untold]);
   const hasSummaries = locations.some(({ run }) => run.tool && run.totals.length > 0);
   const runs = locations
     .filter((one) => mapping.size === 0 || !untold.has(one))
