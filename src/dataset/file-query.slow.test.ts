@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { writeFiles } from '../../test/helpers/data/logs.js';
 import { assertUserError } from '../../test/helpers/rejects.js';
-import { runSql } from './duck.js';
+import { openDuck, runSql } from './duck.js';
 import { openFileQuery } from './file-query.js';
 
 const FILES = { 'a.csv': 'n\n1\n', 'b.csv': 'n\n2\n' };
@@ -107,4 +107,43 @@ test('filename can be compared with a path as the query writes it', async (conte
   const text =
     "select n::int as n from read_csv(['a.csv', 'b.csv'], filename = true) where filename <> 'b.csv'";
   assert.deepEqual(await rowsOf(context, FILES, text), [{ n: 1 }]);
+});
+
+const CLIENTS = {
+  'a.csv': 't,ops\n1,5\n',
+  'b.csv': 't,ops,Late Ops\n1,6,2\n',
+  'a.json': '{"t": 1, "ops": 5, "disk": {"reads": 1}}',
+  'b.json': '{"t": 1, "done": 6, "disk": {"writes": 1}}',
+};
+
+test.for([
+  ["from '*.csv'", /a\.csv lacks the column Late Ops/],
+  [`select sum("late ops") from read_csv(['b.csv', 'a.csv'])`, /a\.csv lacks the column Late Ops/],
+  ["select sum(OPS) from '*.json'", /b\.json lacks the column ops.*read_json\(…, union_by_name = true\)/],
+  ["select sum(columns('^op')) from '*.json'", /b\.json lacks the column ops/],
+  ["select sum(columns(['ops'])) from '*.json'", /b\.json lacks the column ops/],
+  ["select sum(disk.reads) from '*.json'", /b\.json lacks the column disk\.reads/],
+  ["select sum(disk['reads']) from '*.json'", /b\.json lacks the column disk\.reads/],
+] as const)('%s is refused, because a file would add nothing', async ([text, message], context) => {
+  await assertUserError(rowsOf(context, CLIENTS, text), message);
+});
+
+test.for([
+  "select sum(ops)::int as n from '*.csv' having n > 0",
+  "with rows as (from '*.csv') select sum(ops)::int as n from rows",
+  "from (select sum(columns('(?i)^ops'))::int as n from '*.csv')",
+  "select sum(coalesce(ops, done))::int as n from read_json('*.json', union_by_name = true)",
+])('%s reads all files', async (text, context) => {
+  assert.deepEqual(await rowsOf(context, CLIENTS, text), [{ n: 11 }]);
+});
+
+test('a Parquet file must have the columns too', async (context) => {
+  const folder = writeFiles(context, CLIENTS);
+  using duck = await openDuck();
+  for (const name of ['a', 'b'])
+    await runSql(duck, `copy (from '${folder}/${name}.csv') to '${folder}/${name}.parquet'`);
+  await assertUserError(
+    openFileQuery("from '*.parquet'", { folders: [folder] }),
+    /a\.parquet lacks the column Late Ops/,
+  );
 });

@@ -6,10 +6,17 @@ import { isAbsolute, join, relative, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { registerInputs } from '../common/inputs.js';
 import { type Duck, escapeGlob, literal, openDuck, runSql } from './duck.js';
-import { type CsvFile, explainFailure, type QueryOverCsv, sniff } from './query-csv.js';
-import { type DataUse, requireColumnsInEach, usesOfData } from './query-data.js';
+import {
+  describeFiles,
+  type NamedColumn,
+  namedColumns,
+  type QueryFile,
+  requireColumnsInEach,
+} from './query-columns.js';
+import { explainFailure, type QueryOverFiles, sniff } from './query-csv.js';
+import { type DataUse, usesOfData } from './query-data.js';
 import { callOf, type ReaderCall, withCalls } from './query-readers.js';
-import { nodesOf, placeOf, type SyntaxNode, usesFilename } from './query-syntax.js';
+import { nodesOf, placeOf, type SyntaxNode, textsIn, usesFilename } from './query-syntax.js';
 
 export interface FileQueryOptions {
   /** A relative path counts from the first of these that has such a file. */
@@ -20,7 +27,7 @@ export interface FileQueryOptions {
   scratch?: string;
 }
 
-export interface FileQuery extends QueryOverCsv, Disposable {
+export interface FileQuery extends QueryOverFiles, Disposable {
   /** The query, with paths that count from the working directory. */
   sql: string;
   files: string[];
@@ -55,13 +62,8 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
        SET allowed_directories = [${scratch ? literal(scratch) : ''}];
        SET enable_external_access = false`,
     );
-    const csvFiles: CsvFile[] = [];
-    for (const call of all.filter(({ format }) => format === 'csv')) {
-      const sniffed = await sniff(duck, call);
-      if (given.includes(call)) requireColumnsInEach(sniffed, nodes);
-      csvFiles.push(...sniffed);
-    }
-    const query = { duck, nodes, csvFiles };
+    const readers = [...tables, ...own.map((call) => ({ ...call, calls: [call] }))];
+    const query = { duck, nodes, ...(await readColumns(duck, readers, nodes)) };
     const fail = async (cause: Error, advice?: string): Promise<never> => {
       const inFile = await explainFailure(query, cause);
       if (inFile) throw new UserError(inFile, { cause });
@@ -87,12 +89,33 @@ export async function openFileQuery(text: string, options: FileQueryOptions): Pr
   }
 }
 
+/** @throws UserError if a file lacks a column that the query names */
+async function readColumns(
+  duck: Duck,
+  readers: readonly { node: SyntaxNode; options: string; calls: readonly ReaderCall[] }[],
+  nodes: readonly SyntaxNode[],
+): Promise<Pick<QueryOverFiles, 'sources' | 'named'>> {
+  const sources: QueryFile[] = [];
+  const named: NamedColumn[] = [];
+  for (const { node, options, calls } of readers) {
+    const [call] = calls;
+    if (!call?.format) continue;
+    const files =
+      call.format === 'csv' ? await sniff(duck, call) : await describeFiles(duck, call, call.format);
+    const columns = namedColumns(files, node, nodes);
+    if (!/\bunion_by_name\s*:?=\s*(true|1)/i.test(options)) await requireColumnsInEach(duck, files, columns);
+    sources.push(...files);
+    named.push(...columns);
+  }
+  return { sources, named };
+}
+
 async function findDataTables(duck: Duck, uses: readonly DataUse[], sqlOf: (use: DataUse) => string) {
   const tables = [];
   for (const use of uses) {
     const sql = `FROM ${sqlOf(use)}`;
     const calls = await findReaders(duck, sql, nodesOf(await parseSelect(duck, sql)), ['.']);
-    tables.push({ node: use.node, calls, sql: withCalls(sql, calls) });
+    tables.push({ ...use, calls, sql: withCalls(sql, calls) });
   }
   return tables;
 }
@@ -158,9 +181,7 @@ function pathsIn(node: SyntaxNode): string[] {
     throw new UserError(
       `a query cannot read from ${name}(). Expected a path in 'quotes', or read_csv, read_json, read_parquet, read_text, unnest, json_each or range`,
     );
-  return nodesOf(node.function.children?.[0]).flatMap(({ value }) =>
-    typeof value === 'string' ? value : [],
-  );
+  return textsIn(node.function.children?.[0]);
 }
 
 async function findFiles(duck: Duck, name: string, folders: readonly string[]) {

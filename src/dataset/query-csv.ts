@@ -5,49 +5,48 @@ import { createInterface } from 'node:readline';
 import { createGunzip } from 'node:zlib';
 import { UserError } from '../common/errors.js';
 import { type Duck, escapeGlob, literal, quoteName, runSql } from './duck.js';
+import { type NamedColumn, type QueryFile, readSql } from './query-columns.js';
 import { hasOption, type ReaderCall } from './query-readers.js';
-import { columnOf, type SyntaxNode } from './query-syntax.js';
+import type { SyntaxNode } from './query-syntax.js';
 
-/** A file as one reader of the query sees it. */
-export interface CsvFile {
-  file: string;
-  /** Those of `read_csv`. Each follows a comma. */
-  options: string;
+interface CsvFile extends QueryFile {
   delimiter: string;
   skipped: number;
   hasHeader: boolean;
-  /** The alias is the column's name in the query, in lower case. */
-  columns: { name: string; alias: string; type: string }[];
 }
 
-export interface QueryOverCsv {
+export interface QueryOverFiles {
   duck: Duck;
   nodes: readonly SyntaxNode[];
-  csvFiles: readonly CsvFile[];
+  sources: readonly QueryFile[];
+  named: readonly NamedColumn[];
 }
 
 const isNumberType = (type: string): boolean => /INT|DOUBLE/.test(type);
-export const readSql = (file: string, options: string): string =>
-  `read_csv(${literal(escapeGlob(file))}${options})`;
+const TYPES_BY_NAME = /,\s*(column_|d)?types\s*:?=\s*\{[^}]*\}/i;
 
 /**
  * Leaves out the files that cannot be sniffed: the query itself says why.
  * @throws UserError if rows would be left out
  */
-export async function sniff(duck: Duck, { node, files, options }: ReaderCall): Promise<CsvFile[]> {
-  const all: CsvFile[] = [];
-  for (const file of files) {
-    const sql = `SELECT Delimiter AS delimiter, SkipRows AS skipped, HasHeader AS hasHeader, Columns AS columns
-      FROM sniff_csv(${literal(escapeGlob(file))}${options})`;
-    const [sniffed] = await runSql<CsvFile>(duck, sql).catch(() => []);
+export async function sniff(duck: Duck, call: ReaderCall): Promise<QueryFile[]> {
+  const [types = ''] = TYPES_BY_NAME.exec(call.options.toLowerCase()) ?? [];
+  const stated = types.split(/[{,]\s*['"]?|['"]?\s*:/);
+  const all: QueryFile[] = [];
+  for (const file of call.files) {
+    const sniffWith = async (options: string): Promise<CsvFile[]> => {
+      const sql = `SELECT Delimiter AS delimiter, SkipRows AS skipped, HasHeader AS hasHeader, Columns AS columns
+        FROM sniff_csv(${literal(escapeGlob(file))}${options})`;
+      return (await runSql<CsvFile>(duck, sql)).map((row) => ({ ...row, file, format: 'csv', options }));
+    };
+    // the file may lack a column whose type is given
+    const [sniffed] = await sniffWith(call.options)
+      .catch(() => sniffWith(call.options.replace(TYPES_BY_NAME, '')))
+      .catch(() => []);
     if (!sniffed) continue;
-    const columns = sniffed.columns.map((column, i) => ({
-      ...column,
-      alias: (node.column_name_alias?.[i] ?? column.name).toLowerCase(),
-    }));
-    const csvFile = { ...sniffed, file, options, columns };
-    if (!hasOption(options, 'skip|ignore_errors')) await requireNoSkippedData(csvFile);
-    all.push(csvFile);
+    if (!hasOption(call.options, 'skip|ignore_errors')) await requireNoSkippedData(sniffed);
+    for (const column of sniffed.columns) column.isStated = stated.includes(column.name.toLowerCase());
+    all.push(sniffed);
   }
   return all;
 }
@@ -78,17 +77,17 @@ async function firstLines(file: string, count: number): Promise<string[]> {
 
 /** Returns what in a file makes the query fail, if anything does. */
 export async function explainFailure(
-  { duck, nodes, csvFiles }: QueryOverCsv,
+  { duck, sources, named }: QueryOverFiles,
   { message }: Error,
 ): Promise<string | undefined> {
-  const named = new Set(nodes.map(columnOf));
-  const takesAll = nodes.some((node) => node.class === 'STAR');
-  const isUsed = (column: string) => named.has(column.toLowerCase()) || takesAll;
-  const isAboutText = /VARCHAR|convert string/.test(message);
+  const csvFiles = sources.filter(({ format }) => format === 'csv');
   for (const file of csvFiles) {
-    const cause =
-      (await findUnevenRow(duck, file)) ?? (isAboutText ? await findTextCell(duck, file, isUsed) : undefined);
-    if (cause) return cause;
+    const row = await findUnevenRow(duck, file);
+    if (row) return row;
+  }
+  for (const column of /VARCHAR|convert string/.test(message) ? named : []) {
+    const cell = await findTextCell(duck, column, { mayHaveUnit: true });
+    if (cell) return cell.message;
   }
   const [, unreadable] = /Error when sniffing file "(.*)"/.exec(message) ?? [];
   if (unreadable)
@@ -101,32 +100,45 @@ export async function explainFailure(
   return `the query’s column ${missing} is not in ${only.file}, which has: ${names.join(', ')}. If its header is below line 1, use read_csv(…, skip = LINES)`;
 }
 
-const LIKE_NUMBER = /^\W*\d[\d.,'’\p{Z}]*\D*$/u;
+const LIKE_NUMBER = /^\W*\d[\d.,'’\p{Z}]*$/u;
+const WITH_UNIT = /^\W*\d[\d.,'’\p{Z}]*\D*$/u;
+export const MISSING_VALUE = /^"?(#?[Nn]\/?[Aa]|null|NULL|None|nil|-+|\?)"?$/;
 const LIKE_VERSION = /\.\d\d?\.|\.\d+\.\d\d?$/;
 
-/** Names the first cell that makes text of a column of numbers, among the columns for which `isUsed` holds. */
+/** Names the first cell that makes text of a column of numbers, unless the query asks for text. */
 export async function findTextCell(
   duck: Duck,
-  { file, options, columns }: CsvFile,
-  isUsed: (column: string) => boolean,
-): Promise<string | undefined> {
-  const texts = columns.filter(({ name, type }) => type === 'VARCHAR' && isUsed(name));
-  for (const { name } of texts) {
-    const asNumbers = readSql(file, `${options}, types = {${literal(name)}: 'DOUBLE'}`);
-    const matches = (pattern: RegExp) => `regexp_matches(${quoteName(name)}, ${literal(pattern.source)})`;
-    const mostly = `SELECT avg((${matches(LIKE_NUMBER)} AND NOT ${matches(LIKE_VERSION)})::INT) >= 0.5 AS isNumeric`;
-    const [row] = await runSql<{ isNumeric: boolean | null }>(
-      duck,
-      `${mostly} FROM ${readSql(file, options)}`,
-    );
-    if (row?.isNumeric === null) return `${file}: the column ${name} has no values`;
-    if (!row?.isNumeric) continue;
-    const message = await errorOf(duck, `SELECT sum(${quoteName(name)}) FROM ${asNumbers}`);
-    const [, line, value] = /Line: (\d+).*?convert string "(.*?)" to/s.exec(message) ?? [];
-    if (value !== undefined)
-      return `${file}, line ${line}, column ${name}: ${JSON.stringify(value)} is no number. ${adviceOn(value, name)}`;
+  { name, type, parents, isStated, source }: NamedColumn,
+  { mayHaveUnit }: { mayHaveUnit: boolean },
+): Promise<{ text: string; message: string } | undefined> {
+  const { file, format } = source;
+  // DuckDB gives the type JSON to a field with both numbers and texts
+  if (type !== (format === 'csv' ? 'VARCHAR' : 'JSON') || isStated || parents) return undefined;
+  const column = quoteName(name);
+  const matches = (pattern: RegExp) => `regexp_matches(${column}, ${literal(pattern.source)})`;
+  const isNumber = `${matches(mayHaveUnit ? WITH_UNIT : LIKE_NUMBER)} AND NOT ${matches(LIKE_VERSION)}`;
+  const [row] = await runSql<{ share: number | null; text: string | null }>(
+    duck,
+    `SELECT avg((${isNumber})::INT) FILTER (NOT ${matches(MISSING_VALUE)}) AS share,
+       any_value(${column}) FILTER (try_cast(${column} AS DOUBLE) IS NULL) AS text
+     FROM ${readSql(source)}`,
+  );
+  if (row?.share === null && mayHaveUnit)
+    return { text: '', message: `${file}: the column ${name} has no values` };
+  if (!row?.text || (row.share ?? 0) < 0.5) return undefined;
+  if (format !== 'csv') {
+    const advice = `If it is a missing value, write try_cast(${column} as double)`;
+    return { text: row.text, message: `${file}, column ${name}: ${row.text} is no number. ${advice}` };
   }
-  return undefined;
+  const asNumbers = readSql(source, `, types = {${literal(name)}: 'DOUBLE'}`);
+  const message = await errorOf(duck, `SELECT sum(${column}) FROM ${asNumbers}`);
+  const [, line, value] = /Line: (\d+).*?convert string "(.*?)" to/s.exec(message) ?? [];
+  if (value === undefined) return undefined;
+  const advice = `${adviceOn(value, name)}. If the column is text, use read_csv(…, types = {${literal(name)}: 'VARCHAR'})`;
+  return {
+    text: value,
+    message: `${file}, line ${line}, column ${name}: ${JSON.stringify(value)} is no number. ${advice}`,
+  };
 }
 
 function adviceOn(value: string, column: string): string {
@@ -143,13 +155,14 @@ function adviceOn(value: string, column: string): string {
 }
 
 /** If a row has too few or too many fields, the sniffer reads each line as one column. Names the first such row. */
-async function findUnevenRow(duck: Duck, { file, columns }: CsvFile): Promise<string | undefined> {
+async function findUnevenRow(duck: Duck, source: QueryFile): Promise<string | undefined> {
+  const { file, columns } = source;
   const heading = columns.length === 1 ? (columns[0]?.name ?? '') : '';
   const delimiter = [';', '\t', ','].find((mark) => heading.includes(mark));
   if (!delimiter) return undefined;
   const types = heading.split(delimiter).map((_, i) => `c${i}: 'VARCHAR'`);
   const options = `, auto_detect = false, delim = ${literal(delimiter)}, columns = {${types}}`;
-  const message = await errorOf(duck, `SELECT max(COLUMNS(*)) FROM ${readSql(file, options)}`);
+  const message = await errorOf(duck, `SELECT max(COLUMNS(*)) FROM ${readSql({ ...source, options })}`);
   const [, line, text] = /Line: (\d+)\nOriginal Line: (.*)/.exec(message) ?? [];
   if (!line) return undefined;
   return `${file}, line ${line}: “${text}” does not have the ${types.length} fields of the header. Correct it, or use read_csv(…, null_padding = true)`;

@@ -24,9 +24,13 @@ export interface ReaderCall extends Reader {
 
 type Replacement = Pick<ReaderCall, 'start' | 'end' | 'sql'>;
 
-const WHOLE_FILES = { csv: ['sample_size', 'files_to_sniff'], json: ['sample_size', 'maximum_sample_files'] };
+const WHOLE_FILES = {
+  csv: ['sample_size', 'files_to_sniff'],
+  json: ['sample_size', 'maximum_sample_files'],
+  parquet: [],
+};
 
-type Format = keyof typeof WHOLE_FILES;
+export type Format = keyof typeof WHOLE_FILES;
 
 /** Only a name may follow these words. Each has an equivalent that a function may follow. */
 const BEFORE_FUNCTION = new Map([
@@ -74,6 +78,7 @@ function tableNameOf(path: string): string {
 
 function formatOf(pathOrFunction: string): Format | undefined {
   if (/^read_csv(_auto)?$|\.[ct]sv(\.gz|\.zst)?$/i.test(pathOrFunction)) return 'csv';
+  if (/^read_parquet$|^parquet_scan$|\.parquet$/i.test(pathOrFunction)) return 'parquet';
   const isJson = /^read_(nd)?json(_auto)?$|\.(jsonl?|ndjson)(\.gz|\.zst)?$/i.test(pathOrFunction);
   return isJson ? 'json' : undefined;
 }

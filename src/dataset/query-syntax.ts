@@ -18,11 +18,20 @@ export interface SyntaxNode {
   function_name?: string;
   children?: SyntaxNode[];
   value?: unknown;
-  rename_list?: { key: { column: string }; value: string }[];
+  id?: string;
   select_list?: SyntaxNode[];
-  group_expressions?: SyntaxNode[];
+  orders?: { expression: SyntaxNode }[];
   using_columns?: string[];
-  condition?: SyntaxNode;
+  /** Whether a star is `columns(…)`. Its argument is `expr`. */
+  columns?: boolean;
+  expr?: SyntaxNode | null;
+  exclude_list?: string[];
+  replace_list?: { key: string }[];
+  /** The number in `#2`. */
+  index?: number;
+  left?: SyntaxNode;
+  right?: SyntaxNode;
+  input?: SyntaxNode;
   child?: SyntaxNode;
   cast_type?: { id: string };
   cte_map?: { map: (SyntaxNode & { key: string })[] };
@@ -38,73 +47,17 @@ export const columnOf = ({ column_names }: SyntaxNode): string => column_names?.
 export const usesFilename = (nodes: readonly SyntaxNode[]): boolean =>
   nodes.some((node) => columnOf(node) === 'filename');
 
-/** Returns the uses of a file's column, also under an alias. */
-export function usesOf(
-  column: string,
-  uses: readonly SyntaxNode[],
-  all: readonly SyntaxNode[],
-): SyntaxNode[] {
-  const name = column.toLowerCase();
-  const aliases = all
-    .filter((node) => node.alias && columnOf(node) === name)
-    .map(({ alias }) => alias?.toLowerCase());
-  return uses.filter((use) => [name, ...aliases].includes(columnOf(use)));
-}
+export const textsIn = (tree: unknown): string[] =>
+  nodesOf(tree).flatMap(({ value }) => (typeof value === 'string' ? value : []));
 
-/** Whether the name is also the alias of a value that is computed elsewhere. */
-export function mayBeComputed(use: SyntaxNode, all: readonly SyntaxNode[]): boolean {
-  const computed = all.filter((node) => node.alias?.toLowerCase() === columnOf(use) && !node.column_names);
-  return computed.some((node) => !nodesOf(node).includes(use));
-}
-
-/** Adds the names of the columns from which the query computes those with these names. */
-export function withOrigins(names: readonly string[], nodes: readonly SyntaxNode[]): Set<string> {
-  const all = new Set(names.filter(Boolean));
-  for (const name of all) {
-    const origins = nodes.flatMap((node) => originsIn(node, name));
-    for (const origin of origins) if (origin) all.add(origin);
-  }
-  return all;
-}
-
-/** Returns the columns by which the outermost `select` groups. */
-export function groupKeysOf(nodes: readonly SyntaxNode[]): string[] {
-  return nodes.find(({ select_list }) => select_list)?.group_expressions?.map(columnOf) ?? [];
-}
-
-/** Returns the columns that a join compares for equality. */
-export function joinKeysOf(nodes: readonly SyntaxNode[]): string[] {
-  return nodes.flatMap(({ using_columns = [], condition }) => {
-    const equalities = nodesOf(condition).filter(({ type }) => type === 'COMPARE_EQUAL');
-    return [...using_columns.map((name) => name.toLowerCase()), ...equalities.flatMap(nodesOf).map(columnOf)];
-  });
-}
-
-/** Returns what the query casts to a type that matches. */
-export function operandsCastTo(type: RegExp, nodes: readonly SyntaxNode[]): SyntaxNode[] {
-  return nodes.flatMap(({ cast_type, child }) => (child && type.test(cast_type?.id ?? '') ? child : []));
-}
-
-/** Whether the query casts a column to a number wherever it reads that column. */
-export function isAlwaysCast(column: string, nodes: readonly SyntaxNode[]): boolean {
-  const cast = operandsCastTo(/^(DOUBLE|FLOAT|DECIMAL)$/, nodes);
-  const uses = nodes.filter((node) => columnOf(node) === column || node.type === 'STAR');
-  const isKey = nodes.some(({ using_columns = [] }) =>
-    using_columns.some((name) => name.toLowerCase() === column),
-  );
-  return !isKey && uses.length > 0 && uses.every((use) => cast.includes(use));
-}
-
-/** A node can give a name with `as`, with `rename`, or in a list such as `t(a, b)`. */
-function originsIn(node: SyntaxNode, name: string): string[] {
-  const isName = (text?: string) => text?.toLowerCase() === name;
-  if (isName(node.alias)) return nodesOf(node).map(columnOf);
-  const renamed = node.rename_list?.find(({ value }) => isName(value));
-  if (renamed) return [renamed.key.column.toLowerCase()];
-  const position = (node.column_name_alias ?? node.aliases ?? []).findIndex(isName);
-  if (position < 0) return [];
-  const select = nodesOf(node).find(({ select_list }) => select_list);
-  return nodesOf(select?.select_list?.[position]).map(columnOf);
+/** Returns the operands of the functions, the operators and the casts to a type whose name matches. */
+export function operandsOf(pattern: RegExp, nodes: readonly SyntaxNode[]): SyntaxNode[] {
+  return nodes
+    .filter((node) =>
+      [node.function_name, node.type, node.cast_type?.id].some((name) => pattern.test(`${name}`)),
+    )
+    .flatMap(({ children, child, left, right, input }) => children ?? [child, left, right, input])
+    .filter((operand) => operand !== undefined);
 }
 
 const TOKEN = /(?:'[^']*')+|"[^"]*"|--.*|\/\*[\s\S]*?\*\/|[()[\],]/g;

@@ -47,9 +47,39 @@ test('a title in only the second file is left out, and its rows are read', async
   assert.deepEqual((await readFolder(context, files)).rates, [100, 10, 12]);
 });
 
-test('a file with none of the columns stops the query', async (context) => {
-  const files = { 'a.csv': 'db,tps\nA,100\n', 'b.csv': 'db,rate\nA,10\n' };
-  await assertUserError(readFolder(context, files), /b\.csv has none of the query’s columns.*db, rate/);
+test.for([
+  ['csv', 'db,tps\nA,100\n', 'db,rate\nA,10\n'],
+  ['json', '{"db": "A", "tps": 100}', '{"db": "A", "rate": 10}'],
+])(
+  'a %s file without a column stops the query, until it asks for a union',
+  async ([format, a = '', b = ''], context) => {
+    const paths = [writeFiles(context, { [`a.${format}`]: a, [`b.${format}`]: b })];
+    const read = (table: string) =>
+      discoverRuns(
+        { paths, query: `select db as database, sum(tps) as throughput_per_s from ${table} group by all` },
+        temporaryFolder(context),
+      );
+    const union = `read_${format}(data, union_by_name = true)`;
+    await assert.rejects(
+      read('data'),
+      ({ message }: Error) =>
+        /b\.\w+ lacks the column tps.*db, rate/.test(message) && message.includes(union),
+    );
+    assert.equal((await read(union)).runs[0]?.totals?.[0]?.throughput_per_s, 100);
+  },
+);
+
+test.for(["read_csv(data, types = {'tps': 'DOUBLE'})", 'data t(db, tps)', '(from data)'])(
+  '%s loses no file',
+  async (table, context) => {
+    const files = { 'a.csv': 'db,tps\nA,100\n', 'b.csv': 'db,rate\nA,10\n' };
+    await assertUserError(readFolder(context, files, table), /\.csv lacks the column (tps|rate)/);
+  },
+);
+
+test('files may differ in the columns that the query does not name', async (context) => {
+  const files = { 'a.csv': 'db,tps\nA,100\n', 'b.csv': 'TPS,host\n10,x\n' };
+  assert.deepEqual((await readFolder(context, files)).rates, [100, 10]);
 });
 
 test.for([

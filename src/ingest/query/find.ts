@@ -98,7 +98,7 @@ function inTermsOfData(error: UserError, files: readonly string[], scratch: stri
   let { message } = error;
   for (const [i, file] of files.entries()) message = message.replaceAll(copyPath(scratch, i), () => file);
   if (files.some((file) => message.includes(basename(file))))
-    message = message.replaceAll('read_csv(…,', 'read_csv(data,');
+    message = message.replaceAll(/(read_\w+)\(…,/g, '$1(data,');
   return message === error.message ? error : new UserError(message, { cause: error });
 }
 

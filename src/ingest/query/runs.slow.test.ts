@@ -211,7 +211,7 @@ test('an import stops before it pools 1.1 with 1.10, and the option that it name
     "select version, trial, 'cpu-limit' as fault, cpus as severity, tps as throughput_per_s from";
   await assertUserError(
     runsOf(context, `${select} 'runs.csv'`, options),
-    /runs\.csv, column version: 1\.1 and 1\.10 .*types = \{'version': 'VARCHAR'\}/,
+    /runs\.csv, column version: 1\.10, beside 1\.1, .*types = \{'version': 'VARCHAR'\}/,
   );
   const runs = await runsOf(
     context,
@@ -245,7 +245,7 @@ test.for([
   const queryFolders = [
     writeFiles(context, { ...VERSIONS, 'names.csv': 'version,name\n1.1,old\n1.10,new\n' }),
   ];
-  await assertUserError(runsOf(context, query, { queryFolders }), /column version: 1\.1 and 1\.10/);
+  await assertUserError(runsOf(context, query, { queryFolders }), /column version: 1\.10, beside 1\.1,/);
 });
 
 test.for([

@@ -3,9 +3,7 @@
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { literal, quoteName, runSql } from '../../dataset/duck.js';
-import type { QueryOverCsv } from '../../dataset/query-csv.js';
-import { findDoubt } from '../../dataset/query-doubts.js';
-import { groupKeysOf, joinKeysOf, withOrigins } from '../../dataset/query-syntax.js';
+import type { QueryOverFiles } from '../../dataset/query-csv.js';
 import type { RunLocation } from '../find-runs.js';
 import { readHead } from '../logs/head.js';
 import { namePart } from '../logs/log.js';
@@ -17,11 +15,12 @@ import { parquetTable } from '../logs/tables.js';
 import { MAX_WARM_UP_S } from '../series/table.js';
 import type { RunOptions } from '../stated-run.js';
 import type { Shape } from '../unclear-file.js';
-import { isNumberColumn, MEASURES } from './columns.js';
+import { MEASURES } from './columns.js';
+import { requireClearTypes } from './doubts.js';
 import { seriesOf, totalsOf } from './measurements.js';
 import { type QueryRow, type Span, settingsOf, textOf } from './settings.js';
 
-export interface QueryResult extends QueryOverCsv {
+export interface QueryResult extends QueryOverFiles {
   shape: Shape;
   names: readonly string[];
   /** Where to store it. This file is the source of its runs. */
@@ -40,7 +39,7 @@ export async function runsOfResult(
   options: LogOptions & RunOptions,
 ): Promise<RunLocation[]> {
   const { duck, shape, names, path } = result;
-  await requireNoDoubt(result);
+  await requireClearTypes(result);
   const runs = await numberRuns(result);
   const measures = names.filter((name) => MEASURES[shape].includes(name)).map(quoteName);
   const runName = `[${runs.map(({ name }) => literal(name))}][run_no]`;
@@ -63,25 +62,6 @@ export async function runsOfResult(
     const run = { ...measured, settings };
     return { kind: 'totals', folder: path, root: '.', name, run };
   });
-}
-
-/** A column such as `severity` is a number by definition, so 0.5 and 0.50 are the same there. */
-async function requireNoDoubt(result: QueryResult): Promise<void> {
-  const labels = result.names.filter(
-    (name) => !MEASURES[result.shape].includes(name) && !isNumberColumn(name),
-  );
-  const sql = `SELECT DISTINCT ${labels.map(quoteName)} FROM result LIMIT ${MAX_GROUPS}`;
-  const rows = labels.length > 0 ? await runSql<QueryRow>(result.duck, sql) : [];
-  const numbers = withOrigins(
-    result.names.filter((name) => isNumberColumn(name) && !MEASURES.runs.includes(name)),
-    result.nodes,
-  );
-  // Only in a table of runs is each group a run. A join separates none if all are described alike.
-  const isLabel = (key: string) => !numbers.has(key);
-  const groups = result.shape === 'runs' ? groupKeysOf(result.nodes).filter(isLabel) : [];
-  const joins = rows.length > 1 ? joinKeysOf(result.nodes).filter(isLabel) : [];
-  const doubt = await findDoubt(result, rows, { groups, joins });
-  if (doubt) throw new UserError(doubt);
 }
 
 /** Makes the table `numbered`, in which each row has the number of its run. In a table of runs, rows that are described alike are trials. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { DuckDBInstance } from '@duckdb/node-api';
 import fc from 'fast-check';
-import { test, vi } from 'vitest';
+import { test } from 'vitest';
 import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { sql } from './sql.js';
 
@@ -54,7 +54,6 @@ const asJson = (result: unknown) => JSON.stringify(result, (_, x) => (typeof x =
 test.for(QUERIES)(
   'sql() returns the rows of plain DuckDB with types from whole files: %s',
   async (query, context) => {
-    vi.stubGlobal('console', { ...console, warn: () => {} });
     const instance = await DuckDBInstance.create();
     context.onTestFinished(() => instance.closeSync());
     const plain = await instance.connect();
@@ -72,12 +71,11 @@ test.for(QUERIES)(
   },
 );
 
-test('versions that are one number are pooled, as in DuckDB, with a warning that names the option', async (context) => {
-  const warn = vi.fn();
-  vi.stubGlobal('console', { ...console, warn });
-  const path = join(writeFiles(context, { 'runs.csv': 'version,ms\n1.1,2\n1.10,4\n' }), 'runs.csv');
-  assert.deepEqual(await sql(`select version, avg(ms) as ms from '${path}' group by all`), [
-    { version: 1.1, ms: 3 },
-  ]);
-  assert.match(String(warn.mock.calls), /1\.1 and 1\.10.*types/);
+test.for([
+  ['version,ms\n1.1,2\n1.10,4\n', 'select version, avg(ms) from FILE group by all', /1\.10, beside 1\.1,/],
+  ['ms\n9\nNA\n10\n', 'select median(ms) from FILE', /line 3, column ms: "NA"/],
+  ['ms\n9\nNA\n10\n', 'from FILE', /line 3, column ms: "NA"/],
+] as const)('sql() stops where an import stops: %j, %s', async ([text, query, message], context) => {
+  const path = join(writeFiles(context, { 'runs.csv': text }), 'runs.csv');
+  await assert.rejects(sql(query.replace('FILE', `'${path}'`)), message);
 });

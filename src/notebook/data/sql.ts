@@ -3,7 +3,7 @@
 import { openFileQuery } from '../../dataset/file-query.js';
 import { queryRows } from '../../dataset/open.js';
 import { candidatePaths } from '../../dataset/places.js';
-import { findDoubt } from '../../dataset/query-doubts.js';
+import { requireClearTypes } from '../../ingest/query/doubts.js';
 import type { Rows } from './declarations.js';
 import { type NotebookParameters, toQueryParameters, unknownTableHint } from './parameters.js';
 import { MAX_ROWS, trackWhileRunning } from './queries.js';
@@ -24,7 +24,6 @@ async function queryFiles(text: string, given?: NotebookParameters): Promise<obj
   const rows = await queryRows(query.duck, { sql: query.sql, parameters, maxRows: MAX_ROWS }).catch(
     (cause: Error) => query.fail(cause, unknownTableHint(cause.message)),
   );
-  const doubt = await findDoubt(query, rows);
-  if (doubt) console.warn(`warning: ${doubt}`);
+  await requireClearTypes(query);
   return rows;
 }
