@@ -2,8 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { moveToBackup } from '../common/backup.js';
 import { UserError } from '../common/errors.js';
-import { move } from '../common/move.js';
+import { readIntactRows } from '../dataset/csv-rows.js';
 import {
   type DataPackage,
   type DatasetMetadata,
@@ -14,7 +15,7 @@ import { licensingOf } from '../dataset/licence.js';
 import { isDataset } from '../dataset/places.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { isDefaultTitle } from '../dataset/title.js';
-import { type RunChanges, readRows } from './run-changes.js';
+import type { RunChanges } from './run-changes.js';
 
 interface KeptDescription {
   kept: Partial<DatasetMetadata>;
@@ -36,7 +37,7 @@ export async function previousDescription(out: string): Promise<DataPackage | un
 export function keptDescription(out: string, previous: DataPackage, runs: RunChanges): KeptDescription {
   const { title, contributors, summary, version, id, created, changes = [] } = previous;
   // the title only depends on columns of text
-  const previousRuns = readRows(out, TABLES.runs) as unknown as Row<'runs'>[];
+  const previousRuns = readIntactRows(out, TABLES.runs) as unknown as Row<'runs'>[];
   const isOwnTitle = previousRuns.length > 0 && !isDefaultTitle(title, previousRuns, basename(resolve(out)));
   const isDescribed = isOwnTitle || contributors.length > 0 || summary || previous.licenses.length > 0;
   if (previousRuns.length > 0 && !runs.sharesRun) {
@@ -63,10 +64,7 @@ export function keptDescription(out: string, previous: DataPackage, runs: RunCha
 /** Renames the README.md of a replaced dataset, which a package would otherwise show as that of the new runs. */
 export async function setReadmeAside(folder: string): Promise<void> {
   const path = join(folder, README_FILE);
-  if (!existsSync(path)) return;
-  let backup = `${path}.bak`;
-  for (let number = 2; existsSync(backup); number++) backup = `${path}.${number}.bak`;
-  await move(path, backup);
+  if (existsSync(path)) await moveToBackup(path);
 }
 
 /** A version that was written by hand may have any form. */

@@ -2,10 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { parse } from 'csv-parse/sync';
 import { counted } from '../common/counted.js';
 import { groupBy } from '../common/group.js';
-import { readIfThere } from '../common/read-if-there.js';
+import { type CsvRow, readIntactRows } from '../dataset/csv-rows.js';
 import { openDuck, readFilesSql, runSql, settingsFor } from '../dataset/duck.js';
 import { TABLES, type TableDef } from '../dataset/schema.js';
 
@@ -18,7 +17,6 @@ export interface RunChanges {
   sharesRun: boolean;
 }
 
-type CsvRow = Record<string, string | null>;
 /** The cells of a run's rows that are not empty. */
 type RunContent = [column: string, value: string][];
 
@@ -35,8 +33,10 @@ export async function runChanges(oldFolder: string, newFolder: string): Promise<
   const oldColumns = new Set(before.flatMap((run) => run.map(([column]) => column)));
   const inOldColumns = after.map((run) => run.filter(([column]) => oldColumns.has(column)));
   const { removed, changed } = countChanges(before, inOldColumns);
-  const oldFiles = new Set(readRows(oldFolder, TABLES.sources).map((source) => source['sha256']));
-  const sharesFile = readRows(newFolder, TABLES.sources).some((source) => oldFiles.has(source['sha256']));
+  const oldFiles = new Set(readIntactRows(oldFolder, TABLES.sources).map((source) => source['sha256']));
+  const sharesFile = readIntactRows(newFolder, TABLES.sources).some((source) =>
+    oldFiles.has(source['sha256']),
+  );
   return {
     summary: formatCounts(all),
     losses: formatCounts({ removed, changed }),
@@ -68,13 +68,17 @@ function formatCounts(counts: Record<string, number>): string {
 }
 
 function scenariosIn(folder: string): Set<string | null | undefined> {
-  return new Set(readRows(folder, TABLES.runs).map((run) => run['scenario']));
+  return new Set(readIntactRows(folder, TABLES.runs).map((run) => run['scenario']));
 }
 
 /** A scenario is named after its file. Its name only counts if the other dataset has it too, as when two files were swapped. */
 async function runContents(folder: string, otherScenarios: ReadonlySet<unknown>): Promise<RunContent[]> {
-  const runs = readRows(folder, TABLES.runs).map(withSettingsAsColumns);
-  const rows = [...runs, ...readRows(folder, TABLES.run_totals), ...readRows(folder, TABLES.stated_outages)];
+  const runs = readIntactRows(folder, TABLES.runs).map(withSettingsAsColumns);
+  const rows = [
+    ...runs,
+    ...readIntactRows(folder, TABLES.run_totals),
+    ...readIntactRows(folder, TABLES.stated_outages),
+  ];
   for (const table of [
     TABLES.attempts,
     TABLES.operations,
@@ -94,7 +98,7 @@ async function runContents(folder: string, otherScenarios: ReadonlySet<unknown>)
 
 /** The parameters of an imported run are fields of one JSON text. */
 function withSettingsAsColumns({ client_settings: json, ...run }: CsvRow): CsvRow {
-  const settings = Object.entries(JSON.parse(json ?? '{}'));
+  const settings = Object.entries(JSON.parse(json || '{}'));
   return {
     ...run,
     ...Object.fromEntries(
@@ -110,14 +114,4 @@ async function checksumsByRun(folder: string, { name, file }: TableDef): Promise
   using duck = await openDuck(settingsFor([path]));
   const sql = `SELECT run_id, sum(hash(*COLUMNS(lambda name: name NOT IN ('run_id', 'error'))))::VARCHAR AS ${name} FROM ${readFilesSql(path)} GROUP BY run_id`;
   return await runSql<CsvRow>(duck, sql).catch(() => []);
-}
-
-/** The dataset that is replaced may be damaged. */
-export function readRows(folder: string, { file }: TableDef): CsvRow[] {
-  return parse(readIfThere(join(folder, file)) ?? '', {
-    bom: true,
-    columns: true,
-    skip_records_with_error: true,
-    cast: (text) => text || null,
-  });
 }

@@ -3,11 +3,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { copyFile, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { parse } from 'csv-parse/sync';
 import { checksum } from '../common/checksum.js';
 import { csv } from '../common/csv.js';
 import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
+import { type CsvRow, readRows } from '../dataset/csv-rows.js';
 import { type DataPackage, README_FILE, readDataPackage, updateDataPackage } from '../dataset/datapackage.js';
 import { settingsForDatasets } from '../dataset/define-tables.js';
 import { openDuck } from '../dataset/duck.js';
@@ -18,7 +18,6 @@ import { readStudyFiles, writeStudyFiles } from '../dataset/study-files.js';
 import { hostAlias, type RecordedMachine } from '../vocabulary/machines.js';
 import { messageCleaner, publicQuery, publicStudy } from './private-text.js';
 
-type CsvRow = Record<string, string | null>;
 type CellRewrites = Record<string, (text: string) => string>;
 
 /** Writes the dataset in `folder` to `out` without host names, home folders and passwords. Unchanged tables are links. */
@@ -99,14 +98,4 @@ async function rewriteCells(
     }
   if (hasChanged) await writeFile(join(out, table.file), csv(Object.keys(rows[0] ?? {}), rows));
   return hasChanged;
-}
-
-function readRows(folder: string, { file }: TableDef): CsvRow[] {
-  const path = join(folder, file);
-  if (!existsSync(path)) return [];
-  return parse(readFileSync(path), {
-    bom: true,
-    columns: true,
-    cast: (text, { quoting }) => (text || quoting ? text : null),
-  });
 }

@@ -1,7 +1,7 @@
+import { backUp } from '../../common/backup.js';
 import { writeFileWhole } from '../../common/files.js';
 import { refuseOverwrite } from '../../common/inputs.js';
 import { readIfThere } from '../../common/read-if-there.js';
-import { backUp } from '../../figures/output/backup.js';
 import { checksumOf } from '../../figures/output/file-list.js';
 import { openDataset, withDataset } from '../../open/dataset.js';
 import { renderReport } from './report.js';

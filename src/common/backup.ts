@@ -1,7 +1,7 @@
-import { constants, copyFile } from 'node:fs/promises';
+import { constants, copyFile, rm } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { UserError } from '../../common/errors.js';
-import { say } from '../../common/say.js';
+import { UserError } from './errors.js';
+import { say } from './say.js';
 
 /** Keeps a copy of a file that may be the user's, and says so. */
 export async function backUp(path: string): Promise<void> {
@@ -9,8 +9,13 @@ export async function backUp(path: string): Promise<void> {
   say(`note: ${path} may be your own work, so it was backed up as ${basename(backup)}`);
 }
 
+export async function moveToBackup(path: string): Promise<void> {
+  await copyToBackup(path);
+  await rm(path);
+}
+
 /** Copies a file to the first free name of `FILE.bak`, `FILE.2.bak` and so on, and returns that name. */
-export async function copyToBackup(path: string): Promise<string> {
+async function copyToBackup(path: string): Promise<string> {
   for (let number = 1; ; number++) {
     const backup = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;
     try {
