@@ -51,7 +51,9 @@ export async function publicCopy(folder: string, out: string): Promise<void> {
 
 /** Writes the tables that have private text, and returns them. */
 async function rewriteTables(folder: string, out: string): Promise<TableDef[]> {
-  const cleanMessage = messageCleaner(hostNamesIn(readRows(folder, TABLES.runs)));
+  const runs = readRows(folder, TABLES.runs);
+  const hasImports = runs.some((run) => run['source'] === 'imported');
+  const cleanMessage = messageCleaner(hostNamesIn(runs), hasImports);
   const rewritesByTable = new Map<TableDef, CellRewrites>([
     [TABLES.runs, { host: hostAlias, machines: publicMachines, status_reason: cleanMessage }],
     [TABLES.events, { detail: cleanMessage }],

@@ -61,16 +61,19 @@ async function filesWith(folder: string, secret: string): Promise<string[]> {
   return files.filter((_, index) => texts[index]!.includes(secret));
 }
 
-test.for([HOST, HOME, PASSWORD, cwd])('no file of a package has private text %#', async (secret) => {
-  assert.notDeepEqual(await filesWith(at('mine'), secret), [], 'the dataset has it');
-  assert.deepEqual(await filesWith(at('sent'), secret), []);
-});
+test.for([HOST, HOME, PASSWORD, 'db.example', cwd])(
+  'no file of a package has private text %#',
+  async (secret) => {
+    assert.notDeepEqual(await filesWith(at('mine'), secret), [], 'the dataset has it');
+    assert.deepEqual(await filesWith(at('sent'), secret), []);
+  },
+);
 
 test('the rest of a message stays, and pack names the files that it attaches', async () => {
   const errors = await withDataset(at('sent'), (data) =>
     data.query('SELECT error FROM attempts WHERE error IS NOT NULL'),
   );
-  const error = `${hostAlias(HOST)} cannot open db.pem for postgres://bench:[redacted]@db.example/app`;
+  const error = `${hostAlias(HOST)} cannot open db.pem for postgres://bench:[redacted]@${hostAlias('db.example')}/app`;
   assert.deepEqual(errors, [{ error }]);
   assert.match(printed, /^attached: study.yml, notes.txt$/m);
 });
@@ -98,8 +101,37 @@ test.for([
   ['cd /Users/ada', 'cd ~'],
   [String.raw`open C:\Users\ada\logs\a.csv: denied`, 'open a.csv: denied'],
   ['open /root/.config/db.yml', 'open db.yml'],
+  ['open /home/ada/My Secret Project/x.db: denied', 'open x.db: denied'],
+  [String.raw`open C:\Users\Ada Lovelace\a.csv for read/write`, 'open a.csv for read/write'],
 ])('a message keeps the paths that are not in a home folder: %s', ([message = '', expected]) => {
   assert.equal(messageCleaner([])(message), expected);
+});
+
+test.for([
+  ['lab7', 'LAB7 is down', 'ALIAS is down'],
+  ['lab7', 'lab7-db and lab7_2', 'ALIAS-db and ALIAS_2'],
+  ['lab7', 'dial lab7.corp.example:5432.', 'dial ALIAS:5432.'],
+  ['lab7.corp.example', 'lab7 is down', 'ALIAS is down'],
+  ['lab', 'no label in the slab', 'no label in the slab'],
+])('the recorded host %s is hidden in %s', ([host = '', message = '', expected = '']) => {
+  assert.equal(messageCleaner([host])(message), expected.replaceAll('ALIAS', hostAlias(host)));
+});
+
+test.for([
+  ['GET https://%s/users failed', 'shop'],
+  ['ssh ada@%s failed', 'lab7'],
+  ['dial tcp %s:5432: refused', 'db-1'],
+  ['getaddrinfo ENOTFOUND %s', 'db.corp.example'],
+])('a host in an imported error is hidden, and only once: %s', ([pattern = '', host = '']) => {
+  const clean = messageCleaner([], true);
+  const expected = pattern.replace('%s', hostAlias(host));
+  assert.equal(clean(pattern.replace('%s', host)), expected);
+  assert.equal(clean(expected), expected);
+});
+
+test('an imported error keeps what is no host name', () => {
+  const message = 'java.net.ConnectException at Load.java:12, code:1045, localhost:5432, 10.0.0.1:5432';
+  assert.equal(messageCleaner([], true)(message), message);
 });
 
 test('a query keeps the names of its files, and texts that are no files', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { passwordsIn, redactor, secretValues } from './redact.js';
+import { passwordsIn, redactor, secretValues, withoutPasswords } from './redact.js';
 
 const redact = (settings: Record<string, string>, text: string) =>
   redactor(secretValues(Object.entries(settings), ['db1']))(text);
@@ -65,6 +65,37 @@ test('nothing is left of two values that overlap', () => {
 test('passwords are found in a command', () => {
   const command = 'server --requirepass one --masterauth "two" --password=three --port 1 --token $TOKEN';
   assert.deepEqual([...new Set(passwordsIn(command))].sort(), ['one', 'three', 'two']);
+});
+
+test.for([
+  ['postgres://bench:', '@db/app refused'],
+  ['password="', '" user=bench'],
+  ["load --password '", "' --port 1"],
+  ["mysql -h db -p'", "' app"],
+])('all of a password is removed between %s and %s', ([before = '', after = '']) => {
+  for (const password of ['Open Sesame', 'ab/cd', 'ab;cd', 'ab&cd', '$ecret1', 'ab@cd', '12ab/cd'])
+    assert.equal(withoutPasswords(before + password + after), `${before}[redacted]${after}`);
+});
+
+test.for([
+  ['password=ab;cd&e/f, user=bench', 'password=[redacted], user=bench'],
+  ['Password=Open Sesame;', 'Password=[redacted];'],
+  ['load -u root -pSesame -port 1', 'load -u root -p[redacted] -port 1'],
+  ['token: eyJhbGci0', 'token: [redacted]'],
+  ['api_token: sesame', 'api_token: [redacted]'],
+  ['password: sesame', 'password: [redacted]'],
+])('a password without quotes is removed: %s', ([text = '', expected]) => {
+  assert.equal(withoutPasswords(text), expected);
+});
+
+test.for([
+  'token: expired',
+  'invalid token: signature is wrong',
+  'http://db:8080/users failed for ada@example.org',
+  'load -port 5432',
+  'password=$DB_PASSWORD, where token = $1',
+])('a text without a password stays: %s', (text) => {
+  assert.equal(withoutPasswords(text), text);
 });
 
 test('a password is removed from a header of basic authentication', () => {

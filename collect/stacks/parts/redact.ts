@@ -5,12 +5,25 @@ const SECRET_KEY =
   /pass|pwd|(^|_)pw($|_)|secret|token|(^|[_.-]|api)key($|[_.-])|auth|credential|cookie|salt|private/i;
 const SWITCH_KEY = /allow|enable|disable|random|require|skip|auth$|(^|_)(use|no)_/i;
 const SWITCH_VALUE = /^(true|false|yes|no|on|off|none|0|1)$/i;
-/** A password in a URL, in a connection string, or among the arguments of a command. */
+const NAMED = String.raw`(?:pass(?:word|wd)?|pwd|secret|token)["']?\s*[=:]\s*`;
+/** A value reaches to its closing quote, or else to the next space. */
+const VALUE = String.raw`(?:(["'])([^\s"'].*?)(?<!\\)\1|["']?([^\s"']*[^\s"'&;,]))`;
+/** The last group that matches is a password. */
 const INNER_SECRETS = [
   /:([^\s/@:][^\s/]*)@/g,
-  /(?:pass(?:word|wd)?|pwd|secret|token)["']?\s*[=:]\s*["']?([^\s"'&;,]+)/gi,
-  /--[\w-]*(?:pass(?:word)?|secret|token|masterauth)\s+["']?([^\s"'-][^\s"']*)/gi,
+  // all the rest of a URL's user part, unless a port shows that the URL has none
+  /:\/\/[^\s/:@[]*:(?!\d{1,5}\b[^@])(\S.*?)@(?![^\s/]*@)/g,
+  new RegExp(NAMED + VALUE, 'gi'),
+  // in a connection string, a semicolon ends the value
+  new RegExp(String.raw`${NAMED}(?<==)([^\s"';=][^"';=\n]*);`, 'gi'),
+  new RegExp(String.raw`--[\w-]*(?:pass(?:word)?|secret|token|masterauth)\s+(?!-)${VALUE}`, 'gi'),
+  // elsewhere, -p begins options such as -port
+  new RegExp(String.raw`(?:mysql|mariadb|\s-u).*?\s-p${VALUE}`, 'g'),
 ];
+/** Such as `$PASSWORD`, `${password}` or `$1`. */
+const VARIABLE = /^\$+(?:[{(]|[A-Z\d_]+\W*$)/;
+/** A token is no ordinary word, so `token: expired` is a sentence. */
+const ABOUT_TOKEN = /(?<![\w-])[Tt]oken: (?=[A-Za-z][a-z]{1,14}[.,:;)"']*(?!\S))/g;
 /** A shorter value is only removed where it is a whole word, because its letters are part of many other words. */
 const MIN_CHARS_WITHIN_WORDS = 6;
 /** A longer value is removed in pieces, because a regular expression has a limited size. */
@@ -50,8 +63,12 @@ export function secretValues(
 
 /** Finds the passwords in a text that is not secret as a whole, such as a command. */
 export function passwordsIn(text: string): string[] {
-  const found = INNER_SECRETS.flatMap((pattern) => [...text.matchAll(pattern)].map((match) => match[1]!));
-  const passwords = found.filter((one) => !one.startsWith('$') && !SWITCH_VALUE.test(one));
+  const searched = text.replace(ABOUT_TOKEN, '');
+  const matches = INNER_SECRETS.flatMap((pattern) => [...searched.matchAll(pattern)]);
+  const values = matches.map((match) => match.findLast(Boolean)!);
+  // the password may also end at a separator within the value
+  const found = values.flatMap((value) => [value, value.replace(/(?!^)[&;,].*/, '')]);
+  const passwords = found.filter((one) => !VARIABLE.test(one) && !SWITCH_VALUE.test(one));
   return passwords.flatMap((password) => [password, decodeUrl(password)]);
 }
 
