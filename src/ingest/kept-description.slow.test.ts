@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
-import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
+import { madeUpClient } from '../../test/helpers/data/made-up-client.js';
+import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../test/helpers/data/made-up-runs.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { changeDescription } from '../sharing/describe.js';
 import { pack } from '../sharing/pack.js';
@@ -120,6 +121,49 @@ test('a renamed log is no change', async (context) => {
   await ingest({ paths: [join(folder, 'req-final.csv')], out });
   const { version, id } = await readDataPackage(out);
   assert.deepEqual([version, id], ['1.2.3', 'https://doi.org/10.1234/5']);
+});
+
+test.for([
+  [undefined, 'warm'],
+  ['cold', 'warm'],
+  ['cold', undefined],
+])('the scenario %s only becomes %s with --force', async ([before, after], context) => {
+  const { folder, out } = workplace(context);
+  const log = join(folder, 'req.csv');
+  writeFileSync(log, 'sent_s,latency_ms\n0,2\n1,2\n2,2');
+  await ingest({ paths: [log], out, scenario: before });
+  await ingest({ paths: [log], out, scenario: before });
+  await assert.rejects(ingest({ paths: [log], out, scenario: after }), /1 run changed/);
+});
+
+test('runs may be added, even if the name of their scenario then grows', async (context) => {
+  const { folder, out } = workplace(context);
+  const table = join(folder, 'losses.csv');
+  const rows = ['none,,,900', 'flood,leader,10,500', 'flood,leader,20,300'];
+  for (const count of [2, 3]) {
+    writeFileSync(table, ['fault,role,senders,ops_per_sec', ...rows.slice(0, count)].join('\n'));
+    await ingest({ paths: [table], out, columns: 'parameters=senders' });
+  }
+  assert.match(readFileSync(join(out, 'runs.csv'), 'utf8'), /flood-leader, senders 10/);
+});
+
+const withEvent = (detail: string) => madeUpClient({ events: [{ atS: 1, event: 'leader_changed', detail }] });
+const withEvidence = (during: number) => ({
+  evidence: `metric,node,before,during,threshold,unit\nmemory_limit_hits,raft1,0,${during},1,count\n`,
+});
+
+test.for<[string, MadeUpCapture, MadeUpCapture]>([
+  ['events', withEvent('raft2'), withEvent('raft3')],
+  ['evidence', withEvidence(10), withEvidence(20)],
+  ['samples', {}, { samples: [] }],
+])('a run whose %s differ has changed', async ([, before, after], context) => {
+  const { folder, out } = workplace(context);
+  const capture = join(folder, 'run');
+  writeCapture(capture, before);
+  await ingest({ paths: [capture], out });
+  await ingest({ paths: [capture], out });
+  writeCapture(capture, after);
+  await assert.rejects(ingest({ paths: [capture], out }), /1 run changed/);
 });
 
 test('two logs that swap their names have changed', async (context) => {

@@ -24,6 +24,14 @@ type RunContent = [column: string, value: string][];
 const POSITIONS = ['run_id', 'trial'];
 /** An import takes these from the names of files and folders. */
 const NAMES = ['campaign', 'status_reason'];
+const CSV_TABLES = [TABLES.run_totals, TABLES.stated_outages, TABLES.slices, TABLES.events, TABLES.evidence];
+const LARGE_TABLES = [
+  TABLES.attempts,
+  TABLES.operations,
+  TABLES.series,
+  TABLES.slice_requests,
+  TABLES.samples,
+];
 
 export async function runChanges(oldFolder: string, newFolder: string): Promise<RunChanges> {
   const before = await runContents(oldFolder, scenariosIn(newFolder));
@@ -71,29 +79,29 @@ function scenariosIn(folder: string): Set<string | null | undefined> {
   return new Set(readIntactRows(folder, TABLES.runs).map((run) => run['scenario']));
 }
 
-/** A scenario is named after its file. Its name only counts if the other dataset has it too, as when two files were swapped. */
 async function runContents(folder: string, otherScenarios: ReadonlySet<unknown>): Promise<RunContent[]> {
-  const runs = readIntactRows(folder, TABLES.runs).map(withSettingsAsColumns);
-  const rows = [
-    ...runs,
-    ...readIntactRows(folder, TABLES.run_totals),
-    ...readIntactRows(folder, TABLES.stated_outages),
-  ];
-  for (const table of [
-    TABLES.attempts,
-    TABLES.operations,
-    TABLES.series,
-    TABLES.slice_requests,
-    TABLES.samples,
-  ])
-    rows.push(...(await checksumsByRun(folder, table)));
+  const runs = readIntactRows(folder, TABLES.runs)
+    .map(withSettingsAsColumns)
+    .map((run) => withScenarioAsColumns(run, otherScenarios));
+  const rows = [...runs, ...CSV_TABLES.flatMap((table) => readIntactRows(folder, table))];
+  for (const table of LARGE_TABLES) rows.push(...(await checksumsByRun(folder, table)));
   return [...groupBy(rows, (row) => row['run_id']).values()].map((ofRun) => {
-    const { source, scenario } = ofRun[0] ?? {};
-    const names = otherScenarios.has(scenario) ? NAMES : [...NAMES, 'scenario'];
-    const ignored = source === 'imported' ? [...POSITIONS, ...names] : POSITIONS;
+    const ignored = ofRun[0]?.['source'] === 'imported' ? [...POSITIONS, ...NAMES] : POSITIONS;
     const cells = ofRun.flatMap((row) => Object.entries(row));
     return cells.filter((cell): cell is [string, string] => cell[1] !== null && !ignored.includes(cell[0]));
   });
+}
+
+/**
+ * Each part of a scenario's name is a column, because added runs can add parts. A name that comes from the run's file only counts if the
+ * other dataset has it too, as when two files were swapped.
+ */
+function withScenarioAsColumns({ scenario, ...run }: CsvRow, otherScenarios: ReadonlySet<unknown>): CsvRow {
+  const partsOf = (name?: string | null): string[] => name?.split(/\/|, /) ?? [];
+  const parts = partsOf(scenario);
+  const isFileName = run['source'] === 'imported' && parts[0] === partsOf(run['run_id'])[0];
+  if (isFileName && !otherScenarios.has(scenario)) return { ...run, scenario: 'named after its file' };
+  return { ...run, ...Object.fromEntries(parts.map((part) => [`scenario.${part}`, part])) };
 }
 
 /** The parameters of an imported run are fields of one JSON text. */
