@@ -144,6 +144,18 @@ test('if only some figures are drawn, the pages keep their entries of the others
   assert.deepEqual(await entries(), [['published'], ['published']]);
 });
 
+test('a figure that throws keeps its files', async () => {
+  const own = join(out, 'thrown');
+  const [baseline, evidence] = chooseFigures(figures, ['baseline', 'evidence']);
+  assert.ok(baseline && evidence);
+  await renderFigures(job({ out: own, chosen: [baseline, evidence] }));
+  const picture = await readFile(join(own, 'evidence.pdf'));
+  const broken = { ...evidence, spec: () => assert.fail('no such axis') };
+  const outcomes = await renderFigures(job({ out: own, chosen: [baseline, broken] }));
+  assert.ok(outcomes.some(({ threw }) => threw));
+  assert.deepEqual(await readFile(join(own, 'evidence.pdf')), picture);
+});
+
 test('the user’s own figure stays on the pages when all others are drawn again', async () => {
   const mine: Figure = { ...some[0]!, name: 'mine', order: 900 };
   await renderFigures(job({ chosen: [mine], hasAllFigures: false }));
