@@ -11,7 +11,7 @@ export interface Selector {
 
 /** One condition of a claim: the ratio of `measure` between configurations must be at least, or at most, `bound`. */
 export interface ClaimPart {
-  /** Says what is compared. It is stored in `estimates.claim`. */
+  /** Says what is compared. */
   words: string;
   /** The ratio is the second configuration divided by the first. With more than two, it is the average ratio from one to the next. */
   selectors: readonly Selector[];
@@ -51,8 +51,7 @@ const UPPER = 1 + MARGIN;
 
 /**
  * What the figures of 2022 claim, and the conditions under which each claim holds. We chose the bounds, because the figures state none.
- * The table `estimates` identifies a claim by its text, so raise `ESTIMATES_VERSION` if you change a text. “Throughput” means reads per
- * second. The “usual number” of workers is the number that the runs with a fault have.
+ * “Throughput” means reads per second. The “usual number” of workers is the number that the runs with a fault have.
  */
 export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] = [
   {

@@ -38,6 +38,8 @@ import { TooNarrow } from './render/render.js';
 
 interface Beside2022 {
   comparisons: Comparison[];
+  /** All that `comparisons` may quote. */
+  measured: ReadonlySet<ConfigurationSummary>;
   /** One configuration for each level of a fault. */
   faults: ConfigurationSummary[];
   /** Such as `2 cores`. Empty if that was not recorded. */
@@ -79,15 +81,15 @@ export default figure<Beside2022>({
       ...rowsOf({ ...answer, choices: {} }).map(({ label }): Names => [label]),
     ],
   }),
-  tables: ({ comparisons }) => {
-    const rows = publishedRows(comparisons);
+  tables: ({ comparisons, measured }) => {
+    const rows = publishedRows(comparisons, [...measured]);
     return { csv: spreadsheetCsv(Object.keys(rows[0] ?? {}), rows), tex: publishedTex(comparisons) };
   },
   ...captionsFrom(caption),
 });
 
 async function query(data: Queryable, options: FigureOptions): Promise<Beside2022> {
-  const { faults: all } = await repetitionOf2022(data);
+  const { faults: all, all: measured } = await repetitionOf2022(data);
   const [first] = all;
   const levels = groupBy(
     all.filter((mean) => first && systemKey(mean) === systemKey(first) && mean.ratios.throughput_per_s),
@@ -97,7 +99,13 @@ async function query(data: Queryable, options: FigureOptions): Promise<Beside202
     throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
   const faults = [...levels.values()].flatMap((same) => same.slice(0, 1));
   const cores = await formatCores(data, faults);
-  return { comparisons: await comparePublished(data), faults, cores, choices: choicesIn(options) };
+  return {
+    comparisons: await comparePublished(data),
+    measured: new Set(measured),
+    faults,
+    cores,
+    choices: choicesIn(options),
+  };
 }
 
 async function formatCores(data: Queryable, faults: readonly ConfigurationSummary[]): Promise<string> {

@@ -4,7 +4,13 @@ import { configurationLabel, shortDatabaseLabels } from '../format/labels.js';
 import { formatMeanParts } from '../format/mean.js';
 import { headingOf, headingWithUnit } from '../format/measures.js';
 import { capitalize, joinWithCommas } from '../format/phrases.js';
-import { inOrder, inSomeTrials, quantileCells, statedCell } from '../format/tables/stated-outages.js';
+import {
+  inOrder,
+  inSomeTrials,
+  quantileCells,
+  statedCell,
+  statedMean,
+} from '../format/tables/stated-outages.js';
 import {
   hasManyTrials,
   STATED_MEASURES,
@@ -20,6 +26,7 @@ import { contentWidth, type Strip, stackSpec } from './parts/layout/layout.js';
 import { legend } from './parts/layout/legend.js';
 import { scaleEstimate } from './parts/layout/scale-estimate.js';
 import type { FigureNumbers } from './parts/numbers/numbers.js';
+import { CONTEXT_COLUMNS, rowContext } from './parts/numbers/row-context.js';
 import { cdfStrips, type TimeUnit, unitFor } from './parts/outages/cdfs.js';
 import { barSeries, seriesIn, type TrialCell, withRoomForTrials } from './parts/outages/trial-cell.js';
 import { trialTable } from './parts/outages/trial-table.js';
@@ -33,6 +40,7 @@ interface StatedPlot {
 }
 
 const UNIT_WORDS = { s: 'seconds', ms: 'milliseconds' };
+const NO_MEAN = '–';
 const MEAN = barSeries('Mean', '$measured');
 
 export default figure<StatedPlot>({
@@ -156,38 +164,50 @@ function remarkOnCdf(configuration: StatedOutages, measure: StatedMeasure): stri
 
 function cellOf(configuration: StatedOutages, measure: StatedMeasure, { perSecond }: TimeUnit): TrialCell {
   const stated = configuration.times[measure];
-  const time = stated && scaleEstimate({ ...stated, singles: stated.values }, perSecond);
+  const scaled = stated && scaleEstimate({ ...stated, singles: stated.values }, perSecond);
+  const time = statedMean(configuration, measure) && scaled;
+  const withoutMean = stated ? NO_MEAN : '';
   const remark = remarkOn(configuration, measure);
   return withRoomForTrials({
-    text: time ? formatMeanParts({ ...time, high: null }).mean : '',
+    text: time ? formatMeanParts({ ...time, high: null }).mean : withoutMean,
     segments: time ? [{ length: time.value, series: MEAN }] : [],
     interval: time?.low == null || time.high === null ? undefined : [time.low, time.high],
-    trials: time?.singles ?? [],
+    trials: scaled?.singles ?? [],
     lowerBounds: [],
     remarks: remark ? [{ text: remark, isAlarming: configuration.unrecovered > 0 }] : [],
   });
 }
 
+function methodOf({ all, measures }: StatedPlot): CaptionParts['method'] {
+  const measured = all.filter(({ trials }) => trials.length > 0);
+  const count = `${trialCount(measured)}${measured.length > 1 ? ' each' : ''}.`;
+  const means = all.flatMap((row) => measures.flatMap((measure) => statedMean(row, measure) ?? []));
+  if (suitsCdfs(all) || means.length === 0) return { full: count, brief: count };
+
+  const intervals = means.some(({ trials }) => trials > 1) ? '; error bars: 95% confidence intervals' : '';
+  if (all.some(({ unrecovered }) => unrecovered > 0)) {
+    const brief = `Mean of recovered trials${intervals}.`;
+    const shorter = [brief.replace('confidence intervals', 'CI')];
+    return { full: `${count} ${brief} No bar if most did not recover.`, brief, shorter };
+  }
+  const brief = `${capitalize(trialsWordsOf(measured))}${intervals}.`;
+  return { full: brief, brief };
+}
+
 function caption(plot: StatedPlot): CaptionParts {
   const { all, measures, choices } = plot;
-  const measured = all.filter(({ trials }) => trials.length > 0);
-  const hasIntervals = measured.some(({ trials }) => trials.length > 1);
+  const hasUnrecovered = all.some(({ unrecovered }) => unrecovered > 0);
   const isCdf = suitsCdfs(all);
-  const ofMeans = `${capitalize(trialsWordsOf(measured))}${hasIntervals ? '; error bars: 95% confidence intervals' : ''}.`;
-  const method =
-    isCdf || !hasTimes(plot) ? `${trialCount(measured)}${measured.length > 1 ? ' each' : ''}.` : ofMeans;
   const quantities = measures.map(headingOf).join(' and ');
-  const ofAll = all.some(({ unrecovered }) => unrecovered)
-    ? ' of all trials. A curve ends at the fraction that recovered'
-    : '';
+  const ofAll = hasUnrecovered ? ' of all trials. A curve ends at the fraction that recovered' : '';
   const marks = isCdf
     ? `CDF of ${quantities}, as stated, with the median and p95${ofAll}.`
-    : `${capitalize(quantities)} in ${UNIT_WORDS[unitOfBars(plot).name]}, as stated, with a point for each trial.`;
+    : `${capitalize(quantities)} in ${UNIT_WORDS[unitOfBars(plot).name]}, as stated, with a point for each trial${hasUnrecovered ? ' that recovered' : ''}.`;
   const failed = all.flatMap((configuration) => configuration.failed);
   const subject = subjectOf(plot);
   return {
     subject: `${subject && `${subject}. `}${hasTimes(plot) ? marks : 'No trial states a time.'}`,
-    method: { full: method, brief: method },
+    method: methodOf(plot),
     findings: [],
     notes: [],
     definitions:
@@ -234,24 +254,27 @@ const CSV_COLUMNS = [
   'median',
   'p95',
   'max',
+  ...CONTEXT_COLUMNS,
 ];
 
 function tables({ all, measures }: StatedPlot): Record<string, string> {
   const rows = all.flatMap((configuration) =>
     measures.flatMap((measure) => {
+      if (!statedCell(configuration, measure)) return [];
       const time = configuration.times[measure];
-      if (!time) return [];
-      const { trials, value: mean, low: ci_low, high: ci_high, median, p95, max } = time;
+      const mean = statedMean(configuration, measure);
       return {
         configuration: configurationLabel(configuration),
         measure,
-        trials,
-        mean,
-        ci_low,
-        ci_high,
-        median,
-        p95,
-        max,
+        trials: time?.trials ?? 0,
+        mean: mean?.value,
+        ci_low: mean?.low,
+        ci_high: mean?.high,
+        median: time?.median,
+        p95: time?.p95,
+        // the longest trial is one that did not recover, if there is any
+        max: time?.trials === time?.allTrials ? time?.max : null,
+        ...rowContext(configuration.trials, configuration.rows),
       };
     }),
   );

@@ -8,6 +8,7 @@ import { isOwnLoad } from '../results/core/run-filters.js';
 import { type Impact, worstFirst } from '../results/derived/impacts.js';
 import { bySystem, systemKey } from '../results/derived/systems.js';
 import { type ExcludedTrials, excludedTrials } from '../results/performance/excluded-trials.js';
+import { measuredByRun } from '../results/performance/measured.js';
 import { configurationSummaries } from '../results/performance/summaries.js';
 import { allRuns, splitRunNames } from '../results/runs/run.js';
 import { type Timeline, type TimelineRow, timelineOf } from '../results/runs/timeline.js';
@@ -21,6 +22,7 @@ import { latencyColumn } from '../vocabulary/percentiles.js';
 import { type Choices, choicesIn, type Names, type Offer, relabel } from './parts/choices.js';
 import { COLUMN_PX, type FigureOptions, figure, type Spec } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
+import type { Measurements } from './parts/numbers/row-context.js';
 import { type CaptionParts, captionsFrom, sentences } from './parts/text/captions.js';
 import {
   allNames,
@@ -53,6 +55,7 @@ interface TimelinePlot extends Timeline {
   failures: string[];
   /** Not for single runs. */
   excluded?: ExcludedTrials;
+  measurements: Measurements;
 }
 
 export default figure<TimelinePlot>({
@@ -75,7 +78,7 @@ export default figure<TimelinePlot>({
     const ofSeries = seriesNumbers(plot.rows.filter(isSeries), nameOf, plot.excluded);
     return withPhaseNumbers(ofSeries, plot.rows, nameOf, plot.excluded);
   },
-  tables: (plot) => seriesCsv(plot.rows.filter(isSeries), (row) => shortName(row, plot)),
+  tables: (plot) => seriesCsv(plot.rows.filter(isSeries), (row) => shortName(row, plot), plot.measurements),
   ...captionsFrom(caption),
 });
 
@@ -98,6 +101,7 @@ async function query(data: Queryable, options: FigureOptions): Promise<TimelineP
   return {
     ...timeline,
     choices: choicesIn(options),
+    measurements: await measuredByRun(data),
     leftOut: available.filter((configuration) => !drawn.includes(configuration)),
     excluded: run ? undefined : await excludedTrials(data),
     failures: await Promise.all(

@@ -44,7 +44,10 @@ test('the picture, caption, CSV and LaTeX values of a series agree on its outage
   assert.doesNotMatch(caption, /requests|latency|outage/i);
   assert.equal(values['leader/crash/throughput-during'], '850');
   assert.equal(values['leader/crash/time-at-zero'], '6');
-  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,request,1,900,1000,850,,6,20,false,false,0,1,6\n$/);
+  assert.match(
+    timeline.tables?.(answer)['csv'] ?? '',
+    /,request,1,900,1000,850,,6,20,false,false,0,1,6,,,,,\n$/,
+  );
 });
 
 test.for([
@@ -137,7 +140,7 @@ test('a data rate has its unit on the axis, in the caption, in the CSV file and 
   });
   assertTells(JSON.stringify(spec), 'Throughput (MB/s)', 'peak cut off');
   assertTells(caption, '1,000 MB/s before, 950 MB/s during');
-  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s,1,6\n$/);
+  assert.match(timeline.tables?.(answer)['csv'] ?? '', /,MB\/s,1,6,,,,,\n$/);
   assertTells(await formatRunResults(data), '1,000 MB/s before the fault');
 });
 

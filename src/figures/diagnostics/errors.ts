@@ -3,7 +3,6 @@ import { faultLabels } from '../../format/labels.js';
 import { NOT_MEASURED } from '../../format/measures.js';
 import { roleHit } from '../../format/outage-summary.js';
 import { capitalize, joinWithCommas, onRole, round } from '../../format/phrases.js';
-import { estimatesCsv } from '../../results/derived/estimates.js';
 import { KINDS, type Kind, type OutcomeShare } from '../../results/derived/find-service-levels.js';
 import { BAD_OUTCOMES, OUTCOMES, type OutcomeUnit } from '../../results/derived/request-outcomes.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
@@ -13,6 +12,8 @@ import { BAR_COLOURS } from '../parts/faults/cells.js';
 import { COLUMN_PX, figure, type Spec } from '../parts/figure.js';
 import { contentWidth, stackSpec } from '../parts/layout/layout.js';
 import { type LegendEntry, legend } from '../parts/layout/legend.js';
+import { estimatesCsv } from '../parts/numbers/estimates-csv.js';
+import { rowContext } from '../parts/numbers/row-context.js';
 import { affectedText, type ErrorAnswer, errorCaption } from '../parts/outages/error-caption.js';
 import { type ErrorRow, errorRows } from '../parts/outages/error-rows.js';
 import { barSeries, remarkCell, seriesIn, type TrialCell } from '../parts/outages/trial-cell.js';
@@ -41,9 +42,21 @@ export default figure<ErrorAnswer>({
   namesDatabase: true,
   query: async (data, options) => ({ ...(await errorRows(data)), choices: choicesIn(options) }),
   spec,
-  tables: ({ rows }) => estimatesCsv(rows, ...OUTCOMES),
+  tables: outcomesCsv,
   ...captionsFrom(errorCaption),
 });
+
+function outcomesCsv({ rows }: ErrorAnswer): Record<string, string> {
+  const labelOf = faultLabels(rows);
+  const estimates = rows.flatMap((row) => {
+    const ofOutcomes = row.rows.filter(({ measure }) => OUTCOMES.includes(measure as OutcomeShare));
+    return ofOutcomes.map((estimate) => {
+      const measured = row.measured.filter(({ kind }) => kind === estimate.kind);
+      return { ...estimate, name: labelOf(row), ...rowContext(row.trials, measured) };
+    });
+  });
+  return estimatesCsv(estimates);
+}
 
 function spec(answer: ErrorAnswer, widthPx = COLUMN_PX): Spec {
   const { rows } = answer;

@@ -12,14 +12,16 @@ import { faultOnRole, formatFaultVariant, joinWithCommas, uncapitalize } from '.
 import { meanOutage, meanReading, outageMeasureOf, phraseOf } from '../../format/readings.js';
 import { mainSetup } from '../../results/core/run-filters.js';
 import { trials } from '../../results/derived/counted-runs.js';
-import { estimatesCsv } from '../../results/derived/estimates.js';
 import { isUnrecovered, worstFirst } from '../../results/derived/impacts.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';
 import { type AttemptedOutage, attemptedOutages } from '../../results/performance/excluded-trials.js';
+import { measuredByRun } from '../../results/performance/measured.js';
 import { isStack } from '../../vocabulary/databases.js';
 import { type Choices, textChoicesIn } from '../parts/choices.js';
 import { COLUMN_PX, figure, MissingData, type Queryable, type Spec } from '../parts/figure.js';
 import { contentWidth, stackSpec } from '../parts/layout/layout.js';
+import { estimatesCsv, OUTAGE_MEASURES, outageRows } from '../parts/numbers/estimates-csv.js';
+import { withMeasured } from '../parts/numbers/row-context.js';
 import { outageNumbers } from '../parts/outages/numbers.js';
 import { phaseStrips } from '../parts/outages/phase-bars.js';
 import { type CaptionParts, captionsFrom } from '../parts/text/captions.js';
@@ -49,13 +51,13 @@ export default figure<Anatomy>({
   spec,
   numbers: ({ outages, allOutages, omitted }) =>
     outageNumbers(outages, [...(allOutages ?? outages)], omitted),
-  tables: ({ outages }) =>
-    estimatesCsv(outages, 'disruption_s', 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
+  tables: ({ outages }) => estimatesCsv(outageRows(outages, [...OUTAGE_MEASURES, 'failover_s'])),
   ...captionsFrom(caption),
 });
 
 async function query(data: Queryable, options: Choices): Promise<Anatomy> {
-  const all = await attemptedOutages(data);
+  const measurements = await measuredByRun(data);
+  const all = (await attemptedOutages(data)).map((outage) => withMeasured(outage, measurements));
   const noticed = all.filter(({ recovered, runs }) => recovered.some(isNoticed) || formatSomeLost(runs));
   if (noticed.length === 0)
     throw new MissingData('no loss of the leader after which clients were seen to wait');

@@ -7,6 +7,7 @@ import {
   STATED_MEASURES,
   type StatedMeasure,
   type StatedOutages,
+  type StatedTime,
   statedOutages,
 } from '../../results/performance/stated-outages.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
@@ -59,9 +60,15 @@ export function formatQuantile(timeS: number | null, format: (timeS: number) => 
   return timeS === null ? 'not reached' : format(timeS);
 }
 
+/** Undefined if most trials did not recover: the mean of the others would look like a short outage. */
+export function statedMean({ times }: StatedOutages, measure: StatedMeasure): StatedTime | undefined {
+  const time = times[measure];
+  return time && 2 * time.trials >= time.allTrials ? time : undefined;
+}
+
 /** Returns `1.50 ± 0.25 (1.4 to 1.6)`. */
 export function statedCell(configuration: StatedOutages, measure: StatedMeasure): string | null {
-  const time = configuration.times[measure];
+  const time = statedMean(configuration, measure);
   if (!time) return inSomeTrials(configuration, measure) || null;
   const [min, max] = [Math.min(...time.values), Math.max(...time.values)];
   const range = min < max ? ` (${number(min)} to ${number(max)})` : '';
@@ -69,15 +76,17 @@ export function statedCell(configuration: StatedOutages, measure: StatedMeasure)
 }
 
 /** Returns `in 4 of 5 trials` if the others do not state the measure. */
-export function inSomeTrials(
-  { times, trials, unrecovered }: StatedOutages,
-  measure: StatedMeasure,
-): string | false {
+export function inSomeTrials(configuration: StatedOutages, measure: StatedMeasure): string | false {
+  const { times, trials, unrecovered } = configuration;
   const count = times[measure]?.trials ?? 0;
   const hasAllOutages = times.disruption_s?.trials === trials.length;
   const isStated = count > 0 || (measure === 'disruption_s' ? !times.failover_s : hasAllOutages);
-  if (unrecovered > 0 && isStated && count < trials.length)
-    return `${count > 0 ? 'without ' : ''}${unrecovered} of ${trials.length} trials ${count > 0 ? 'that ' : ''}did not recover`;
+  if (unrecovered > 0 && isStated && count < trials.length) {
+    const some = `${unrecovered} of ${trials.length} trials`;
+    return statedMean(configuration, measure)
+      ? `without ${some} that did not recover`
+      : `${some} did not recover`;
+  }
   return count > 0 && count < trials.length && `in ${count} of ${trials.length} trials`;
 }
 

@@ -10,6 +10,7 @@ import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { type Configuration, levelKey } from '../../../results/derived/configurations.js';
 import { countExcluded } from '../../../results/performance/excluded-runs.js';
 import { type AttemptedOutage, attemptedOutages } from '../../../results/performance/excluded-trials.js';
+import { measuredByRun } from '../../../results/performance/measured.js';
 import type { Origins } from '../../../results/performance/names.js';
 import { hasOutage } from '../../../results/performance/notes.js';
 import { type PeakComparison, peakComparisons } from '../../../results/performance/peaks.js';
@@ -20,6 +21,7 @@ import {
 } from '../../../results/performance/summaries.js';
 import { NO_FAULT } from '../../../vocabulary/faults.js';
 import type { Choices } from '../choices.js';
+import { withMeasured } from '../numbers/row-context.js';
 import { type DrawnStatistic, isUnbounded, type Quantity, statisticsFor } from '../statistic.js';
 import { faultsNamed } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
@@ -65,7 +67,8 @@ export const faultsOf = cached(async (data): Promise<Faults> => {
 
 async function readOutages(data: Queryable): Promise<AttemptedOutage[]> {
   const outages = await orEmpty(attemptedOutages(data));
-  return outages.filter(hasOutage);
+  const measurements = await measuredByRun(data);
+  return outages.filter(hasOutage).map((outage) => withMeasured(outage, measurements));
 }
 
 /** Describes an outage once for each origin of its runs. A merged dataset can have several. */

@@ -1,11 +1,18 @@
 import { escapeLatex } from '../../../common/latex.js';
 import { round } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
-import type { Comparison } from '../../../results/performance/beside-2022.js';
+import { type Comparison, STATISTIC_NAMES } from '../../../results/performance/beside-2022.js';
+import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
+import { rowContext } from './row-context.js';
+
 /** Returns CSV rows with the published and the measured values, rounded to six significant digits. Missing values are null. */
-export function publishedRows(all: readonly Comparison[]) {
+export function publishedRows(all: readonly Comparison[], measured: readonly ConfigurationSummary[]) {
   const cell = (value: number | null | undefined) =>
     value === undefined || Number.isNaN(value) ? null : round(value);
+  const contextOf = ({ ours, measure }: Pick<Comparison, 'ours' | 'measure'>) => {
+    const summary = measured.find(({ means }) => ours && means[STATISTIC_NAMES[measure]] === ours);
+    return rowContext(summary?.trials ?? [], summary?.rows ?? []);
+  };
   return all.map(({ figure, label, measure, unit, value, ratio, ours, oursRatio }) => ({
     figure,
     label,
@@ -21,6 +28,7 @@ export function publishedRows(all: readonly Comparison[]) {
     measured_ratio_high: cell(oursRatio?.high),
     measured_ratio_method: oursRatio?.method ?? null,
     trials: ours?.trials ?? null,
+    ...contextOf({ ours, measure }),
   }));
 }
 

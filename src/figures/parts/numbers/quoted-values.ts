@@ -1,9 +1,11 @@
 // The values of `\figvalue`. What was not measured has no key, so that a paper cannot quote it.
 
+import { isMostlyUnrecovered } from '../../../format/cells.js';
 import { formatMeanParts } from '../../../format/mean.js';
 import { formatRatioInterval, formatRatioValue, ratioUnitOf } from '../../../format/ratio.js';
 import { bareText, meanReading, rangeText, sumReading } from '../../../format/readings.js';
-import type { Impact } from '../../../results/derived/impacts.js';
+import { LAST_UNTIL_BACK } from '../../../results/derived/estimates.js';
+import { type Impact, isUnrecovered } from '../../../results/derived/impacts.js';
 import type { ExcludedRun } from '../../../results/performance/excluded-runs.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { type DrawnStatistic, formatMetric } from '../statistic.js';
@@ -66,7 +68,7 @@ function outageValues(impact: AttemptedImpact, prefix: string): Value[] {
   };
   const times = OUTAGE_MEASURES.flatMap(([name, measure]): Value[] => {
     const mean = meanReading(impact, measure);
-    if (!mean) return [];
+    if (!mean || (LAST_UNTIL_BACK.includes(measure) && isMostlyUnrecovered(impact))) return [];
     const key = keyOf(name, mean.trials);
     return [
       [key, bareText(mean)],
@@ -75,6 +77,8 @@ function outageValues(impact: AttemptedImpact, prefix: string): Value[] {
       [`${prefix}/${name}/trials`, String(mean.trials)],
     ];
   });
+  const unrecovered = impact.runs.filter(isUnrecovered).length;
+  if (unrecovered > 0) times.push([`${prefix}/unrecovered-trials`, String(unrecovered)]);
   const checked = impact.runs.filter(({ lost_writes }) => lost_writes !== null);
   if (checked.length === 0) return times;
   return [...times, [keyOf('lost-writes', checked.length), bareText(sumReading(checked, 'lost_writes'))]];

@@ -14,13 +14,16 @@ import {
 } from '../../../results/derived/request-outcomes.js';
 import { systemKey } from '../../../results/derived/systems.js';
 import { excludedTrials } from '../../../results/performance/excluded-trials.js';
+import { type Measured, measuredByRun } from '../../../results/performance/measured.js';
 import { databaseKey } from '../../../vocabulary/databases.js';
 import { NO_FAULT, severityRank } from '../../../vocabulary/faults.js';
 import { MissingData, type Queryable } from '../figure.js';
+import { withMeasured } from '../numbers/row-context.js';
 
 export interface ErrorRow extends RequestOutcomes {
   /** Such as `2 of 7 runs failed`, or empty. */
   failedRuns: string;
+  measured: Measured[];
 }
 
 export interface ErrorRows {
@@ -51,10 +54,11 @@ export async function errorRows(data: Queryable): Promise<ErrorRows> {
   if (faults.length === 0)
     throw new MissingData('no fault during which more than 1 % of the requests failed or were late');
   const { excludedFrom, unmeasured } = await excludedTrials(data);
+  const measurements = await measuredByRun(data);
   const rows = [...baselinesOf(faults, candidates), ...faults]
     .sort((a, b) => UNITS.indexOf(a.unit) - UNITS.indexOf(b.unit))
     .map((row) => ({
-      ...row,
+      ...withMeasured(row, measurements),
       failedRuns: formatSystemFailures({ rows: row.trials, excluded: excludedFrom(row) }),
     }));
   return {

@@ -16,6 +16,7 @@ import { SERIES_RATES, type SeriesResult } from '../../../results/runs/timeline-
 import type { SeriesSummaryRow } from '../../../results/series/summary-table.js';
 import type { FigureNumbers } from '../numbers/numbers.js';
 import { hasFailedRuns } from '../numbers/quoted-values.js';
+import { CONTEXT_COLUMNS, type Measurements, rowContext } from '../numbers/row-context.js';
 import { configurationKeys, SOME_TRIALS } from '../numbers/value-keys.js';
 import { describeRange } from '../text/range.js';
 
@@ -129,12 +130,21 @@ export function seriesNumbers(
 }
 
 /** A line for each run and operation type. */
-export function seriesCsv(rows: readonly SeriesRow[], nameOf: NameOf): Record<string, string> {
-  const lines = rows.flatMap((row) => row.series.trials.map((trial) => ({ ...trial, series: nameOf(row) })));
-  const columns = rows.some(({ series }) => unitOf(series))
-    ? [...CSV_COLUMNS, 'throughput_unit']
-    : CSV_COLUMNS;
-  return lines.length > 0 ? { csv: spreadsheetCsv([...columns, 'gaps', 'total_gap_s'], lines) } : {};
+export function seriesCsv(
+  rows: readonly SeriesRow[],
+  nameOf: NameOf,
+  measurements: Measurements,
+): Record<string, string> {
+  const lines = rows.flatMap((row) =>
+    row.series.trials.map((summary) => {
+      const trials = row.configuration.trials.filter(({ run_id }) => run_id === summary.run_id);
+      const measured = measurements.get(summary.run_id)?.filter(({ kind }) => kind === summary.kind);
+      return { ...summary, series: nameOf(row), ...rowContext(trials, measured ?? []) };
+    }),
+  );
+  const unitColumns = rows.some(({ series }) => unitOf(series)) ? ['throughput_unit'] : [];
+  const columns = [...CSV_COLUMNS, ...unitColumns, 'gaps', 'total_gap_s', ...CONTEXT_COLUMNS];
+  return lines.length > 0 ? { csv: spreadsheetCsv(columns, lines) } : {};
 }
 
 function valuesOf(
