@@ -41,7 +41,7 @@ const compare = (...args: string[]) => runCli(['compare', ...args], { cwd: folde
 test('two datasets are compared, and drawn together', async () => {
   const { exitCode, stdout } = await compare('before', 'after');
   assert.equal(exitCode, 0);
-  assert.match(stdout, /^No fault +writes +100% .* 1\.60× \(1\.60 to 1\.60\) +worse: mean, p50, p99/m);
+  assert.match(stdout, /^No fault +writes +100% .* 1\.60× \(1\.60 to 1\.60\) +worse: mean, p50, p90/m);
   assert.match(stdout, /not measured side by side/);
   assert.ok(readdirSync(join(folder, 'figures/compare/before-after')).includes('outage-anatomy.svg'));
 });
@@ -84,7 +84,7 @@ test('two tables are compared, and what only one has is listed', async () => {
 });
 
 test.for([
-  ['none,,1', /at least two trials/],
+  ['none,,1', /fewer than 2 trials. Run more:\n +No fault/],
   ['vacuum,leader,1 vacuum,leader,2', /cannot be compared/],
 ] as const)('--fail-if-worse does not pass without a test: %s', async ([rows, reason]) => {
   writeTable('a.csv', 'none,,100 none,,101');

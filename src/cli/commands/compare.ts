@@ -35,7 +35,7 @@ export const compare: DefineCommand = (program) => {
     .option('--out <dir>', 'the folder for the figures and comparison.csv; default: figures/compare/<A>-<B>')
     .option(
       '--fail-if-worse',
-      'exit with status 1 if any row says that B is worse, or if nothing could be tested; implies --all-rows',
+      'exit with status 1 if any row says that B is worse, or if a configuration of A could not be tested; implies --all-rows',
     );
   addLogOptions(command, FILE_HEADING)
     .configureHelp(
@@ -58,6 +58,7 @@ nothing is measured.`,
     )
     .action(async (a: string, b: string, options: CompareOptions & { failIfWorse?: true }) => {
       const { compare } = await import('../../workflows/compare/compare.js');
+      const { formatUntested } = await import('../../workflows/compare/untested.js');
       const ingest = (data: string) => {
         const isRelease = options.data !== undefined || RELEASES.some((release) => release === data);
         return !isRelease && isLog(data) ? chooseData({ ...options, data }) : undefined;
@@ -70,7 +71,7 @@ nothing is measured.`,
       const misplaced = logOptions().find((option) => option.attributeName() in options);
       if (misplaced && ingested.size === 0)
         throw new UserError(`${misplaced.long} describes a file, but neither A nor B is one: leave it out`);
-      const { text, coverage, isWorse, isTested, folder, csv, figures } = await compare([a, b], {
+      const { text, coverage, isWorse, isTested, untested, folder, csv, figures } = await compare([a, b], {
         ...options,
         ingested,
         allRows: options.allRows ?? options.failIfWorse,
@@ -80,6 +81,7 @@ nothing is measured.`,
       if (picture) print(`Main figure: ${join(folder, picture)}\n`);
       print(coverage);
       reportBroken(figures);
+      if (options.failIfWorse && untested.length > 0) throw new UserError(formatUntested(untested));
       if (options.failIfWorse && !isTested)
         throw new UserError(
           'nothing could be tested: --fail-if-worse needs at least two trials on each side, whose values are not just lower bounds',

@@ -7,6 +7,7 @@ test.for([
   { dataset: 'shipped/databases', trials: 5, change: 'all rows', factor: 1, least: 0, most: 7 },
   { dataset: 'leader-lost', trials: 3, change: 'all rows', factor: 1, least: 0, most: 7 },
   { dataset: 'leader-lost', trials: 5, change: 'all rows', factor: 1, least: 0, most: 7 },
+  { dataset: 'leader-lost', trials: 3, change: 'one outage row', factor: 10, least: 90, most: 100 },
   { dataset: 'shipped/study', trials: 3, change: 'all rows', factor: 1, least: 0, most: 5 },
   { dataset: 'shipped/study', trials: 3, change: 'one row', factor: 2, least: 60, most: 100 },
   { dataset: 'shipped/study', trials: 3, change: 'one row', factor: 3, least: 95, most: 100 },

@@ -5,11 +5,12 @@ import { packagePath } from '../../common/paths.js';
 import { createRandom, shuffled } from '../../common/random.js';
 import { withDataset } from '../../open/dataset.js';
 import { hasOutage } from '../../results/performance/notes.js';
-import { type MeasuredValues, runMetrics } from '../../results/performance/run-measures.js';
 import { judgeSides } from '../../workflows/compare/compare.js';
+import { type ComparedRun, comparedRuns } from '../../workflows/compare/compared-runs.js';
+import { LATENCY_MEASURES } from '../../workflows/compare/latency-measures.js';
 import { ofDataset, type Side } from '../../workflows/compare/sides.js';
 
-export type Run = MeasuredValues & { trial: number };
+export type Run = ComparedRun & { trial: number };
 
 export interface Experiment {
   trials: number;
@@ -21,13 +22,13 @@ export interface Experiment {
   isPaired?: boolean;
 }
 
-/** The trial numbers of each side. */
-export type Split = Record<'a' | 'b', readonly number[]>;
+/** The trial numbers in the order in which each side takes them. */
+type Split = Record<'a' | 'b', readonly number[]>;
 
 const MARGIN = 0.1;
 
 export async function readCampaign(dataset: string): Promise<Run[]> {
-  const runs = await withDataset(packagePath(dataset), runMetrics);
+  const runs = await withDataset(packagePath(dataset), comparedRuns);
   return runs.flatMap((run) => {
     const { trials, excluded } = run.configuration;
     const attempts = [...trials, ...excluded.map((attempt) => attempt.run)];
@@ -38,14 +39,14 @@ export async function readCampaign(dataset: string): Promise<Run[]> {
 }
 
 /** Returns what a run would have measured if each request had taken longer. An open loop keeps its throughput. */
-export function slowedDown<Values extends MeasuredValues>(run: Values, factor: number): Values {
-  const lengthen = (wait: number | null) => wait && wait * factor;
+export function slowedDown<Values extends ComparedRun>(run: Values, factor: number): Values {
+  const latencies = LATENCY_MEASURES.flatMap((measure) =>
+    run[measure] ? [[measure, run[measure] * factor]] : [],
+  );
   return {
     ...run,
+    ...Object.fromEntries(latencies),
     served: run.onTime ?? (run.served && run.served / factor),
-    mean_ms: lengthen(run.mean_ms),
-    median_ms: lengthen(run.median_ms),
-    p99_ms: lengthen(run.p99_ms),
   };
 }
 
@@ -66,7 +67,7 @@ function drawSplit(runs: readonly Run[], { trials, isPaired }: Experiment, rando
     throw new Error(`${numbers.length} trials are too few for two sides of ${trials}`);
   if (!isPaired) {
     const order = shuffled(numbers, random);
-    return { a: order.slice(0, trials), b: order.slice(-trials) };
+    return { a: order, b: order.toReversed() };
   }
   const neighbours = Array.from({ length: Math.floor(numbers.length / 2) }, (_, i) =>
     shuffled(numbers.slice(2 * i, 2 * i + 2), random),
@@ -75,10 +76,18 @@ function drawSplit(runs: readonly Run[], { trials, isPaired }: Experiment, rando
   return { a: drawn.flatMap((pair) => pair.slice(0, 1)), b: drawn.flatMap((pair) => pair.slice(1)) };
 }
 
-function sideOf(name: string, runs: readonly Run[], trials: readonly number[], isPaired = false): Side {
-  const own = runs.filter(({ trial }) => trials.includes(trial));
-  if (!isPaired) return ofDataset(name, own);
-  return { name, runs: own.map((run) => ({ ...run, block: `${trials.indexOf(run.trial)}` })) };
+function sideOf(name: string, runs: readonly Run[], order: readonly number[], experiment: Experiment): Side {
+  if (experiment.isPaired) {
+    const own = runs.filter(({ trial }) => order.includes(trial));
+    return { name, runs: own.map((run) => ({ ...run, block: `${order.indexOf(run.trial)}` })) };
+  }
+  // configurations differ in their number of trials, and each is split evenly
+  const own = [...groupBy(runs, ({ configuration }) => configuration).values()].flatMap((ofRow) => {
+    const numbers = order.filter((number) => ofRow.some(({ trial }) => trial === number));
+    const taken = numbers.slice(0, Math.min(experiment.trials, Math.floor(numbers.length / 2)));
+    return ofRow.filter(({ trial }) => taken.includes(trial));
+  });
+  return ofDataset(name, own);
 }
 
 /** "One row" keeps its leader, and "one outage row" loses it. A longer outage lasted over a second in each trial, and ended. */
@@ -102,11 +111,7 @@ function changeAtRandom(
   return runs.map((run) => (chosen.includes(run) ? worsen(run, factor) : run));
 }
 
-export function failsGate(runs: readonly Run[], { a, b }: Split, runsOfB = runs, isPaired = false): boolean {
-  return judgeSides([sideOf('A', runs, a, isPaired), sideOf('B', runsOfB, b, isPaired)], MARGIN).isWorse;
-}
-
-/** The percentage of random splits in which the gate fails. */
+/** The percentage of random splits in which the gate fails. If B was changed, only the verdict "worse" counts. */
 export function percentFailing(
   runs: readonly Run[],
   experiment: Experiment,
@@ -118,7 +123,13 @@ export function percentFailing(
   for (let i = 0; i < splits; i++) {
     const split = drawSplit(runs, experiment, random);
     const runsOfB = changeAtRandom(runs, experiment, random);
-    if (failsGate(runs, split, runsOfB, experiment.isPaired)) failures++;
+    const sides = [
+      sideOf('A', runs, split.a, experiment),
+      sideOf('B', runsOfB, split.b, experiment),
+    ] as const;
+    const { isWorse, isTested, untested } = judgeSides(sides, MARGIN);
+    const isRefused = !isTested || untested.length > 0;
+    if (isWorse || (experiment.factor === 1 && isRefused)) failures++;
   }
   return (100 * failures) / splits;
 }

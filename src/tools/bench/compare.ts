@@ -7,8 +7,8 @@ import { createRandom, shuffled } from '../../common/random.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../open/dataset.js';
 import { configurationKey } from '../../results/derived/configurations.js';
-import { type MeasuredValues, runMetrics } from '../../results/performance/run-measures.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { type ComparedRun, comparedRuns } from '../../workflows/compare/compared-runs.js';
 import { judge } from '../../workflows/compare/judge.js';
 import type { Point } from '../../workflows/compare/measures.js';
 import { type Experiment, percentFailing, readCampaign, slowedDown } from './compare-splits.js';
@@ -29,15 +29,17 @@ const SMALL_SLOWDOWNS: readonly Change[] = [
   { change: 'one row', factor: 2 },
 ];
 const SLOWDOWNS: readonly Change[] = [...SMALL_SLOWDOWNS, { change: 'one row', factor: 3 }];
+const BESIDE_OUTAGE: Change = { change: 'one outage row', factor: 10 };
 const OF_OUTAGE_CAMPAIGNS: readonly Change[] = [
   { change: 'one row', factor: 3 },
   { change: 'one outage', factor: 3 },
-  { change: 'one outage row', factor: 10 },
+  BESIDE_OUTAGE,
 ];
 const CAMPAIGNS = [
   { dataset: 'shipped/study', isPaired: false, changes: SLOWDOWNS },
   { dataset: 'shipped/databases', isPaired: false, changes: OF_OUTAGE_CAMPAIGNS },
   { dataset: 'leader-lost', isPaired: false, changes: OF_OUTAGE_CAMPAIGNS },
+  { dataset: 'reference', isPaired: false, changes: [BESIDE_OUTAGE] },
   { dataset: 'shipped/study', isPaired: true, changes: SMALL_SLOWDOWNS },
   { dataset: 'shipped/example', isPaired: true, changes: SMALL_SLOWDOWNS },
   { dataset: 'slow-follower', isPaired: true, changes: SMALL_SLOWDOWNS },
@@ -78,7 +80,7 @@ async function simulateReleases(): Promise<void> {
   // in a campaign file, the setting `trials` is the number of blocks
   const { trials: plannedBlocks, scenarios } = campaign as { trials: number; scenarios: string[] };
   const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
-  const measured = await withDataset(packagePath(DATASET), runMetrics);
+  const measured = await withDataset(packagePath(DATASET), comparedRuns);
   const runs = measured.map((run) => ({ ...run, served: run.onTime ?? run.served }));
   const configurations = [
     ...groupBy(runs, ({ configuration }) => configurationKey(configuration)).values(),
@@ -100,10 +102,10 @@ async function simulateReleases(): Promise<void> {
 }
 
 /** The measures of two runs. Each run has measures for its reads and for its writes. */
-type RunPair = readonly [readonly MeasuredValues[], readonly MeasuredValues[]];
+type RunPair = readonly [readonly ComparedRun[], readonly ComparedRun[]];
 
 /** Returns pairs of runs with the same configuration that were made one after the other in the same session (`session_id`). */
-function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair[] {
+function consecutivePairs(configurationRuns: readonly ComparedRun[]): RunPair[] {
   const trials = new Map(
     configurationRuns
       .flatMap(({ configuration }) => configuration.trials)
@@ -121,7 +123,7 @@ export function percentWithVerdict(
   pattern: RegExp,
   configurations: readonly { pairs: readonly RunPair[]; perBlock: number }[],
   blocks: number,
-  change: (one: MeasuredValues) => MeasuredValues,
+  change: (one: ComparedRun) => ComparedRun,
 ): number {
   const random = createRandom(blocks);
   const pairCount = Math.min(...configurations.map(({ pairs }) => pairs.length));

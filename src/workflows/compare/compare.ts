@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path';
+import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { renderFigures } from '../../figures/output/figures.js';
@@ -29,6 +30,7 @@ import { methodWarnings } from './methods.js';
 import { comparisonOverview, type DrawnEffect } from './overview.js';
 import { machinesDiffer } from './setups.js';
 import { type CommonCondition, commonConditions, pointsUnder, rowsUnder, type Side } from './sides.js';
+import { findUntested, type Untested } from './untested.js';
 
 export interface CompareOptions extends Sources {
   /** The largest difference that counts as the same, as a fraction: 0.1 for 10 %. */
@@ -46,27 +48,28 @@ export interface Comparison {
   readonly isWorse: boolean;
   /** False if no ratio had enough trials for a test. */
   readonly isTested: boolean;
+  /** What A could test, but B does not allow to. */
+  readonly untested: readonly Untested[];
   /** The folder of `csv` and `figures`. */
   readonly folder: string;
   readonly csv: string;
   readonly figures: readonly FigureOutcome[];
 }
 
-interface Findings extends Judged {
+interface Findings extends Judged, Pick<Comparison, 'isWorse' | 'isTested' | 'untested'> {
   sides: Pair<LoadedSide>;
   effects: readonly Effect[];
   /** The writes that B lost in configurations that A lacks. */
   unmatchedLosses: number;
-  isWorse: boolean;
 }
 
 /** Reports for each fault whether B is worse than A, and writes the ratios and their figures. */
 export async function compare(args: Pair<string>, options: CompareOptions): Promise<Comparison> {
   const sides = await loadSides(args, options);
   const findings = { sides, ...judgeSides(sides, options.margin) };
-  const { conditions, judgements, failures, isWorse } = findings;
+  const { conditions, judgements, failures, isWorse, untested } = findings;
   const names = sides.map(({ name }) => name);
-  const unmatched = formatUnmatched(sides, findings);
+  const unmatched = formatSetAside(sides) + formatUnmatched(sides, findings);
   if (judgements.length + failures.length === 0)
     throw new UserError(
       `${names.join(' and ')} cannot be compared: they need runs with the same fault, load, settings and metric, for which the first has finite values${unmatched.trimEnd()}`,
@@ -81,8 +84,9 @@ export async function compare(args: Pair<string>, options: CompareOptions): Prom
   return {
     text: formatFindings(findings, options) + statedNote(sides) + unmatched,
     coverage: formatCoverage(sides[0], findings),
-    isTested: isWorse || judgements.some(({ ratios }) => ratios.some(isTested)),
+    isTested: findings.isTested,
     isWorse,
+    untested,
     folder,
     csv,
     figures: await drawComparison(findings, folder),
@@ -98,7 +102,16 @@ export function judgeSides(sides: Pair<Side>, margin: number): Omit<Findings, 's
   const losesAlone = unmatchedLosses > 0 && !sides[0].runs.some(({ lost_writes }) => lost_writes);
   const isWorse = losesAlone || [...judgements, ...failures].some(({ verdict }) => verdict === 'worse');
   const effects = compareEffects(judgements, margin);
-  return { conditions, judgements, failures, effects, unmatchedLosses, isWorse };
+  return {
+    conditions,
+    judgements,
+    failures,
+    effects,
+    unmatchedLosses,
+    isWorse,
+    isTested: isWorse || judgements.some(({ ratios }) => ratios.some(isTested)),
+    untested: findUntested(sides[0], conditions),
+  };
 }
 
 /** Two studies have many rows, and the absolute speeds of two machines say little, so these get a short report on their ratios. */
@@ -133,6 +146,12 @@ function formatFindings(findings: Findings, { margin, allRows, data }: CompareOp
     unmatchedLosses,
   });
   return `${heading}\n${report}${formatOpenLoopNote(withEffect)}`;
+}
+
+function formatSetAside([a, b]: Pair<LoadedSide>): string {
+  const [side, other] = a.setAside > 0 ? [a, b] : [b, a];
+  if (side.setAside === 0) return '';
+  return `\nShared runs: both sides contain ${counted(side.setAside, 'run')}, set aside in ${side.name} and counted only for ${other.name}.\n`;
 }
 
 function statedNote(sides: Pair<LoadedSide>): string {

@@ -2,10 +2,12 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { isFurtherPercentile } from '../../vocabulary/percentiles.js';
 import { formatUnmatchedLosses } from './coverage.js';
 import { contradicts, type Effect, MAX_SIZE_FACTOR, mayBeNew } from './effects.js';
 import type { FailureJudgement } from './failures.js';
 import type { JudgedRatio, Judgement } from './judge.js';
+import { isTail } from './latency-measures.js';
 import { type ComparedMetric, MEASURES, type Question } from './measures.js';
 
 export interface Replication {
@@ -69,22 +71,24 @@ function otherOutcomes({ judgements, failures, unmeasured, isOneMachine }: Repli
     latency: outcomesOf('cost', (measure) => measure !== 'served'),
     failures: failures.flatMap(failureOutcome),
     stalls: judgements.filter(({ stalls }) => stalls).map((): Outcome => 'inconclusive'),
-    speed: isOneMachine ? outcomesOf('speed', () => true) : [],
+    speed: isOneMachine ? [...outcomesOf('speed', () => true), ...outcomesOf('outside', () => true)] : [],
   };
 }
 
 function outcomeOf(row: Judgement, isCounted: (measure: ComparedMetric) => boolean): Outcome[] {
   const ratios = row.ratios.filter(({ measure }) => isCounted(measure));
   if (ratios.some(({ verdict }) => verdict === 'worse')) return ['worse'];
-  if (row.unmeasured.some(isCounted)) return ['not measured'];
+  // datasets of earlier releases lack the further percentiles
+  if (row.unmeasured.some((measure) => isCounted(measure) && !isFurtherPercentile(measure)))
+    return ['not measured'];
   if (ratios.length === 0) return [];
   return [ratios.every(isAtMostTwofold) ? NOT_WORSE : 'inconclusive'];
 }
 
 function isAtMostTwofold({ measure, value, low, high, censored }: JudgedRatio): boolean {
   if (low === null || high === null) return false;
-  // the interval of a 99th percentile is nearly always wide, and a few failed requests make it a lower bound on both sides
-  if (measure === 'p99_ms') return value <= MAX_SIZE_FACTOR && censored.join() !== 'B';
+  // the interval of a high percentile is nearly always wide, and a few failed requests make it a lower bound on both sides
+  if (isTail(measure)) return value <= MAX_SIZE_FACTOR && censored.join() !== 'B';
   if (censored.includes('B')) return false;
   return MEASURES[measure].worseIf === 'less' ? low >= 1 / MAX_SIZE_FACTOR : high <= MAX_SIZE_FACTOR;
 }

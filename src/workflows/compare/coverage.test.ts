@@ -7,6 +7,7 @@ import { compareEffects } from './effects.js';
 import { judgeFailures } from './failures.js';
 import { judge } from './judge.js';
 import { commonConditions, ofDataset, pointsUnder } from './sides.js';
+import { findUntested, formatUntested } from './untested.js';
 
 type Trials = readonly Partial<MeasuredValues>[];
 
@@ -15,6 +16,7 @@ function side(name: string, faults: Record<string, Trials>, leftOut: readonly st
   const summaryOf = (fault: string) => ({
     fault,
     setting: fault,
+    target_role: fault === 'crash' ? 'leader' : undefined,
     kind: 'write',
     rows: [],
     excluded: [],
@@ -72,6 +74,45 @@ test.for<[string, Record<string, Trials>, number, number]>([
     formatCoverage(A, judged(side('theirs', faults))),
     `Of A's 4 configurations (by operation type): ${missing} missing in B, ${untestable} not fully testable.\n`,
   );
+});
+
+const reboot = (more: Partial<MeasuredValues> & { hasUnreadableWrites?: true }) => ({
+  ...FAULTS,
+  reboot: around(80, { disruption_s: 4, lost_writes: 0, ...more }),
+});
+
+test.for<[string, Record<string, Trials>, RegExp]>([
+  ['everything', FAULTS, /^0 configurations/],
+  ['only the baseline', { none: FAULTS.none }, /^3 .*no runs of its own.*backup.*vacuum.*reboot/s],
+  ['a single trial', { ...FAULTS, backup: [{ served: 50 }] }, /^1 .*Run more:\n +backup/s],
+  ['a trial and a crash', { ...FAULTS, backup: [{ served: 50 }, { failure: 'system' }] }, /^1 .*Run more/s],
+  ['only failures of the toolkit', { ...FAULTS, backup: failed('toolkit') }, /^1 .*Run more/s],
+  ['no throughput', reboot({ served: null }), /^1 .*"throughput".*reboot/s],
+  ['only lower bounds', reboot({ censored: ['disruption_s'] }), /^1 .*"outage".*lower bound.*reboot/s],
+  [
+    'unreadable writes',
+    reboot({ lost_writes: null, hasUnreadableWrites: true }),
+    /^1 .*lost writes.*reboot/s,
+  ],
+])('what could not be tested is named if B has %s', ([, faults, message]) => {
+  assert.match(formatUntested(findUntested(A, commonConditions(A, side('theirs', faults)))), message);
+});
+
+test('beside an outage, a latency that is not known outside it is not tested', () => {
+  const crash = around(0.8, { disruption_s: 4, downtime_s: 4, median_ms: 5 }).map((run) => ({
+    ...run,
+    hasLatency: true,
+  }));
+  const [a, b] = [side('ours', { crash }), side('theirs', { crash })];
+  assert.match(
+    formatUntested(findUntested(a, commonConditions(a, b))),
+    /^1 .*outside the outage is not known/s,
+  );
+});
+
+test('a configuration of which A has one trial asks nothing of B', () => {
+  const a = side('ours', { ...FAULTS, upgrade: [{ served: 50 }] });
+  assert.deepEqual(findUntested(a, commonConditions(a, side('theirs', FAULTS))), []);
 });
 
 test('only large effects and outages count as findings that B did not measure', () => {

@@ -11,6 +11,7 @@ import { compareEffects } from './effects.js';
 import type { FailureJudgement } from './failures.js';
 import { isTested, type Judgement, judge } from './judge.js';
 import { type CommonCondition, commonConditions, pointsUnder, type Side } from './sides.js';
+import { findUntested } from './untested.js';
 
 export interface Judged {
   conditions: readonly CommonCondition[];
@@ -28,14 +29,21 @@ export function formatCoverage(a: Side, judged: Judged): string {
   const runsOfB = pointsUnder(conditions).filter(({ side, isBaseline }) => side === 'B' && !isBaseline);
   const matched = configurationsIn(conditions, runsOfB);
   const withVerdict = configurationsIn(conditions, rowsOf(judged));
+  const worse = configurationsIn(
+    conditions,
+    rowsOf(judged).filter(({ verdict }) => verdict === 'worse'),
+  );
   const withGaps = configurationsIn(conditions, judgements.filter(isIncomplete));
+  for (const { configuration } of findUntested(a, conditions))
+    if (!worse.has(configuration)) withGaps.add(configuration);
   const inBoth = all.filter((summary) => matched.has(summary));
   const untestable = inBoth.filter((summary) => withGaps.has(summary) || !withVerdict.has(summary));
   return `Of A's ${counted(all.length, 'configuration')} (by operation type): ${all.length - inBoth.length} missing in B, ${untestable.length} not fully testable.\n`;
 }
 
 const isIncomplete = ({ verdict, ratios, unmeasured, lacksRuns }: Judgement): boolean =>
-  verdict !== 'worse' && (lacksRuns || unmeasured.length > 0 || !ratios.every(isTested));
+  verdict !== 'worse' &&
+  (lacksRuns || unmeasured.length > 0 || !ratios.every((ratio) => ratio.isLeftToOutage || isTested(ratio)));
 
 /** Counts the large effects and the outages that A has, and for which B has no value. */
 export function countUnmeasured(a: Side, judged: Omit<Judged, 'failures'>, margin: number) {
@@ -91,11 +99,8 @@ export function formatUnmatched(
   return [...unmatched, ...leftOut].join('');
 }
 
-function rowsOf({ judgements, failures }: Judged): Row[] {
-  return [
-    ...judgements,
-    ...failures.flatMap(({ condition, kinds }) => kinds.map((kind) => ({ condition, kind }))),
-  ];
+function rowsOf({ judgements, failures }: Judged): (Row & Pick<Judgement, 'verdict'>)[] {
+  return [...judgements, ...failures.flatMap(({ kinds, ...row }) => kinds.map((kind) => ({ ...row, kind })))];
 }
 
 function configurationsIn(

@@ -45,8 +45,8 @@ Backup         reads  50%  20%  40% (40 to 40)  worse
 new is worse than old in 1 of 1 rows, better in 0, the same in 0; 0 inconclusive.
 
 Ratios are B / A, with 95% confidence intervals. "The same" means within 10%.
-The verdicts allow for the number of tests, and use the mean, p50 and p99 of latency where both
-sides have them.
+The verdicts allow for the number of tests, and use the mean latency and every percentile that both
+sides have.
 A and B were not measured side by side, so a difference may also be due to the machine.
 In some rows, only A has these, so they are not compared: p99 latency.
 Differences below these are usually missed: throughput 1.10×, mean 1.10×.

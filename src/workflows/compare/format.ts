@@ -5,7 +5,14 @@ import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.j
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import type { JudgedRatio, Judgement, Verdict } from './judge.js';
-import { type ComparedMetric, MEASURES, type Question, SPEED_MEASURES } from './measures.js';
+import {
+  type ComparedMetric,
+  MEASURES,
+  OUTAGE_MEASURES,
+  OUTSIDE_MEASURES,
+  type Question,
+  SPEED_MEASURES,
+} from './measures.js';
 
 /** `condition` is the label of the row. */
 type Rows = readonly Judgement[];
@@ -38,19 +45,20 @@ export function comparisonText(
   };
   const notes = [
     `Ratios are B / A, with 95% confidence intervals. "The same" means within ${round(100 * margin)}%.`,
-    'The verdicts allow for the number of tests, and use the mean, p50 and p99 of latency where both sides have them.',
+    'The verdicts allow for the number of tests, and use the mean latency and every percentile that both sides have.',
     !judgements.some(({ ratios }) => ratios.some(({ paired }) => paired)) &&
       'A and B were not measured side by side, so a difference may also be due to the machine.',
     judgements.some(({ ratios }) => ratios.some(isDecidedDespiteInterval)) &&
       'An extreme trial widens an interval, and a failed one is not in it. Verdicts count both as bad trials, so they can be clearer than the interval.',
     judgements.some(isJudgedByOutage) &&
-      `"${BY_OUTAGE}": the leader was lost, so the outage is tested in place of throughput and latency. Its downtime counts the requests that failed or exceeded the latency threshold. p50 is still tested if those are at most 25% in each trial of A, and p99 if at most 0.5%. Otherwise p50 only counts if it triples in each of at least five trials.`,
+      `"${BY_OUTAGE}": the leader was lost, so the outage and the latency outside it are tested in place of these ratios.`,
     unmeasuredNote(judgements),
     sensitivityNote(judgements, margin),
   ];
   return [
     failureSection(failures),
     section('speed', 'Is B slower?', speedTable),
+    section('outside', 'Is B slower outside the outage?', outsideTable),
     section('cost', 'Does a fault hurt B more? Each side is relative to its own baseline.', costTable),
     section('outage', 'Does B have longer outages, or lose more writes?', outageTable),
     notes.flatMap((note) => (note ? TABLE_FORMATS.table.remark(note) : [])).join(''),
@@ -99,7 +107,7 @@ const ratioIn = ({ ratios }: Judgement, name: ComparedMetric) =>
   ratios.find(({ measure }) => measure === name);
 const measuredIn = (rows: Rows) => SPEED_MEASURES.filter((name) => rows.some((row) => ratioIn(row, name)));
 const headingOf = (name: ComparedMetric) =>
-  `${MEASURES[name].column}${name.endsWith('_ms') ? ' latency' : ''}`;
+  `${MEASURES[name].column}${name.endsWith('_ms') && SPEED_MEASURES.includes(name) ? ' latency' : ''}`;
 
 function speedTable(rows: Rows): Record<string, string>[] {
   const errors = rows.some((row) => ratioIn(row, 'failed_fraction')) ? ['failed_fraction' as const] : [];
@@ -109,6 +117,19 @@ function speedTable(rows: Rows): Record<string, string>[] {
     type: `${row.kind}s`,
     ...Object.fromEntries(shown.map((name) => [headingOf(name), ratioCell(ratioIn(row, name))])),
     verdict: row.verdict === 'undecided' && isJudgedByOutage(row) ? BY_OUTAGE : describeVerdict(row),
+  }));
+}
+
+function outsideTable(rows: Rows): Record<string, string>[] {
+  const measured = OUTSIDE_MEASURES.filter((name) => rows.some((row) => ratioIn(row, name)));
+  const shown = ['before_', 'since_'].flatMap(
+    (prefix) => measured.find((name) => name.startsWith(prefix)) ?? [],
+  );
+  return rows.map((row) => ({
+    configuration: row.condition,
+    type: `${row.kind}s`,
+    ...Object.fromEntries(shown.map((name) => [headingOf(name), ratioCell(ratioIn(row, name))])),
+    verdict: describeVerdict(row),
   }));
 }
 
@@ -150,7 +171,7 @@ function ratioCell(ratio: JudgedRatio | undefined): string {
   if (ratio.measure === 'failed_fraction') return `A ${number(100 * ratio.a)}%, B ${number(100 * ratio.b)}%`;
   const sides = ratio.censored.join(', ');
   if (sides && ratio.lacksRows) return `rows missing in ${sides}`;
-  if (sides) return `${sides} ${SPEED_MEASURES.includes(ratio.measure) ? 'failed' : 'did not recover'}`;
+  if (sides) return `${sides} ${OUTAGE_MEASURES.includes(ratio.measure) ? 'did not recover' : 'failed'}`;
   const isVague = ratio.low !== null && ratio.high !== null && ratio.high > 1000 * ratio.low;
   const unit = ratioUnitOf(ratio.measure);
   return isVague ? `${formatRatioValue(ratio, unit)} (too noisy)` : formatRatio(ratio, unit);

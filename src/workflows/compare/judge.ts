@@ -7,12 +7,14 @@ import {
   ratioOfMeans,
   withLogInterval,
 } from '../../results/performance/ratio.js';
+import { isTail } from './latency-measures.js';
 import {
   type ComparedMetric,
   floorOf,
   isCensored,
   MEASURES,
   measuresLeftToOutage,
+  needsOutside,
   type Point,
   QUESTIONS,
   type Question,
@@ -96,13 +98,17 @@ export const isTested = ({ verdict, low, censored, isLeftToOutage }: JudgedRatio
 
 /** A's values decide what is tested. If B's did, a worse B could add tests, and so raise the bar for all. */
 function plannedRows(all: readonly Point[]) {
-  const groups = [...groupBy(all, ({ condition, kind }) => `${condition}\n${kind}`).values()];
+  const groups = [...groupBy(all, ({ condition, kind }) => `${condition}\n${kind}`).values()].map(
+    withLateTrials,
+  );
   const byCondition = groupBy(all, ({ condition }) => condition);
   return (Object.keys(QUESTIONS) as Question[]).flatMap((question) =>
     groups.flatMap((points) => {
       const ofB = points.find(({ side, isBaseline }) => side === 'B' && !isBaseline);
       if (!ofB) return [];
-      const leftToOutage = measuresLeftToOutage(points, byCondition.get(ofB.condition) ?? []);
+      const ofCondition = byCondition.get(ofB.condition) ?? [];
+      if (question === 'outside' && !needsOutside(ofCondition)) return [];
+      const leftToOutage = measuresLeftToOutage(ofCondition);
       const tests = QUESTIONS[question]
         .map(
           (measure): Test => ({ points, question, measure, isLeftToOutage: leftToOutage.includes(measure) }),
@@ -116,10 +122,18 @@ function plannedRows(all: readonly Point[]) {
   );
 }
 
+/** If each trial of A has a latency since the fault, a trial of B whose outage leaves none is slower than all. */
+function withLateTrials(points: readonly Point[]): readonly Point[] {
+  if (runsOf(points, 'A').some((run) => !run.failure && run.since_median_ms == null)) return points;
+  return points.map((run) =>
+    run.since_median_ms === null ? { ...run, censored: [...(run.censored ?? []), 'since_median_ms'] } : run,
+  );
+}
+
 function findWorse(suspect: Point['side'], tests: readonly Test[], margin: number): TestResults {
   const testable = tests.filter((test) => !test.isLeftToOutage && !losesNone(test, 'A'));
   const { worse, detectable } = testWorse(suspect, testable, margin);
-  const isPlain = (test: Test) => losesAlone(test) || staysDownAlone(test) || isFarSlower(test);
+  const isPlain = (test: Test) => losesAlone(test) || staysDownAlone(test);
   const plainlyWorse = suspect === 'B' ? tests.filter(isPlain) : [];
   return { worse: new Set([...worse, ...plainlyWorse]), detectable };
 }
@@ -148,20 +162,6 @@ function staysDownAlone(test: Test): boolean {
       run.failure || isEndless(run, measure) || (isCensored(run, measure) && (run[measure] ?? 0) > limit),
   );
   return 3 * down.length >= 2 * ofB.length;
-}
-
-/** With three trials, the outage alone decides the medians of one side in a quarter of all comparisons. */
-const FAR_SLOWER_TRIALS = 5;
-
-/** Downtime does not see requests below the latency threshold. So an untested median still counts if each of B's is over three times any of A's. */
-function isFarSlower(test: Test): boolean {
-  const { points, measure, isLeftToOutage } = test;
-  const [ofA, ofB] = [valuesOf(test, 'A'), runsOf(points, 'B')];
-  if (!isLeftToOutage || measure !== 'median_ms' || Math.min(ofA.length, ofB.length) < FAR_SLOWER_TRIALS)
-    return false;
-  if (runsOf(points, 'A').some((run) => run.failure || isCensored(run, measure))) return false;
-  const limit = 3 * Math.max(...ofA.map(({ value }) => value));
-  return ofB.every((run) => run.failure || (run.median_ms ?? 0) > limit);
 }
 
 const failureRate = (points: readonly Point[], side: Point['side']): number =>
@@ -238,11 +238,11 @@ function isWithinMargin({ low, high, censored }: Omit<JudgedRatio, 'verdict'>, m
   return low > 1 / (1 + margin) && high < 1 + margin;
 }
 
-/** Combines the verdicts of all measures. A tested but "undecided" 99th percentile is ignored, because it is noisy. */
+/** Combines the verdicts of all measures. The tail is noisy, so a tested but "undecided" percentile is ignored unless it doubles. */
 function overallVerdict(ratios: readonly JudgedRatio[]): Verdict {
   const counted = ratios.filter(
-    ({ measure, verdict, isLeftToOutage }) =>
-      measure !== 'p99_ms' || verdict !== 'undecided' || isLeftToOutage,
+    ({ measure, value, verdict, isLeftToOutage }) =>
+      !isTail(measure) || verdict !== 'undecided' || isLeftToOutage || value > 2,
   );
   const verdicts = counted.map(({ verdict }) => verdict);
   return (

@@ -1,23 +1,39 @@
 import { basename, relative, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
+import { literal } from '../../dataset/duck.js';
+import { openTables } from '../../dataset/open.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { faultsOf } from '../../figures/parts/faults/choice.js';
 import { leftOutLines } from '../../format/tables/performance-text.js';
 import type { IngestReport } from '../../ingest/ingest.js';
-import { withDataset } from '../../open/dataset.js';
+import { defineDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { attemptedOutages } from '../../results/performance/excluded-trials.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import { runMetrics } from '../../results/performance/run-measures.js';
 import { allRuns } from '../../results/runs/run.js';
+import { type ComparedRun, comparedRuns } from './compared-runs.js';
 import type { FigureData } from './figures.js';
 import { type Setup, setupOf } from './setups.js';
+import { findSharedRuns, type Origin, originsOf } from './shared-runs.js';
 import { ofDataset, ofRelease, type Side } from './sides.js';
 
 export type Pair<T> = readonly [a: T, b: T];
-export type LoadedSide = Side & FigureData & { setup: Setup; leftOut: readonly string[] };
+export interface LoadedSide extends Side, FigureData {
+  setup: Setup;
+  leftOut: readonly string[];
+  origins: readonly Origin[];
+  /** The number of runs that it lacks because the other side has them too. */
+  setAside: number;
+}
+
+/** A dataset, and how to select a side from its runs. */
+interface Place {
+  folder: string;
+  select: (runs: readonly ComparedRun[]) => Side;
+}
 
 export interface Sources {
   data?: string;
@@ -38,8 +54,10 @@ export async function loadSides(
     const isAmbiguous = basename(resolve(first)) === basename(resolve(second));
     const nameOf = (arg: string, dataset: string) =>
       isAmbiguous ? relative('.', arg) || '.' : basename(resolve(dataset));
-    const sideA = await loadDataset(nameOf(a, first), first);
-    const sideB = await loadDataset(nameOf(b, second), second);
+    const [sideA, sideB] = await loadPlaces([
+      { folder: first, select: (runs) => ofDataset(nameOf(a, first), runs) },
+      { folder: second, select: (runs) => ofDataset(nameOf(b, second), runs) },
+    ]);
     adoptParameters(sideA, sideB, ingested?.get(a)?.facts);
     adoptParameters(sideB, sideA, ingested?.get(b)?.facts);
     return [sideA, sideB];
@@ -70,31 +88,59 @@ function adoptParameters(side: Side, other: Side, facts: IngestReport['facts']):
   }
 }
 
-async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {
-  const results = await readResults(folder);
-  const sideOf = (release: string) => withResults(ofRelease(results.runs, release), results);
-  return [sideOf(a), sideOf(b)];
+function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {
+  return loadPlaces([
+    { folder, select: (runs) => ofRelease(runs, a) },
+    { folder, select: (runs) => ofRelease(runs, b) },
+  ]);
 }
 
-async function loadDataset(name: string, folder: string): Promise<LoadedSide> {
-  const results = await readResults(folder);
-  return withResults(ofDataset(name, results.runs), results);
+/** A side with shared runs is read again without them, so that its baselines and figures lack them too. */
+async function loadPlaces([placeA, placeB]: Pair<Place>): Promise<Pair<LoadedSide>> {
+  const resultsA = await readResults(placeA.folder);
+  const resultsB = placeA.folder === placeB.folder ? resultsA : await readResults(placeB.folder);
+  const [a, b] = [sideOf(placeA, resultsA), sideOf(placeB, resultsB)];
+  const { side, ids } = findSharedRuns(a, b);
+  if (ids.size === 0) return [a, b];
+  const reread = async (place: Place) => sideOf(place, await readResults(place.folder, [...ids]));
+  if (side === 'A') return [await reread(placeA), b];
+  if (b.runs.every(({ run_id, failure }) => failure || ids.has(run_id)))
+    throw new UserError(
+      `${a.name} and ${b.name} contain the same runs, and ${b.name} has no results of its own: compare runs that were measured separately`,
+    );
+  return [a, await reread(placeB)];
 }
 
-function withResults(
-  side: Side,
+function sideOf(
+  { select }: Place,
   { runRows, ...results }: Awaited<ReturnType<typeof readResults>>,
 ): LoadedSide {
+  const side = select(results.runs);
   return { ...results, ...side, setup: setupOf(side, runRows) };
 }
 
-function readResults(folder: string) {
-  return withDataset(folder, async (data) => ({
-    runs: await runMetrics(data),
-    leftOut: await leftOutLines(data, await runMetrics(data)),
-    runRows: await allRuns(data),
-    faults: await faultsOf(data),
-    curves: await loadCurves(data),
-    losses: await orEmpty(attemptedOutages(data)),
-  }));
+async function readResults(folder: string, hiddenRuns: readonly string[] = []) {
+  const data = await openTables(folder, async (duck, path) => {
+    const definitions = await defineDataset(duck, path);
+    // DuckDB looks for a name among the temporary tables first
+    if (hiddenRuns.length > 0)
+      await duck.connection.run(
+        `CREATE TEMP TABLE runs AS FROM runs WHERE run_id NOT IN (${hiddenRuns.map((id) => literal(id)).join(', ')})`,
+      );
+    return definitions;
+  });
+  try {
+    return {
+      runs: await comparedRuns(data),
+      leftOut: await leftOutLines(data, await runMetrics(data)),
+      origins: await originsOf(data),
+      setAside: hiddenRuns.length,
+      runRows: await allRuns(data),
+      faults: await faultsOf(data),
+      curves: await loadCurves(data),
+      losses: await orEmpty(attemptedOutages(data)),
+    };
+  } finally {
+    await data.close();
+  }
 }

@@ -1,4 +1,9 @@
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
+import { LATENCY_MEASURES, type LatencyMeasure, latenciesOf, latencyHeading } from './latency-measures.js';
+
+const LATENCIES = Object.fromEntries(
+  LATENCY_MEASURES.map((name) => [name, { column: latencyHeading(name), worseIf: 'more', floor: 0.001 }]),
+) as Record<LatencyMeasure, { column: string; worseIf: 'more'; floor: number }>;
 
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
@@ -8,9 +13,7 @@ export const MEASURES = {
   // the floor is below 1, so that one lost write differs from none
   lost_writes: { column: 'lost writes', worseIf: 'more', floor: 0.1 },
   served: { column: 'throughput', worseIf: 'less', floor: 0.01 },
-  mean_ms: { column: 'mean', worseIf: 'more', floor: 0.001 },
-  median_ms: { column: 'p50', worseIf: 'more', floor: 0.001 },
-  p99_ms: { column: 'p99', worseIf: 'more', floor: 0.001 },
+  ...LATENCIES,
   failed_fraction: { column: 'failed requests', worseIf: 'more', floor: 0.001 },
   first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
   failover_s: { column: 'failover time', worseIf: 'more', floor: 0.1 },
@@ -18,24 +21,44 @@ export const MEASURES = {
 } as const;
 
 export type ComparedMetric = keyof typeof MEASURES;
-export const SPEED_MEASURES: readonly ComparedMetric[] = ['served', 'mean_ms', 'median_ms', 'p99_ms'];
+export const SPEED_MEASURES: readonly ComparedMetric[] = ['served', ...latenciesOf('', 'typical_')];
+export const OUTSIDE_MEASURES: readonly ComparedMetric[] = latenciesOf('before_', 'since_');
 const SERVICE_MEASURES: readonly ComparedMetric[] = [...SPEED_MEASURES, 'failed_fraction'];
 export const OUTAGE_MEASURES = (Object.keys(MEASURES) as ComparedMetric[]).filter(
-  (name) => !SERVICE_MEASURES.includes(name),
+  (name) => !SERVICE_MEASURES.includes(name) && !OUTSIDE_MEASURES.includes(name),
 );
 
-/** `speed`: is B slower, or do more requests fail? `cost`: does a fault slow B down more, relative to its own baseline? `outage`: is it down for longer? */
-export const QUESTIONS = { speed: SERVICE_MEASURES, cost: SPEED_MEASURES, outage: OUTAGE_MEASURES };
+/**
+ * `speed`: is B slower, or do more requests fail? `outside`: is it slower outside an outage? `cost`: does a fault slow B down more, relative
+ * to its own baseline? `outage`: is it down for longer?
+ */
+export const QUESTIONS = {
+  speed: SERVICE_MEASURES,
+  outside: OUTSIDE_MEASURES,
+  cost: SPEED_MEASURES,
+  outage: OUTAGE_MEASURES,
+};
 export type Question = keyof typeof QUESTIONS;
 
 /** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
 export interface Point
   extends Pick<
-    MeasuredValues,
-    ComparedMetric | 'kind' | 'block' | 'failure' | 'step_s' | 'possible_gap_s' | 'isStated'
-  > {
+      MeasuredValues,
+      | Exclude<ComparedMetric, LatencyMeasure>
+      | 'kind'
+      | 'block'
+      | 'failure'
+      | 'step_s'
+      | 'possible_gap_s'
+      | 'isStated'
+    >,
+    Partial<Record<LatencyMeasure, number | null>> {
   side: 'A' | 'B';
-  censored?: MeasuredValues['censored'];
+  /** The values that are only lower bounds. */
+  censored?: readonly ComparedMetric[];
+  /** Whether its window has a latency, even one that is not compared. */
+  hasLatency?: boolean;
+  hasUnreadableWrites?: boolean;
   onTime?: MeasuredValues['onTime'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
   condition: string;
@@ -55,33 +78,35 @@ export interface Test {
 }
 
 /** The runs of a side with the fault, or without it. A failure of the toolkit says nothing about the system. */
-export function runsOf(points: readonly Point[], side: Point['side'], isBaseline = false): Point[] {
+export function runsOf<P extends Point>(points: readonly P[], side: Point['side'], isBaseline = false): P[] {
   return points.filter(
     (point) => point.side === side && Boolean(point.isBaseline) === isBaseline && point.failure !== 'toolkit',
   );
 }
 
-/** An outage does not decide a percentile if it hits at most half as many requests as lie above that. */
-const MAX_FRACTION_HIT: Partial<Record<ComparedMetric, number>> = { median_ms: 0.25, p99_ms: 0.005 };
+const STANDSTILL_PER_S = 1;
 
 /**
- * The speed measures of a row that its condition's outage stands in for: they mostly show which election a trial happened to get.
+ * The speed measures that a condition's outage, and the latency outside it, stand in for: they mostly show which election a trial happened to get.
  * Downtime counts each request that failed or exceeded the latency threshold, but is only a lower bound where A did not recover.
  */
-export function measuresLeftToOutage(
-  ofRow: readonly Point[],
-  ofCondition: readonly Point[],
-): ComparedMetric[] {
+export function measuresLeftToOutage(ofCondition: readonly Point[]): readonly ComparedMetric[] {
   const ofA = runsOf(ofCondition, 'A');
   const hasOutage = ofA.some((run) => run.losesLeader && (run.disruption_s || run.failed_fraction));
   const hasDowntime = (runs: readonly Point[]) => runs.some((run) => run.downtime_s != null);
-  if (!hasOutage || !hasDowntime(ofA) || !hasDowntime(runsOf(ofCondition, 'B'))) return [];
-  const measures = ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
-  const fractionHit = Math.max(...runsOf(ofRow, 'A').map(({ onTime }) => 1 - (onTime ?? 1)));
-  return measures.filter((measure) => fractionHit > (MAX_FRACTION_HIT[measure] ?? -Infinity));
+  if (!hasOutage) return [];
+  // a closed loop has no downtime, so its throughput counts unless the outage left next to none
+  if (!hasDowntime(ofA)) return ofA.every(({ served }) => (served ?? 0) < STANDSTILL_PER_S) ? ['served'] : [];
+  if (!hasDowntime(runsOf(ofCondition, 'B'))) return [];
+  return ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
 }
 
-export const isCensored = ({ censored = [] }: Point, measure: ComparedMetric): boolean =>
+/** Whether A has an outage under this condition, or may hide one, so that the latency outside it is tested. */
+export function needsOutside(ofCondition: readonly Point[]): boolean {
+  return runsOf(ofCondition, 'A').some((run) => run.losesLeader || run.disruption_s);
+}
+
+export const isCensored = ({ censored = [] }: Pick<Point, 'censored'>, measure: ComparedMetric): boolean =>
   censored.some((name) => name === measure);
 
 /** A stated outage does not depend on the latency threshold of 1 s. */

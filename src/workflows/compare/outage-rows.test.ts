@@ -14,12 +14,14 @@ const CRASH = {
   median_ms: 5,
   p99_ms: 5000,
   failed_fraction: 0.05,
+  before_median_ms: 4,
+  since_median_ms: 4,
 };
 
 /** Five equal trials a side. As in a dataset, only the writes have the outage. */
-function compared(ofA: Partial<Point>, changeInB: Partial<Point>, trials = [1, 2, 3, 4, 5]) {
+function compared(ofA: Partial<Point>, changeInB: Partial<Point>) {
   const points = ['A', 'B'].flatMap((side) =>
-    trials.flatMap((trial) => {
+    [1, 2, 3, 4, 5].flatMap((trial) => {
       const run = {
         ...CRASH,
         ...ofA,
@@ -75,40 +77,27 @@ test('latency is tested under a slow fault, if A has no outage, and if a side ha
   assert.deepEqual(worseMeasures({}, { ...SLOWER, downtime_s: null }), ['p99_ms']);
 });
 
-test.for([
-  { onTime: 0.7, tested: [] },
-  { onTime: 0.8, tested: ['median_ms'] },
-  { onTime: 0.99, tested: ['median_ms'] },
-  { onTime: 0.998, tested: ['median_ms', 'p99_ms'] },
-])('if $onTime of the requests of A are on time, slower requests show in $tested', ({ onTime, tested }) => {
-  assert.deepEqual(worseMeasures({ onTime }, { ...SLOWER, median_ms: 10 }), tested);
-});
+test.for([0.1, 0.998])(
+  'if %s of the requests are on time, only the latency outside the outage counts',
+  (onTime) => {
+    assert.deepEqual(worseMeasures({ onTime }, { ...SLOWER, median_ms: 50 }), []);
+    assert.deepEqual(worseMeasures({ onTime }, { before_median_ms: 8 }), ['before_median_ms']);
+    assert.deepEqual(worseMeasures({ onTime }, { since_median_ms: 8 }), ['since_median_ms']);
+  },
+);
 
 test('failed requests count as an outage, even if no second had enough of them to be one', () => {
   assert.deepEqual(worseMeasures({ disruption_s: 0 }, SLOWER), []);
 });
 
-test('where the outage hits a third of the requests, only a far slower median is worse', () => {
-  assert.deepEqual(worseMeasures({ onTime: 0.65 }, { median_ms: 10 }), []);
-  assert.deepEqual(worseMeasures({ onTime: 0.65 }, { median_ms: 150 }), ['median_ms']);
-  const ofFour = compared({ onTime: 0.65 }, { median_ms: 150 }, [1, 2, 3, 4]);
-  assert.ok(ofFour.every(({ verdict }) => verdict !== 'worse'));
+test('B cannot hide its latency since the fault by having no request on time', () => {
+  const verdictOf = (ofA: Partial<Point>) =>
+    compared(ofA, { since_median_ms: null }).find(({ question }) => question === 'outside')?.verdict;
+  assert.equal(verdictOf({}), 'worse');
+  assert.equal(verdictOf({ since_median_ms: null }), 'the same');
 });
 
-test('one far slower median beside an outage is not enough', () => {
-  const points = ['A', 'B'].flatMap((side) =>
-    [1, 2, 3, 4, 5].map((trial) => {
-      const median_ms = side === 'B' && trial === 1 ? 900 : 5;
-      return {
-        ...CRASH,
-        onTime: 0.65,
-        median_ms,
-        side,
-        kind: 'write',
-        condition: 'crash',
-        block: side + trial,
-      };
-    }),
-  );
-  assert.ok(judge(points as Point[], 0.1).every(({ verdict }) => verdict !== 'worse'));
+test('the throughput of a closed loop counts, unless the outage leaves next to none', () => {
+  assert.deepEqual(worseMeasures({ downtime_s: null, served: 50 }, { served: 5 }), ['served']);
+  assert.deepEqual(worseMeasures({ downtime_s: null, served: 0.5 }, { served: 0 }), []);
 });

@@ -30,7 +30,8 @@ test.for([
   },
   {
     args: ['all.csv', 'one.csv', '--query', 'from data'],
-    exitCode: 0,
+    // B lacks three of A's configurations
+    exitCode: 1,
     result: /0 of 1 rows, better in 0, the same in 1/,
   },
 ])(

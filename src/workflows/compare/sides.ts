@@ -4,19 +4,19 @@ import { joinWithCommas } from '../../format/phrases.js';
 import { withoutDefaultFlush } from '../../results/core/run-filters.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
 import { hasOutage } from '../../results/performance/notes.js';
-import { inWindowOf, type MeasuredValues } from '../../results/performance/run-measures.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { releaseOf } from '../../vocabulary/databases.js';
+import { asBaselineOf, type ComparedRun } from './compared-runs.js';
 import type { Point } from './measures.js';
 
 /** One side of a comparison: A or B. */
 export interface Side {
   name: string;
-  runs: readonly MeasuredValues[];
+  runs: readonly ComparedRun[];
 }
 
 /** Selects the runs of a release (`trixie`, `etcd`), the user's own build (`mine`), a stack (`valkey`) or a version of dqlite (`1.18.1`). */
-export function ofRelease(allRuns: readonly MeasuredValues[], name: string): Side {
+export function ofRelease(allRuns: readonly ComparedRun[], name: string): Side {
   const runs = allRuns.filter(({ configuration }) => releaseAndVersion(configuration).includes(name));
   if (runs.length > 0) return { name, runs };
   const validNames = new Set(allRuns.flatMap(({ configuration }) => releaseAndVersion(configuration)));
@@ -29,7 +29,7 @@ function releaseAndVersion(configuration: Configuration): string[] {
 }
 
 /** Selects all runs of a dataset. Blocks of two datasets may have equal names, so each block's name begins with the dataset's. */
-export function ofDataset(name: string, allRuns: readonly MeasuredValues[]): Side {
+export function ofDataset(name: string, allRuns: readonly ComparedRun[]): Side {
   return { name, runs: allRuns.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
 }
 
@@ -39,7 +39,7 @@ export interface CommonCondition {
   /** Which sources are compared, if a side has several. */
   sources: string;
   /** The runs of both sides and of their baselines. */
-  points: readonly (Point & MeasuredValues)[];
+  points: readonly (Point & ComparedRun)[];
 }
 
 export const pointsUnder = (conditions: readonly CommonCondition[]) =>
@@ -53,7 +53,7 @@ export function rowsUnder<Row extends { condition: string }>(
   return rows.filter(({ condition }) => ids.has(condition));
 }
 
-type Runs = readonly MeasuredValues[];
+type Runs = readonly ComparedRun[];
 
 /** If the sides have a release in common, runs are compared only within each release. Otherwise, the release is ignored. */
 export function commonConditions(a: Side, b: Side): CommonCondition[] {
@@ -64,7 +64,7 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
     database_label: null,
     ...(!hasCommonRelease && { database: null, debian_release: null }),
   };
-  const keyOf = ({ configuration }: MeasuredValues) =>
+  const keyOf = ({ configuration }: ComparedRun) =>
     configurationKey({ ...withoutLaterSettings(configuration), ...ignored });
   const [groupsA, groupsB] = [groupBy(a.runs, keyOf), groupBy(b.runs, keyOf)];
   const restA = [...groupsA].flatMap(([key, runs]) => (groupsB.has(key) ? [] : [runs]));
@@ -136,7 +136,7 @@ function pointsOf(side: Point['side'], runs: Runs, whole: Side) {
   const faults = runs.map(({ configuration }) => configuration).filter((fault) => !hasOutage(fault));
   const baselineRuns = whole.runs.flatMap((run) => {
     const fault = faults.find(({ baseline }) => baseline === run.configuration);
-    return fault ? inWindowOf(fault, run) : [];
+    return fault ? asBaselineOf(fault, run) : [];
   });
   return [
     ...runs.map((run) => ({ ...run, side })),
