@@ -11,6 +11,8 @@ export interface Origin {
   run_id: string;
   /** Its start and the checksums of its files; empty if it has neither. */
   source: string;
+  /** These stand for its machines, whose names `pack` changes. */
+  cpus: string;
   /** For a row of a table, in which other trials may have equal values: its line or trial, and its configuration. */
   row: string | null;
 }
@@ -42,6 +44,7 @@ const ORIGINS_SQL = `
     FROM sources JOIN named USING (run_id) GROUP BY run_id
   )
   SELECT run_id, concat(started_at, checksums) AS source,
+    concat(host_cpu_model, regexp_extract_all(machines, '"host_cpu_model": ?"[^"]*"')::VARCHAR) AS cpus,
     if(is_row, concat_ws(chr(10), name, database, fault, target_role, severity, workers, client_settings), NULL) AS row
   FROM named LEFT JOIN files USING (run_id)`;
 
@@ -62,8 +65,8 @@ export function findSharedRuns(a: Runs, b: Runs): SharedRuns {
 
 const settingKey = ({ configuration }: ComparedRun): string =>
   configurationKey({ ...configuration, campaign: '' });
-const sourceKey = ({ source, row, values }: Identity): string | null =>
-  source ? [source, row, values].join('\n') : null;
+const sourceKey = ({ source, cpus, row, values }: Identity): string | null =>
+  source ? [source, cpus, row, values].join('\n') : null;
 const rowKey = ({ row, values }: Identity): string | null => row && [row, values].join('\n');
 
 function idsAlsoIn(own: readonly Identity[], others: readonly Identity[], keyOf: typeof rowKey): Set<string> {
