@@ -76,18 +76,24 @@ function drawSplit(runs: readonly Run[], { trials, isPaired }: Experiment, rando
   return { a: drawn.flatMap((pair) => pair.slice(0, 1)), b: drawn.flatMap((pair) => pair.slice(1)) };
 }
 
-function sideOf(name: string, runs: readonly Run[], order: readonly number[], experiment: Experiment): Side {
-  if (experiment.isPaired) {
-    const own = runs.filter(({ trial }) => order.includes(trial));
-    return { name, runs: own.map((run) => ({ ...run, block: `${order.indexOf(run.trial)}` })) };
-  }
-  // configurations differ in their number of trials, and each is split evenly
+/** Configurations differ in their number of trials. Each gives both sides equally many. */
+function sideOf(
+  side: keyof Split,
+  runs: readonly Run[],
+  split: Split,
+  { trials, isPaired }: Experiment,
+): Side {
+  const order = split[side];
   const own = [...groupBy(runs, ({ configuration }) => configuration).values()].flatMap((ofRow) => {
-    const numbers = order.filter((number) => ofRow.some(({ trial }) => trial === number));
-    const taken = numbers.slice(0, Math.min(experiment.trials, Math.floor(numbers.length / 2)));
+    const has = (number: number | undefined) => ofRow.some(({ trial }) => trial === number);
+    const numbers = order.filter(has);
+    const taken = isPaired
+      ? order.filter((_, block) => has(split.a[block]) && has(split.b[block]))
+      : numbers.slice(0, Math.min(trials, Math.floor(numbers.length / 2)));
     return ofRow.filter(({ trial }) => taken.includes(trial));
   });
-  return ofDataset(name, own);
+  if (!isPaired) return ofDataset(side, own);
+  return { name: side, runs: own.map((run) => ({ ...run, block: `${order.indexOf(run.trial)}` })) };
 }
 
 /** "One row" keeps its leader, and "one outage row" loses it. A longer outage lasted over a second in each trial, and ended. */
@@ -123,10 +129,7 @@ export function percentFailing(
   for (let i = 0; i < splits; i++) {
     const split = drawSplit(runs, experiment, random);
     const runsOfB = changeAtRandom(runs, experiment, random);
-    const sides = [
-      sideOf('A', runs, split.a, experiment),
-      sideOf('B', runsOfB, split.b, experiment),
-    ] as const;
+    const sides = [sideOf('a', runs, split, experiment), sideOf('b', runsOfB, split, experiment)] as const;
     const { isWorse, isTested, untested } = judgeSides(sides, MARGIN);
     const isRefused = !isTested || untested.length > 0;
     if (isWorse || (experiment.factor === 1 && isRefused)) failures++;

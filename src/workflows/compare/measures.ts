@@ -94,10 +94,11 @@ export function measuresLeftToOutage(ofCondition: readonly Point[]): readonly Co
   const ofA = runsOf(ofCondition, 'A');
   const hasOutage = ofA.some((run) => run.losesLeader && (run.disruption_s || run.failed_fraction));
   const hasDowntime = (runs: readonly Point[]) => runs.some((run) => run.downtime_s != null);
-  if (!hasOutage) return [];
-  // a closed loop has no downtime, so its throughput counts unless the outage left next to none
-  if (!hasDowntime(ofA)) return ofA.every(({ served }) => (served ?? 0) < STANDSTILL_PER_S) ? ['served'] : [];
-  if (!hasDowntime(runsOf(ofCondition, 'B'))) return [];
+  // a closed loop has no downtime, so its throughput counts unless the loss of the leader left next to none
+  const standsStill = (run: Point) =>
+    run.losesLeader && run.onTime == null && (run.served ?? 0) < STANDSTILL_PER_S;
+  if (!hasDowntime(ofA)) return ofA.every(standsStill) ? ['served'] : [];
+  if (!hasOutage || !hasDowntime(runsOf(ofCondition, 'B'))) return [];
   return ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
 }
 

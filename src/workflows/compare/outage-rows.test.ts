@@ -98,6 +98,6 @@ test('B cannot hide its latency since the fault by having no request on time', (
 });
 
 test('the throughput of a closed loop counts, unless the outage leaves next to none', () => {
-  assert.deepEqual(worseMeasures({ downtime_s: null, served: 50 }, { served: 5 }), ['served']);
-  assert.deepEqual(worseMeasures({ downtime_s: null, served: 0.5 }, { served: 0 }), []);
+  assert.deepEqual(worseMeasures({ downtime_s: null, onTime: null, served: 50 }, { served: 5 }), ['served']);
+  assert.deepEqual(worseMeasures({ downtime_s: null, onTime: null, served: 0.5 }, { served: 0 }), []);
 });
