@@ -7,7 +7,7 @@ import type { Log } from './logs/log.js';
 import type { Series } from './series/run.js';
 import type { StatedRun } from './stated-run.js';
 import type { StatedTimes } from './stated-time.js';
-import type { StatedOutage, Total } from './totals/run.js';
+import type { FurtherResult, StatedOutage, Total } from './totals/run.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */
 export interface RunToIngest {
@@ -22,6 +22,9 @@ export interface RunToIngest {
   /** Only for a run without single requests: its totals, and all that its file and the user tell about it. */
   totals?: Total[];
   told?: StatedRun;
+  /** The user's own parameters, by their headings. Those that are equal in all runs are among them. */
+  parameters?: Readonly<Record<string, string>>;
+  furtherResults?: FurtherResult[];
   /** Its throughput over time, if it was imported as that. */
   series?: Series;
   /** Its outage, if it was imported as a number. */

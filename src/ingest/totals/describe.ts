@@ -151,6 +151,7 @@ function describeRun(
       }),
     },
     told,
+    furtherResults: run.furtherResults,
     ...(series && { series }),
     ...(outage && { outage }),
     totals: totals.map((one) => ({

@@ -10,6 +10,13 @@ export type Total = Omit<Row<'run_totals'>, 'run_id'>;
 export type StatedOutage = Omit<Row<'stated_outages'>, 'run_id'>;
 export type TotalKind = Total['kind'];
 
+/** A number in a user's table that is neither a parameter nor a standard result, such as `cpu_pct`. */
+export interface FurtherResult {
+  kind: TotalKind;
+  name: string;
+  value: number;
+}
+
 /** A run of which no single requests are known: a row of a table, a time series, or the summary of a load tool. */
 export interface TotalsRun {
   /** Tells it from the other runs of its file. */
@@ -18,6 +25,7 @@ export interface TotalsRun {
   tool?: string;
   /** Empty if the run failed, or if they follow from its series. */
   totals: Total[];
+  furtherResults?: FurtherResult[];
   series?: Series;
   outage?: StatedOutage;
   /** What its file tells. `fault` is missing if the file does not tell that. */

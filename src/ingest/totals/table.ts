@@ -203,9 +203,21 @@ function runsOf(rows: readonly ReadRow[], columns: Columns): TotalsRun[] {
     return {
       runName: hasIds ? idOf(first) : `line-${first.row.line}`,
       totals,
+      furtherResults: own.flatMap(({ row, totals: ofRow }) =>
+        ofRow.flatMap(({ kind }) =>
+          columns.unused.flatMap((name) =>
+            /^[\d.]+$/.test(row.fields[name] ?? '') ? { kind, name, value: Number(row.fields[name]) } : [],
+          ),
+        ),
+      ),
       ...(outage && { outage }),
       ...(failure && { failure }),
-      settings: first.settings,
+      settings: {
+        ...first.settings,
+        ...(/^\d+$/.test(textOf(first.row, columns, 'trial')) && {
+          trial: Number(textOf(first.row, columns, 'trial')),
+        }),
+      },
       isUnnumbered,
     };
   });

@@ -56,6 +56,13 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
       name,
       String(Number(text)) === text ? Number(text) : text,
     ]);
+    run.parameters = Object.fromEntries(
+      factsOf([
+        ...(byUse.get('setting') ?? []),
+        ...(byUse.get('fault') ?? []),
+        ...(told?.extraColumns?.parameters ?? []),
+      ]),
+    );
     if (settings.length > 0) row.client_settings = JSON.stringify(Object.fromEntries(settings));
     const usualName = [row.fault, row.target_role].filter((one) => one !== NOT_KNOWN).join('-');
     const details = isHealthy(run)
