@@ -7,14 +7,12 @@ import { type LogFile, logFileOf, plainLayoutOf, toolLayoutOf } from './logs/rec
 import { layoutOfTable } from './logs/table.js';
 import { parquetTable } from './logs/tables.js';
 import { binaryFileReason, knownOutputReason } from './logs/tools/refused.js';
-import { type FoundSeries, seriesIn } from './series/recognise.js';
-import { hasTotals, type TotalsTable, totalsTableIn } from './totals/recognise.js';
+import { type FoundTable, tableIn } from './table/read.js';
 import { summaryToolOf } from './totals/summaries/index.js';
 
 type Kind =
   | { kind: 'log'; file: LogFile }
-  | { kind: 'series'; series: FoundSeries }
-  | { kind: 'totals'; table: TotalsTable }
+  | FoundTable
   | { kind: 'summary'; tool: string }
   | { kind: 'empty' }
   | ({ kind: 'unreadable' } & Refusal);
@@ -39,13 +37,12 @@ async function textKind(head: Head, told: Told): Promise<Kind> {
   const knownOutput = knownOutputReason(head);
   const isOfTool = (knownOutput ?? summaryToolOf(head, 'head')) !== undefined;
   // the output of a tool is only read as a table if the user names its columns
-  const series = !isOfTool || told.totalsColumns ? await seriesIn(head, told) : undefined;
-  if (series) return { kind: 'series', series };
+  const ofTool = isOfTool && told.totalsColumns ? await tableIn(head, told) : undefined;
+  if (ofTool?.kind === 'series') return ofTool;
   if (isOfTool) return { kind: 'unreadable', refusal: knownOutput ?? 'has no totals', isOfTool };
   const binary = binaryFileReason(head);
   if (binary) return { kind: 'unreadable', refusal: binary, isBinary: true };
-  const table = totalsTableIn(head, told);
-  return table ? { kind: 'totals', table } : logKind(head, plainLayoutOf(head, told), told);
+  return (await tableIn(head, told)) ?? logKind(head, plainLayoutOf(head, told), told);
 }
 
 async function parquetKind(head: Head, told: Told): Promise<Kind> {
@@ -56,11 +53,7 @@ async function parquetKind(head: Head, told: Told): Promise<Kind> {
       refusal: 'is a Parquet file that is cut off, damaged or compressed as a whole',
       isOfTool: true,
     };
-  const series = await seriesIn(head, told);
-  if (series) return { kind: 'series', series };
-  if (hasTotals(table, told))
-    return { kind: 'unreadable', refusal: 'is a table of runs in Parquet, which only a query reads' };
-  return logKind(head, layoutOfTable(table, told), told);
+  return (await tableIn(head, told)) ?? logKind(head, layoutOfTable(table, told), told);
 }
 
 function logKind(head: Head, layout: Layout | Refusal, told: Told): Kind {

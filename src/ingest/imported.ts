@@ -32,7 +32,7 @@ export function describeImportedRun(
   const labelled = labelledSettings(location, mapping, given);
   const settings = labelled?.fault ? { ...given, ...labelled } : given;
   const allStated = { ...told.shared, ...given, ...labelled };
-  const { stated, facts, extraColumns, ...columns } = allStated;
+  const { stated, facts, ...columns } = allStated;
   const isOwnLoad = location.kind !== 'benchmark';
   const log = location.kind === 'log' ? location.log : undefined;
   // a log that stands alone is taken to have no fault; beside mapped ones, it must not become their baseline by accident

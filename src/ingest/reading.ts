@@ -62,11 +62,10 @@ function shapeOf({ log, series }: RunToIngest): Shape {
   return series ? 'series' : 'runs';
 }
 
-function descriptionOf({ row, told }: RunToIngest): ShownRow {
+function descriptionOf({ row, parameters }: RunToIngest): ShownRow {
   const { database, fault, target_role, severity, severity_unit, workers, inject_at_s } = row;
-  const parameters = (told?.extraColumns?.parameters ?? []).map((name) => [name, told?.facts?.[name]]);
   const { rate, ...settings } = {
-    ...Object.fromEntries(parameters),
+    ...parameters,
     ...JSON.parse(row.client_settings ?? '{}'),
   };
   return {

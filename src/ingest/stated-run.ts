@@ -33,8 +33,6 @@ export type StatedRun = Partial<Row<'runs'>> & {
   facts?: Readonly<Record<string, string>>;
   /** The facts that are settings for certain. Another may be a result, or describe the fault. */
   knownSettings?: readonly string[];
-  /** What its own table shows of its extra columns. The trailing ones stand among its results. */
-  extraColumns?: Record<'parameters' | 'unused' | 'trailing', readonly string[]> & { areStated?: boolean };
   /** For totals: what tells the fault from others of its kind, such as the level `high`. */
   faultDetails?: string;
 };

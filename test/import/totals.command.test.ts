@@ -11,13 +11,14 @@ baseline,,8,1,700,1000
 baseline,,8,1,700,1000
 baseline,,8,1,1000,4000
 baseline,,8,2,100,1000
+baseline,,8,2,100,1000
 freeze,leader,8,1,200,9000
 `;
 
 const BARS = [
   'Freeze, leader, seed=1|No fault, seed=1|1|200|9',
   'No fault, seed=1||3|800|2',
-  'No fault, seed=2||1|100|1',
+  'No fault, seed=2||2|100|1',
 ];
 
 async function barsOf(folder: string): Promise<string[]> {

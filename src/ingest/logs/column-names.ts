@@ -20,7 +20,7 @@ const NAMES: Record<Role, readonly string[]> = {
   final: ['final', 'is_final', 'final_read'],
 };
 
-const UNIT_WORDS: Record<Unit, RegExp> = {
+export const UNIT_WORDS: Record<Unit, RegExp> = {
   s: /^(s|secs?|seconds?)$/,
   ms: /^(ms|msecs?|millis|milliseconds?)$/,
   us: /^(us|usecs?|micros|microseconds?)$/,

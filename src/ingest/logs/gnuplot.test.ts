@@ -62,7 +62,7 @@ test.for(['\n\n', '\n', ''])('comments name the blocks, after %j', async (gap, c
 
 test('blocks without names are trials only if the user says so', async (context) => {
   const text = '# threads tps\n1  50\n\n\n1  70\n';
-  await assertUserError(runsIn(context, text), /parameters=data_block.*trial=data_block/s);
+  await assertUserError(runsIn(context, text), /parameters=none.*parameters=data_block/s);
   assert.deepEqual(await runsIn(context, text, 'trial=data_block'), ['1 50', '1 70']);
   assert.deepEqual(await runsIn(context, text, 'parameters=data_block'), [
     '1 50  {"data_block":1}',

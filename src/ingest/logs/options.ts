@@ -31,6 +31,8 @@ export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   values: Values;
   /** The name of the fault whose level is in a column. */
   fault?: string;
+  /** The stated length of each run, in seconds. */
+  duration?: number;
   /** The stated time of the fault, as the user gave it. */
   injectAt?: unknown;
   /** As in `Layout`. */
@@ -40,6 +42,7 @@ export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
 }
 
 const SERIES_ROLES = ['time', 'cumulative', 'read_cumulative', 'write_cumulative', 'p95', 'max'];
+const FAILURE_ROLES = ['attempted', 'failed_percent', 'failed_fraction', 'cumulative_errors'];
 
 export function parseLogOptions({
   columns = '',
@@ -49,7 +52,8 @@ export function parseLogOptions({
   timeZone,
   fault,
   injectAt,
-}: LogOptions & Pick<Told, 'fault' | 'injectAt'>): Told {
+  duration,
+}: LogOptions & Pick<Told, 'fault' | 'injectAt' | 'duration'>): Told {
   if (oneRun && split) throw new UserError('--one-run and --split contradict each other: give one of them');
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw new UserError(`--time-zone: expected a name such as Europe/Berlin or UTC, received "${timeZone}"`);
@@ -57,7 +61,12 @@ export function parseLogOptions({
   const toldColumns = pairsIn(
     '--columns',
     columns,
-    [...roles, ...TOTALS_ROLES, ...SERIES_ROLES],
+    [
+      ...roles,
+      ...TOTALS_ROLES,
+      ...SERIES_ROLES,
+      ...FAILURE_ROLES.flatMap((role) => [role, `read_${role}`, `write_${role}`]),
+    ],
     'start=ts:ms',
   ).map(([role, text]) => {
     const isTime =
@@ -86,6 +95,7 @@ export function parseLogOptions({
     split,
     timeZone,
     ...(fault && { fault }),
+    ...(duration && { duration }),
     ...(injectAt !== undefined && { injectAt }),
   };
 }

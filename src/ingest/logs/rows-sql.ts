@@ -1,6 +1,7 @@
 import { literal } from '../../dataset/duck.js';
 import { ATTEMPT_REASONS } from '../../vocabulary/attempts.js';
 import { MISSING_WORDS } from '../missing-values.js';
+import { instantSql, plainNumberSql, shiftedSql } from '../values-sql.js';
 import { type Field, type Layout, TIME_ROLES, type TimeField, UNIT_NS } from './layout.js';
 import {
   endingSql,
@@ -60,7 +61,7 @@ export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' 
   ];
   const ns = times.map(
     (field) =>
-      `${shifted(isStrict ? strictNs(field, layout) : lenientNs(field, layout), field, layout)} AS ${field.role}_at`,
+      `${shiftedSql(isStrict ? strictNs(field, layout) : lenientNs(field, layout), field.unit === 'iso' ? layout.shifts : [])} AS ${field.role}_at`,
   );
   const client = layout.hasNamedClients
     ? `if(${text(fields.client)} IS NULL, NULL, hash(${text(fields.client)}) >> 33)::INTEGER`
@@ -195,15 +196,6 @@ const numberType = ({ unit }: TimeField) => (unit === 'ns' ? 'BIGINT' : 'DOUBLE'
 const withDate = (text: string, { isTimeOfDay }: TimeField) =>
   isTimeOfDay ? `'1970-01-01 ' || ${text}` : text;
 
-function shifted(ns: string, { unit }: TimeField, { shifts: [first, ...later] = [] }: Layout): string {
-  if (unit !== 'iso' || !first) return ns;
-  const nsOf = (ms: number) => `(${ms}::BIGINT * 1000000)`;
-  const cases = later
-    .toReversed()
-    .map(({ fromMs, byMs }) => `WHEN ${ns} >= ${nsOf(fromMs)} THEN ${nsOf(byMs)}`);
-  return `${ns} + CASE ${cases.join(' ')} ELSE ${nsOf(first.byMs)} END`;
-}
-
 function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string {
   if (field.unit === 'iso')
     return `epoch_ns((${withDate(field.sql, field)})::${source.format === 'parquet' ? 'VARCHAR::' : ''}TIMESTAMP_NS)`;
@@ -215,13 +207,8 @@ function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string
 
 function lenientNs(field: TimeField, { hasDecimalComma }: Layout): string {
   const text = `trim((${field.sql})::VARCHAR)`;
-  // Go and Ruby write a blank before the offset, and Go the zone's name after it
-  const date = `regexp_replace(replace(${withDate(text, field)}, ',', '.'), ' ([-+]\\d\\d(:?\\d\\d)?)( [A-Z]+)?$', '\\1')`;
-  if (field.unit === 'iso') return `TRY(epoch_ns(${date}::TIMESTAMP_NS))`;
-  const [thousands, decimal] = hasDecimalComma ? ['.', ','] : [',', '.'];
-  const marks = `[${thousands} ''’\u00a0\u202f]`;
-  const digits = `if(regexp_matches(${text}, '^[-+]?\\d{1,3}(${marks}\\d{3})+([${decimal}]\\d*)?$'), regexp_replace(${text}, '${marks}', '', 'g'), ${text})`;
-  const number = hasDecimalComma ? `translate(${digits}, ',.', '.!')` : digits;
+  if (field.unit === 'iso') return instantSql(withDate(text, field));
+  const number = plainNumberSql(text, hasDecimalComma);
   return `TRY(${scaled(`(${number})::${numberType(field)}`, field)})`;
 }
 

@@ -4,7 +4,7 @@ import { closestName, UserError } from '../../common/errors.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { NAMES_TO_GIVE } from '../import-refusal.js';
-import { findColumn, plainName, unitIn } from '../logs/column-names.js';
+import { plainName, unitIn } from '../logs/column-names.js';
 import { meaningOf } from '../series/headings.js';
 import { descriptionIn } from '../totals/headings.js';
 import type { Shape } from '../unclear-file.js';
@@ -27,9 +27,11 @@ export const MEASURES: Record<Shape, readonly string[]> = {
   ],
   runs: [
     'kind',
+    'status',
     'seconds',
     'throughput_per_s',
     'failed_per_s',
+    'failed_fraction',
     'mean_ms',
     ...PERCENTILE_COLUMNS,
     'outage_s',
@@ -57,10 +59,10 @@ export const DESCRIPTIONS: readonly string[] = [
   'run_id',
 ];
 
-const STANDARD_NAMES = [...new Set([...Object.values(MEASURES).flat(), ...DESCRIPTIONS])];
+export const STANDARD_NAMES = [...new Set([...Object.values(MEASURES).flat(), ...DESCRIPTIONS])];
 
 export const isNumberColumn = (name: string): boolean =>
-  STANDARD_NAMES.includes(name) && /_m?s$|^(seconds|workers|severity|block)$/.test(name);
+  STANDARD_NAMES.includes(name) && /_m?s$|^(seconds|workers|severity|block|failed_fraction)$/.test(name);
 
 const SHAPES: Record<Shape, { words: string; needs: readonly string[] }> = {
   requests: { words: 'a log of requests (with sent_s or due_s)', needs: ['latency_ms', 'outcome'] },
@@ -77,6 +79,10 @@ export function shapeOf(names: readonly string[]): Shape {
   if (names.includes('sent_s') || names.includes('due_s')) shape = 'requests';
   const { words, needs } = SHAPES[shape];
   const isMeasured = needs.some((name) => names.includes(name));
+  if (shape === 'runs' && !isMeasured && names.includes('latency_ms'))
+    throw new UserError(
+      'the result of the query has latency_ms, but lacks the time of each request, sent_s or due_s. Without a clock, summarize the latencies, as in “median(…) as p50_ms … group by all”',
+    );
   if (shape === 'runs' && !isMeasured)
     throw new UserError(
       `no result of the query has a standard name. Rename its columns, as in “… as throughput_per_s”:\n${NAMES_TO_GIVE}`,
@@ -96,13 +102,20 @@ These describe a run: ${DESCRIPTIONS.join(', ')}. A column with a different name
 function problemOf(name: string, shape: Shape): string | undefined {
   if (MEASURES[shape].includes(name) || DESCRIPTIONS.includes(name) || name === UNIT_SETTING)
     return undefined;
-  if (STANDARD_NAMES.includes(name)) return `that has no ${name}`;
+  if (STANDARD_NAMES.includes(name) && !(shape === 'series' && name === 'status'))
+    return `that has no ${name}`;
   if (/[()]/.test(name)) return `${name} needs a name, given with AS`;
   const meant = standardNameNear(name, shape);
   return meant && `${name} is no standard name (did you mean ${meant}?)`;
 }
 
 const ROLE_NAMES: Readonly<Record<string, string>> = { rate: 'offered_per_s' };
+const SYNONYMS: readonly (readonly [string, RegExp])[] = [
+  ['outage_s', /^(disruption|downtime)$/],
+  ['outcome', /^(success|ok|succeeded|status_code|http_status|code)$/],
+  ['status', /^(success|succeeded|outcome)$/],
+  ['failed_fraction', /^(errors|(error|failed|failure)s?_(requests|ops|count|percent|pct|ratio|rate))$/],
+];
 const withoutUnit = (name: string): string => name.replace(/(_per)?_[a-z]+$/, '');
 
 /** Finds the standard name of which this is a usual synonym, a variant in another unit, or a misspelling. */
@@ -114,8 +127,8 @@ function standardNameNear(heading: string, shape: Shape): string | undefined {
   if (sameStem) return sameStem;
   const role = descriptionIn(name)?.role ?? '';
   if (known.includes(ROLE_NAMES[role] ?? role)) return ROLE_NAMES[role] ?? role;
-  if (shape === 'requests' && findColumn([name], 'outcome') === 0) return 'outcome';
-  if (/^(disruption|downtime)$/.test(stem)) return 'outage_s';
+  const [synonym] = SYNONYMS.find(([other, pattern]) => known.includes(other) && pattern.test(stem)) ?? [];
+  if (synonym) return synonym;
   const meaning = meaningOf(name);
   // `failures` may count failed nodes, and `requests` may have been chosen
   if (meaning && meaning.form !== 'count' && known.includes(meaning.measure)) return meaning.measure;

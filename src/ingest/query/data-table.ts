@@ -10,10 +10,9 @@ import type { DataUse } from '../../dataset/query-data.js';
 import { gnuplotTable } from '../logs/gnuplot.js';
 import { DATA_BLOCK, isNumeric, rowConverter } from '../logs/gnuplot-rows.js';
 import { EXAMPLE_ROWS, type Head, isParquet, readHead } from '../logs/head.js';
-import { parseLogOptions } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
 import { cellsIn } from '../logs/tables.js';
-import { widestTable } from '../totals/recognise.js';
+import { headerIn } from '../table/header.js';
 import { columnsOf, type FileColumn } from './file-columns.js';
 
 /** Rewrites the lines of a file that DuckDB cannot read as it is. */
@@ -68,7 +67,7 @@ const asTable: Rewrite = (head, lines) => {
 
 /** A spreadsheet pads a title with empty cells, so DuckDB takes it for the header. */
 function countTitleLines(head: Head): number {
-  const table = isJson(head) ? undefined : widestTable(head, parseLogOptions({}));
+  const table = isJson(head) ? undefined : headerIn(head);
   if (table?.source.format !== 'csv' || table.columns.some(({ name }) => isNumeric(name))) return 0;
   const titles = cellsIn(head.lines.slice(0, table.titleLines).join('\n'), table.source.separator);
   const mostCells = Math.min(2, table.columns.length - 1);

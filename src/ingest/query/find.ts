@@ -13,7 +13,7 @@ import type { FoundRuns } from '../find-runs.js';
 import type { LogOptions } from '../logs/options.js';
 import type { RunOptions } from '../stated-run.js';
 import { flagOf } from '../unused-options.js';
-import { isNumberColumn, MEASURES, shapeOf } from './columns.js';
+import { isNumberColumn, MEASURES, STANDARD_NAMES, shapeOf } from './columns.js';
 import { dataFilesIn, filesIn } from './data-files.js';
 import { asLines, copyPath, type DataTable, dataSql, dataTableOf } from './data-table.js';
 import { runsOfResult } from './runs.js';
@@ -147,7 +147,10 @@ async function storeResult({ duck: { connection }, sql, fail }: FileQuery): Prom
   const statement = await connection
     .prepare(sql)
     .catch((cause) => fail(cause, UNKNOWN_TABLE.test(cause.message) ? DATA_ADVICE : ''));
-  const names = Array.from({ length: statement.columnCount }, (_, i) => statement.columnName(i));
+  // DuckDB names a column as its file does, also if the query has it in lower case
+  const names = Array.from({ length: statement.columnCount }, (_, i) => statement.columnName(i)).map(
+    (name) => STANDARD_NAMES.find((standard) => standard === name.toLowerCase()) ?? name,
+  );
   shapeOf(names); // before the query runs
   const columns = names.map((name, i) => {
     const [column, type] = [quoteName(name), statement.columnType(i).toString()];
@@ -162,7 +165,12 @@ async function storeResult({ duck: { connection }, sql, fail }: FileQuery): Prom
     const number = `${column}${type === 'FLOAT' ? '::VARCHAR' : ''}::DOUBLE`;
     const mayBeInfinite = name === 'outage_s' || name === 'failover_s';
     const isValue = mayBeInfinite ? `NOT isnan(${number})` : `isfinite(${number})`;
-    return `${isNumber ? `if(${isValue}, ${number}, NULL)` : `${column}::VARCHAR`} AS ${column}`;
+    // a log may have millions of rows, and its reader trims these itself
+    const text =
+      MEASURES.requests.includes(name) && name !== 'kind'
+        ? `${column}::VARCHAR`
+        : `trim(nfc_normalize(translate(${column}::VARCHAR, '\u00a0\u202f', '  ')))`;
+    return `${isNumber ? `if(${isValue}, ${number}, NULL)` : text} AS ${column}`;
   });
   await connection.run(`CREATE TABLE raw_result AS ${sql}`).catch(fail);
   // people part the rows of a table with empty ones. Among results alone, such a row is a run that failed

@@ -30,6 +30,37 @@ test('rows that are described alike are trials, and other columns are parameters
   );
 });
 
+test('a status is obeyed, and a trial without a result fails its operation type', async (context) => {
+  const runs = await runsOf(
+    context,
+    `from (values (6, 'read', 900, 'ok'), (6, 'write', null, null), (7, 'read', 0, 'crashed'), (7, 'write', 5, 'Timeout'))
+       rows(trial, kind, throughput_per_s, status)`,
+  );
+  assert.deepEqual(
+    runs.map(({ row, totals }) => [row.trial, row.status, row.status_reason, totals?.length]),
+    [
+      [6, 'complete', 'its writes failed', 1],
+      [7, 'failed', 'its status is crashed', 0],
+    ],
+  );
+});
+
+test('a failed fraction gives the rate of failures', async (context) => {
+  const [run] = await runsOf(context, 'select 100 as throughput_per_s, 0.75 as failed_fraction');
+  assert.equal(run?.totals?.[0]?.failed_per_s, 300);
+});
+
+test('capitals in a heading, stray spaces and Unicode forms make no other run', async (context) => {
+  const runs = await runsOf(
+    context,
+    `from (values ('caf\u00e9', 1), ('cafe\u0301 ', 2), ('\u00a0caf\u00e9', 3)) rows("Fault", p50_ms)`,
+  );
+  assert.deepEqual(
+    runs.map(({ row }) => `${row.run_id} ${row.fault}`),
+    ['trial-1 café', 'trial-2 café', 'trial-3 café'],
+  );
+});
+
 test('a parameter that looks measured stays a parameter', async (context) => {
   const runs = await runsOf(
     context,
@@ -154,7 +185,10 @@ test.for([
   ['select 1 as p50_ms, 2 as ops_per_sec', /did you mean throughput_per_s/],
   ['select 1 as p50_ms, 2 as severty', /did you mean severity/],
   ['select 1 as p50_ms, 2 as threads', /did you mean workers/],
-  ['select 1 as p50_ms, 2 as "Fault"', /did you mean fault/],
+  ['select 1.5 as latency_ms', /has latency_ms, but lacks the time of each request, sent_s or due_s/],
+  ['select 9 as throughput_per_s, 3 as failed_requests', /did you mean failed_fraction/],
+  ['select 9 as p50_ms, 0.5 as failed_fraction', /beside a throughput_per_s/],
+  ["select 9 as p50_ms, 'odd' as status", /expected a word such as ok or failed/],
   ['select 1 as p50_ms, 2 as latency_ms', /has no latency_ms/],
   ['select 1 as p50_ms, 2 as p50_ms', /p50_ms comes twice/],
   ['select 1 as p50_ms, avg(2)', /needs a name/],

@@ -3,6 +3,7 @@
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { literal, quoteName, runSql } from '../../dataset/duck.js';
+import { queryRows } from '../../dataset/open.js';
 import type { QueryOverFiles } from '../../dataset/query-csv.js';
 import type { RunLocation } from '../find-runs.js';
 import { readHead } from '../logs/head.js';
@@ -12,13 +13,14 @@ import { logFileOf } from '../logs/recognise.js';
 import { MAX_GROUPS } from '../logs/row-groups.js';
 import { layoutOfTable } from '../logs/table.js';
 import { parquetTable } from '../logs/tables.js';
-import { MAX_WARM_UP_S } from '../series/table.js';
+import { MAX_WARM_UP_S } from '../series/run.js';
 import type { RunOptions } from '../stated-run.js';
 import type { Shape } from '../unclear-file.js';
 import { MEASURES } from './columns.js';
 import { requireClearTypes } from './doubts.js';
-import { seriesOf, totalsOf } from './measurements.js';
+import { seriesOf } from './series.js';
 import { type QueryRow, type Span, settingsOf, textOf } from './settings.js';
+import { hasResult, totalsOf } from './totals.js';
 
 export interface QueryResult extends QueryOverFiles {
   shape: Shape;
@@ -42,27 +44,31 @@ export async function runsOfResult(
   await requireClearTypes(result);
   const runs = await numberRuns(result);
   const measures = names.filter((name) => MEASURES[shape].includes(name)).map(quoteName);
-  const runName = `[${runs.map(({ name }) => literal(name))}][run_no]`;
+  // the names of a million runs would be too long a list, and only a log is read from the file again
+  const runName = shape === 'requests' ? `[${runs.map(({ name }) => literal(name))}][run_no]` : 'run_no';
   await duck.connection.run(
     `COPY (SELECT ${runName} AS run_id, ${measures} FROM numbered) TO ${literal(path)} (FORMAT parquet)`,
   );
   if (shape === 'requests') return logsOf(result, runs, options);
 
   const order = shape === 'series' ? 'ORDER BY time_s' : '';
-  const rows = await runSql<QueryRow>(
-    duck,
-    `SELECT ${runName} AS run_id, ${measures} FROM numbered ${order}`,
-  );
-  const rowsByRun = groupBy(rows, (row) => row['run_id']);
-  return runs.map(({ name, row, span }) => {
-    const own = rowsByRun.get(name) ?? [];
+  const rows = await queryRows<QueryRow>(duck, { sql: `SELECT run_no, ${measures} FROM numbered ${order}` });
+  const rowsByRun = groupBy(rows, (row) => row['run_no']);
+  const namesTrials = names.some((name) => /^(trial|run_id|status)$/.test(name));
+  return runs.map(({ name, row, span }, i) => {
+    const own = rowsByRun.get(i + 1) ?? [];
     const settings = settingsOf(row, options, span);
+    // unless rows name their trials, an empty one beside others is an operation that the workload lacks
+    const stated = namesTrials || !own.some(hasResult) ? own : own.filter(hasResult);
     const measured =
-      shape === 'series' ? seriesOf(name, own, span.zeroS, settings.duration_s) : totalsOf(own);
+      shape === 'series' ? seriesOf(name, own, span.zeroS, settings.duration_s) : totalsOf(stated);
     const run = { ...measured, settings };
     return { kind: 'totals', folder: path, root: '.', name, run };
   });
 }
+
+/** A chosen limit. Each run is kept in memory. */
+const MAX_RUNS = 5_000_000;
 
 /** Makes the table `numbered`, in which each row has the number of its run. In a table of runs, rows that are described alike are trials. */
 async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun[]> {
@@ -85,9 +91,10 @@ async function numberRuns({ duck, shape, names }: QueryResult): Promise<QueryRun
   if (groups.length === 0) throw new UserError('the query returns no rows: check its conditions');
   if (groups.some(({ untimed }) => untimed > 0))
     throw new UserError(`the query returns rows without ${clock}: leave them out with where`);
-  if (groups.length > MAX_GROUPS)
+  const maxRuns = shape === 'runs' ? MAX_RUNS : MAX_GROUPS;
+  if (groups.length > maxRuns)
     throw new UserError(
-      `the query has over ${MAX_GROUPS} runs. Aggregate its rows, or check the conditions of its joins. What separates runs: ${describing.join(', ') || 'nothing'}`,
+      `the query has over ${maxRuns} runs. Aggregate its rows, or check the conditions of its joins. What separates runs: ${describing.join(', ') || 'nothing'}`,
     );
   const rows = groups.map(({ repeat_no, first_s, last_s, untimed, ...row }) => row);
   const repeated = groups.find(({ repeat_no }) => repeat_no > 1);

@@ -11,7 +11,7 @@ import {
   type StatedRun,
   settingsOfOptions,
 } from '../stated-run.js';
-import { meansNoFault } from '../totals/fault-words.js';
+import { meansNoFault, trialNumberIn } from '../totals/fault-words.js';
 import { DESCRIPTIONS } from './columns.js';
 
 /** Numbers are finite, except for the times of an outage. */
@@ -59,6 +59,7 @@ export function settingsOf(row: QueryRow, options: RunOptions, span: Span): Stat
     throw wrongValue('database', 'a system. Leave out a row of totals with where', database);
   const [workers, block] = [countOf(row, 'workers'), countOf(row, 'block')];
   const [rate, durationS] = [numberOf(row, 'offered_per_s'), numberOf(row, 'duration_s') ?? options.duration];
+  const trial = trialNumberIn(textOf(row, 'trial'));
   const { stated } = settingsOfOptions(options).unmapped;
   return {
     ...(stated?.inject && { stated: { ...stated, areOnFileClock: true } }),
@@ -66,10 +67,10 @@ export function settingsOf(row: QueryRow, options: RunOptions, span: Span): Stat
     ...(database && { database: databaseName(database) }),
     ...(workers && { workers }),
     ...(block && { block }),
+    ...(trial !== undefined && { trial }),
     ...(durationS && { duration_s: lengthOf(durationS, span) }),
     ...(rate && { arrivals: 'open', offered_per_s: rate }),
     facts: { ...Object.fromEntries(facts), rate: String(rate || '') },
-    extraColumns: { parameters, unused: [], trailing: [], areStated: true },
   };
 }
 

@@ -1,9 +1,8 @@
 // Turns the time stamps of a series into intervals, and its counts into rates.
 
 import type { TotalKind } from '../totals/run.js';
-import { usualStep } from './groups.js';
 import type { Form, Meaning } from './headings.js';
-import { at, differencesOf, fractionOf, medianOf } from './numbers.js';
+import { at, differencesOf, fractionOf, medianOf, usualStep } from './numbers.js';
 import type { Intervals } from './run.js';
 
 /** Which end of its interval the time of a row is. */

@@ -2,10 +2,9 @@
 
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Summary } from '../totals/summaries/summary.js';
-import { MIN_ROWS, usualStep } from './groups.js';
 import { intervalsOf, toMicroseconds } from './intervals.js';
-import { at, differencesOf } from './numbers.js';
-import { OPTIONAL_MEASURES, type OptionalMeasure, type Series } from './run.js';
+import { at, differencesOf, usualStep } from './numbers.js';
+import { MIN_ROWS, OPTIONAL_MEASURES, type OptionalMeasure, type Series } from './run.js';
 
 export interface Progress extends Partial<Record<OptionalMeasure, number | null>> {
   /** The end of its interval: seconds since the start, or Unix time. */

@@ -29,3 +29,9 @@ export interface Intervals extends Partial<Record<OptionalMeasure, ArrayLike<num
 
 export const OPTIONAL_MEASURES = ['failed_per_s', 'mean_ms', 'p50_ms', 'p95_ms', 'p99_ms', 'max_ms'] as const;
 export type OptionalMeasure = (typeof OPTIONAL_MEASURES)[number];
+
+/** Fewer rows are no series. */
+export const MIN_ROWS = 3;
+
+/** A relative clock that begins later than this is that of a machine, not of the run. */
+export const MAX_WARM_UP_S = 300;

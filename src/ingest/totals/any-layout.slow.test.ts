@@ -58,7 +58,7 @@ function studyOf(random: () => number) {
   const configurations = ['none', 'leader_crash'].flatMap((fault) =>
     levels.flatMap((level) => loads.map((clients) => ({ fault, [name]: level, clients }))),
   );
-  return configurations.map((configuration, i) =>
+  const study = configurations.map((configuration, i) =>
     trials.map((trial) => ({
       parameters: { ...configuration, ...(isNumbered && { trial }) },
       results: {
@@ -68,22 +68,22 @@ function studyOf(random: () => number) {
       },
     })),
   );
+  return { study, parameter: name };
 }
 
 test.for(Object.entries(LAYOUTS))(
   'known results are read correctly, or refused with the cause: %s',
   async ([name, write], context) => {
     const random = createRandom(name.length);
-    let refusals = 0;
     for (let round = 0; round < 25; round++) {
-      const study = studyOf(random);
+      const { study, parameter } = studyOf(random);
       const text = write(study.flat());
       const paths = [join(writeFiles(context, { 'a.txt': text }), 'a.txt')];
       const { runs } = await discoverRuns({ paths }).catch((error) => {
         assert.ok(error instanceof UnclearFile, `${error}\n${text}`);
-        assert.match(error.message, /differ only in retries,/, text);
-        refusals++;
-        return discoverRuns({ paths, columns: 'ignore=retries' });
+        assert.match(error.message, /differ only in/, text);
+        assert.ok(name === 'results first' || !text.includes('trial'), text);
+        return discoverRuns({ paths, columns: `parameters=${parameter}` });
       });
       const read = groupBy(runs, ({ row }) => [row.scenario, row.workers, row.client_settings].join());
       assert.deepEqual(
@@ -112,6 +112,5 @@ test.for(Object.entries(LAYOUTS))(
       );
       assert.doesNotMatch([...read.keys()].join(), /retries|hit_rate|p95|bytes/, text);
     }
-    assert.ok(refusals < 10);
   },
 );

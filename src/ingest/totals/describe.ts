@@ -16,7 +16,7 @@ import { draftMapping } from './draft-mapping.js';
 import { meansNoFault } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 import { datedTrialsNotes, nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
-import { possibleCurveNotes } from './possible-curves.js';
+import { addParameters, requireTrials } from './parameters.js';
 import type { Summary } from './summaries/summary.js';
 import { tellApart } from './tell-apart.js';
 
@@ -53,16 +53,21 @@ export function describeTotals(
     );
   } else if (first && hasSeveralFiles && !locations.every(isOnlySeries)) throw draftMapping([...untold]);
   const hasSummaries = locations.some(({ run }) => run.tool && run.totals.length > 0);
-  const runs = locations
-    .filter((one) => mapping.size === 0 || !untold.has(one))
-    .map((location) => describeRun(location, mapping, options, hasSummaries));
+  const kept = locations.filter((one) => mapping.size === 0 || !untold.has(one));
+  addParameters(kept.map(({ run }) => run));
+  const tableRuns = new Map(
+    kept.map((location) => [describeRun(location, mapping, options, hasSummaries), location.run]),
+  );
+  const runs = [...tableRuns.keys()];
   if (hasSeveralFiles && mapping.size === 0 && !options.unmapped.scenario) {
     if (locations.every(isOnlySeries)) nameAfterFiles(runs, locations);
     else nameAfterFolders(runs);
     notes.push(...datedTrialsNotes(runs));
   }
   spellAlike(runs);
-  notes.push(...tellApart(runs, ignored), ...possibleCurveNotes(runs, locations));
+  notes.push(...tellApart(runs, ignored));
+  requireTrials(tableRuns);
+  for (const [{ told }, { trial }] of tableRuns) if (told && trial !== undefined) told.trial = trial;
   requireRates(runs, locations);
   if (runs.some(({ row }) => row.target_role === NOT_KNOWN && !faultDescription(row.fault)?.hitsAll))
     notes.push(
@@ -121,7 +126,7 @@ function describeRun(
   told.facts = { ...own.facts, ...mapped?.facts };
   const rate = Number(told.facts['rate']);
   if (lacksRate && rate > 0) Object.assign(told, { arrivals: 'open', offered_per_s: rate });
-  const { stated, facts, faultDetails, knownSettings, extraColumns, ...columns } = told;
+  const { stated, facts, faultDetails, knownSettings, ...columns } = told;
   if (faultQuestion && (stated?.inject?.length ?? 0) < Math.max(1, faultQuestion.faultCount))
     throw faultQuestion.error;
   const failure = run.failure ?? (run.hasBanner || run.exception ? cutOffInFault(run, told) : undefined);

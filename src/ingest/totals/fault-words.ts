@@ -33,3 +33,9 @@ export function withoutTrial(name: string): string {
   const rest = name.replace(TRIAL, '');
   return rest === name ? name : rest.replace(/^[-_./ ]+/, '') || name.replace(/\d+/g, '');
 }
+
+/** Reads `7`, `7.0` or `trial-7`. */
+export function trialNumberIn(text: string): number | undefined {
+  const [, digits] = /^(?:[a-z]+[-_ ]?)?(\d{1,9})(?:\.0+)?$/i.exec(text) ?? [];
+  return digits === undefined ? undefined : Number(digits);
+}

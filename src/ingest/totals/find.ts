@@ -3,12 +3,9 @@ import type { InputFile } from '../classify.js';
 import { readHead } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
 import { runNamesOf } from '../run-names.js';
-import { isThroughput } from '../series/columns.js';
-import { samplesHint, seriesHint } from '../series/recognise.js';
-import { readSeriesTable } from '../series/table.js';
+import type { FoundTable } from '../table/read.js';
 import type { TotalsFile, TotalsRun } from './run.js';
 import { readSummaries } from './summaries/index.js';
-import { readTotalsTable } from './table.js';
 
 export interface TotalsLocation {
   kind: 'totals';
@@ -29,24 +26,15 @@ export async function totalsAmong(
   told: Told,
 ): Promise<TotalsFile[]> {
   const hasSeries = inputs.some(({ kind }) => kind === 'series');
-  if (hasSeries && told.totalsColumns?.['time']) return seriesAmong(inputs, root);
+  if (hasSeries && told.totalsColumns?.['time']) return tablesAmong(inputs, 'series', root);
   const summaries = inputs
     .filter(({ kind }) => kind === 'summary')
     .map(({ path }) => readToolOutput(path, root));
   const hasRun = (test: (run: TotalsRun) => unknown) => summaries.some(({ runs }) => runs.some(test));
   if (hasRun(({ totals, failure }) => totals.length > 0 || failure)) return summaries;
-  const tables = tablesAmong(inputs, root, told);
+  const tables = await tablesAmong(inputs, 'totals', root);
   if (tables.length > 0) return tables;
-  return hasRun(({ series }) => series) ? summaries : seriesAmong(inputs, root);
-}
-
-async function seriesAmong(inputs: readonly InputFile[], root: string): Promise<TotalsFile[]> {
-  const all = inputs.filter((input) => input.kind === 'series');
-  const withThroughput = all.filter(({ series }) => series.sample.measures.some(isThroughput));
-  const files: TotalsFile[] = [];
-  for (const { path, series } of withThroughput.length > 0 ? withThroughput : all)
-    files.push({ path, root, ...(await readSeriesTable(readHead(path), series)) });
-  return files;
+  return hasRun(({ series }) => series) ? summaries : tablesAmong(inputs, 'series', root);
 }
 
 const UNCOUNTED_FAILURES_NOTE =
@@ -66,26 +54,25 @@ function readToolOutput(path: string, root: string): TotalsFile {
   };
 }
 
-function tablesAmong(inputs: readonly InputFile[], root: string, told: Told): TotalsFile[] {
-  const mayBeTable = (path: string) => inputs.length === 1 || TABLE_FILE.test(basename(path));
+async function tablesAmong(
+  inputs: readonly InputFile[],
+  kind: FoundTable['kind'],
+  root: string,
+): Promise<TotalsFile[]> {
+  const mayBeTable = (path: string) =>
+    kind === 'series' || inputs.length === 1 || TABLE_FILE.test(basename(path));
   const tables = inputs.flatMap((input) =>
-    input.kind === 'totals' && mayBeTable(input.path) ? input.table : [],
+    'read' in input && input.kind === kind && mayBeTable(input.path) ? input : [],
   );
-  // nested or long files beside a plain table are usually what it was made from
-  const plain = tables.filter(({ isReshaped }) => !isReshaped);
-  return (plain.length > 0 ? plain : tables).map((table) => {
-    const { notes, ...content } = readTotalsTable(table, told);
-    return {
-      ...content,
-      path: table.path,
-      root,
-      notes: [...notes, ...seriesHint(table, told), ...samplesHint(table)],
-    };
-  });
+  const preferred = tables.filter(({ isSecondChoice }) => !isSecondChoice);
+  const files: TotalsFile[] = [];
+  for (const { path, read } of preferred.length > 0 ? preferred : tables)
+    files.push({ path, root, ...(await read()) });
+  return files;
 }
 
 /** In a folder, scripts and pictures are not searched for tables. */
-const TABLE_FILE = /^(?!.*mapping)([^.]+|.+\.(csv|tsv|txt|dat|out|log|jsonl?|ndjson)(\.gz)?)$/i;
+const TABLE_FILE = /^(?!.*mapping)([^.]+|.+\.(csv|tsv|txt|dat|out|log|jsonl?|ndjson|parquet)(\.gz)?)$/i;
 
 /** Leaves out the runs that only filled the store, unless nothing else was measured. Numbers the runs of a file that has several. */
 export function withoutLoadPhases(files: readonly TotalsFile[]): TotalsFile[] {

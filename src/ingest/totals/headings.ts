@@ -51,7 +51,7 @@ export const TOTALS_ROLES: readonly string[] = [
     (name) => [name, `read_${name}`, `write_${name}`],
   ),
   ...Object.keys(DESCRIPTIONS),
-  ...['role', 'scenario', 'duration', 'parameters', 'ignore'],
+  ...['role', 'scenario', 'duration', 'status', 'outage_s', 'failover_s', 'parameters', 'ignore'],
 ];
 
 /** Returns the role of a heading, and how far down its name is among the names of that role. */

@@ -8,7 +8,7 @@ import { withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 
 const alikeGroups = (runs: readonly RunToIngest[]) => [
-  ...groupBy(runs, ({ told }) => JSON.stringify({ ...told, extraColumns: undefined })).values(),
+  ...groupBy(runs, ({ told }) => JSON.stringify(told)).values(),
 ];
 
 const foldersAbove = ({ folder: file }: RunToIngest): string[] => dirname(resolve(file)).split(sep);

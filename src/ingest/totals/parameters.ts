@@ -1,186 +1,139 @@
-// Decides which of a table's extra columns are parameters. docs/reference/import.md states the rule.
+// Decides which of the extra columns of tables are parameters. docs/reference/import.md states the rule.
 
 import { groupBy } from '../../common/group.js';
-import { plainName } from '../logs/column-names.js';
-import { UnclearFile } from '../unclear-file.js';
-import { measureIn } from './headings.js';
-
-export interface Observation {
-  /** Equal for the rows that agree in all known parameters but the load. */
-  curve: string;
-  load: string;
-  /** Its number, if the table has one. */
-  trial: string;
-  values: Readonly<Record<string, string>>;
-}
-
-export interface ExtraColumn {
-  name: string;
-  /** Whether it stands to the right of a throughput or a latency. */
-  isAmongResults: boolean;
-}
-
-export interface Classification {
-  parameters: string[];
-  /** These would split trials, and their values do not show whether they should. */
-  ambiguous: string[];
-}
-
-type Groups = readonly (readonly Observation[])[];
-
-export function classifyColumns(
-  rows: readonly Observation[],
-  columns: readonly ExtraColumn[],
-): Classification {
-  const parameters: string[] = [];
-  const groupsBy = (keyOf: (row: Observation) => string): Groups => [
-    ...groupBy(rows, (row) =>
-      [keyOf(row), ...parameters.map((name) => row.values[name])].join('\n'),
-    ).values(),
-  ];
-  // a coarse parameter goes first, because it may explain the differences in a finer column
-  const candidates = columns.toSorted(
-    (a, b) =>
-      Number(a.isAmongResults) - Number(b.isAmongResults) ||
-      distinct(rows, a.name).length - distinct(rows, b.name).length,
-  );
-  for (;;) {
-    const trials = groupsBy(({ curve, load }) => `${curve}\n${load}`);
-    const splitting = candidates.filter(({ name }) => variesWithin(trials, name));
-    const open = areNumbered(trials) ? [] : splitting;
-    const verdicts = groupBy(open, (column) => verdictOn(column, rows, trials));
-    const [next] = verdicts.get('parameter') ?? [];
-    if (next) {
-      parameters.push(next.name);
-      continue;
-    }
-    const curves = groupsBy(({ curve }) => curve);
-    const labels = candidates.filter((column) => !splitting.includes(column) && labelsCurves(column, curves));
-    return {
-      parameters: columns
-        .filter((column) => parameters.includes(column.name) || labels.includes(column))
-        .map(({ name }) => name),
-      ambiguous: (verdicts.get('ambiguous') ?? []).map(({ name }) => name),
-    };
-  }
-}
-
-const valuesOf = (rows: readonly Observation[], name: string): string[] =>
-  rows.map(({ values }) => values[name] ?? '');
-const distinct = (rows: readonly Observation[], name: string): string[] => [...new Set(valuesOf(rows, name))];
-const variesWithin = (groups: Groups, name: string): boolean =>
-  groups.some((rows) => distinct(rows, name).length > 1);
-const splitBy = (groups: Groups, name: string): Groups =>
-  groups.flatMap((rows) => [...groupBy(rows, ({ values }) => values[name]).values()]);
-const haveOneSize = (groups: Groups): boolean => new Set(groups.map(({ length }) => length)).size === 1;
-
-/** Whether each configuration numbers its own trials, so that nothing else needs to tell them apart. */
-function areNumbered(trials: Groups): boolean {
-  const isUnique = (rows: readonly Observation[]) =>
-    new Set(rows.map(({ trial }) => trial)).size === rows.length;
-  return trials.every(isUnique) && !isUnique(trials.flat());
-}
-
-function verdictOn(
-  { name, isAmongResults }: ExtraColumn,
-  rows: readonly Observation[],
-  trials: Groups,
-): 'parameter' | 'result' | 'ambiguous' {
-  const split = trials.filter((group) => variesWithin([group], name));
-  const patterns = new Set(split.map((group) => valuesOf(group, name).sort().join('\n')));
-  const isBalanced = haveOneSize(splitBy(trials, name));
-  const values = valuesOf(rows, name).filter(Boolean);
-  const numbers = numbersIn(values);
-  if (split.length > 1 && patterns.size === 1 && isBalanced) return 'parameter';
-  if (looksMeasured(values) || (trials.length > 1 && countsRows(numbers, rows))) return 'result';
-
-  const breaksBalance = trials.length > 1 && haveOneSize(trials) && !isBalanced;
-  const isSorted = split.every((group) => isMonotonic(numbersIn(distinct(group, name))));
-  const isRound = numbers.every(isRoundNumber);
-  // a counter of rare events has small round values too, but starts at 0
-  const hasZero = numbers.includes(0);
-  if (hasResultName(name)) {
-    const mayBeSweep = isSorted && isRound && (isAmongResults ? hasZero && isBalanced : !breaksBalance);
-    return mayBeSweep ? 'ambiguous' : 'result';
-  }
-  if (!isAmongResults) {
-    const isChosen = isSorted || (isRound && !hasZero);
-    return numbers.length === 0 || (isChosen && !(breaksBalance && hasZero)) ? 'parameter' : 'ambiguous';
-  }
-  const isRegular =
-    isBalanced || (!breaksBalance && split.every((group) => formsBlocks(valuesOf(group, name))));
-  return isRegular && isSorted && isRound && !hasZero ? 'parameter' : 'ambiguous';
-}
-
-const RESULT_WORDS =
-  /(^|_)(mean|avg|average|median|throughput|errors?|errs?|failed|fails?|failures|usage|util|utilization|used|success_rate)(_|$)/;
-
-const hasResultName = (name: string): boolean =>
-  RESULT_WORDS.test(plainName(name)) || measureIn(name) !== undefined;
-
-/** A column that splits no trials may still name a curve or a fault. It never breaks a curve into single points. */
-function labelsCurves({ name, isAmongResults }: ExtraColumn, curves: Groups): boolean {
-  const values = valuesOf(curves.flat(), name).filter(Boolean);
-  const numbers = numbersIn(values);
-  if (
-    hasResultName(name) ||
-    looksMeasured(values) ||
-    (values.length > 2 && new Set(values).size === curves.flat().length)
-  )
-    return false;
-  if (isAmongResults && !numbers.every((number) => number !== 0 && isRoundNumber(number))) return false;
-  const broken = curves.filter((curve) => variesWithin([curve], name));
-  if (broken.length > 0 && (numbers.includes(0) || /conn|thread|client/i.test(name))) return false;
-  return splitBy(broken, name).every((part) => new Set(part.map(({ load }) => load)).size > 1);
-}
-
-/** Reads `0,5` and `40%` too. Words are left out. */
-export function numbersIn(values: readonly string[]): number[] {
-  return values
-    .filter((value) => /^-?[\d.,]+(e-?\d+)? ?(%|[mµun]?s)?$/i.test(value))
-    .map((value) => Number.parseFloat(value.replace(',', '.')));
-}
-
-const digitsOf = (number: number): string =>
-  Math.abs(number)
-    .toExponential()
-    .replace(/\.|e.*/g, '');
-
-/** Such as 3, 0.05, 250, 48 or 4,096. */
-function isRoundNumber(number: number): boolean {
-  return (
-    /^\d5?$|^125$/.test(digitsOf(number)) ||
-    [number, number / 3].some((part) => Number.isInteger(Math.log2(part)))
-  );
-}
+import { number } from '../../common/quantities.js';
+import type { RunToIngest } from '../run.js';
+import { isNumber } from '../table/cells.js';
+import { clockName } from '../table/clock.js';
+import { option, question } from '../table/questions.js';
+import type { TotalsRun } from './run.js';
 
 const DATE_OR_HASH = /^\d{4}[-/]?\d\d[-/]?\d\d|^\d\d?:\d\d:\d\d|^(?=.*[a-f])(?=.*\d)[\da-f-]{16,}$/;
 
-/** Whether most rows have a value of their own that nobody would choose. */
-function looksMeasured(values: readonly string[]): boolean {
-  const isArbitrary = (value: string) => {
-    const [number] = numbersIn([value]);
-    return number === undefined
-      ? DATE_OR_HASH.test(value)
-      : digitsOf(number).length > 2 && !isRoundNumber(number);
-  };
-  return new Set(values.filter(isArbitrary)).size > values.length / 2;
+export function repeatsEachValue(values: readonly string[]): boolean {
+  return [...groupBy(values, (value) => value).values()].every(({ length }) => length > 1);
 }
 
-const countsRows = (numbers: readonly number[], rows: readonly Observation[]): boolean =>
-  numbers.length === rows.length && numbers.every((number, i) => number - i === numbers[0]);
-
-function isMonotonic(numbers: readonly number[]): boolean {
-  return new Set(numbers.slice(1).map((number, i) => number > (numbers[i] ?? 0))).size < 2;
-}
-
-/** Whether equal values follow each other. */
-const formsBlocks = (values: readonly string[]): boolean =>
-  values.filter((value, i) => value !== values[i - 1]).length === new Set(values).size;
-
-export function askForParameters(path: string, ambiguous: readonly string[]): UnclearFile {
-  return new UnclearFile(
-    path,
-    `${path}: some runs differ only in ${ambiguous.join(', ')}, which may be ${ambiguous.length > 1 ? 'parameters or results' : 'a parameter or a result'} (see --columns parameters=NAME, or parameters=none)`,
+/** A column is a parameter if it has words, or if it stands before the results and each of its values is repeated. */
+export function isChosen(values: readonly string[], isLeading: boolean): boolean {
+  const filled = values.filter(Boolean);
+  const hasWords = filled.some(
+    (value) => /\p{L}/u.test(value) && !isNumber(value) && !DATE_OR_HASH.test(value),
   );
+  if (!isLeading) return hasWords && new Set(filled).size < filled.length;
+  return hasWords || filled.length === 1 || repeatsEachValue(filled);
+}
+
+const extraOf = ({ extras }: TotalsRun, name: string): string =>
+  extras?.leading[name] ?? extras?.trailing[name] ?? '';
+
+const extraNamesOf = (runs: readonly TotalsRun[]): string[] => [
+  ...new Set(runs.flatMap(({ extras }) => Object.keys({ ...extras?.leading, ...extras?.trailing }))),
+];
+
+const differIn = (runs: readonly TotalsRun[], name: string): boolean =>
+  new Set(runs.map((run) => extraOf(run, name))).size > 1;
+
+/** Whether each configuration numbers its own trials, so that nothing else needs to tell them apart. */
+function areNumbered(configurations: readonly TotalsRun[][]): boolean {
+  const areUnique = (runs: readonly TotalsRun[]) =>
+    new Set(runs.map(({ trialName }) => trialName)).size === runs.length;
+  const all = configurations.flat();
+  const hasTrials = all.every(({ trial }) => trial !== undefined);
+  return configurations.every(areUnique) && (hasTrials || !areUnique(all));
+}
+
+/** Adds the parameters to the facts of each run. */
+export function addParameters(runs: readonly TotalsRun[]): void {
+  const isLeading = (name: string) => runs.some(({ extras }) => extras && name in extras.leading);
+  const valuesOf = (name: string) => runs.map((run) => extraOf(run, name));
+  const countOf = (name: string) => new Set(valuesOf(name)).size;
+  const chosen = extraNamesOf(runs).filter((name) => isChosen(valuesOf(name), isLeading(name)));
+  const parameters: string[] = [];
+  // a coarse parameter goes first, because the trials may be numbered within it
+  for (const name of chosen.toSorted((a, b) => countOf(a) - countOf(b))) {
+    const configurations = [
+      ...groupBy(runs, (run) =>
+        JSON.stringify([run.settings, parameters.map((other) => extraOf(run, other))]),
+      ).values(),
+    ];
+    const splitsTrials =
+      areNumbered(configurations) && configurations.some((trials) => differIn(trials, name));
+    if (!splitsTrials) parameters.push(name);
+  }
+  for (const run of runs) {
+    const own = chosen.filter((name) => parameters.includes(name)).map((name) => [name, extraOf(run, name)]);
+    if (own.length > 0) run.settings.facts = { ...Object.fromEntries(own), ...run.settings.facts };
+  }
+}
+
+/** A chosen limit on the highest throughput of unnumbered trials without a load, over the lowest. */
+const MAX_SPREAD = 3;
+
+/**
+ * @param tableRuns what the table says about each of the described runs
+ * @throws UnclearFile if runs that would be trials may be different configurations
+ */
+export function requireTrials(tableRuns: ReadonlyMap<RunToIngest, TotalsRun>): void {
+  const keyOf = ([{ row }]: [RunToIngest, TotalsRun]) =>
+    JSON.stringify([
+      row.database,
+      row.debian_release,
+      row.scenario,
+      row.severity,
+      row.workers,
+      row.client_settings,
+    ]);
+  const groups = [...groupBy(tableRuns, keyOf).values()];
+  const configurations = groups.map((trials) => trials.map(([, run]) => run));
+  const [first] = tableRuns.keys();
+  if (!first) return;
+  const names = extraNamesOf([...tableRuns.values()]);
+  const parameters = names.filter((name) => name in (first.told?.facts ?? {}));
+  const separating = names.filter(
+    (name) => !parameters.includes(name) && configurations.some((trials) => differIn(trials, name)),
+  );
+  const isTime = (name: string) =>
+    [...tableRuns.values()].every(
+      (run) => DATE_OR_HASH.test(extraOf(run, name)) && !isNumber(extraOf(run, name)),
+    );
+  const open = separating.filter((name) => !isTime(name));
+  if (open.length > 0 && !areNumbered(configurations)) {
+    const clock = open.find(clockName);
+    throw question(first.folder, `some runs differ only in ${open.join(', ')}`, {
+      'they are trials, and that was measured': option(
+        'parameters',
+        ...(parameters.length > 0 ? parameters : ['none']),
+      ),
+      [`they are different configurations${open.length > 1 ? ' (name only the parameters)' : ''}`]: option(
+        'parameters',
+        ...parameters,
+        ...open,
+      ),
+      ...(clock && { 'they are the intervals of a time series': option('time', clock) }),
+    });
+  }
+  for (const trials of groups) requireNoLoadCurve(trials);
+}
+
+/** A run that served nothing is no point of a curve. */
+function requireNoLoadCurve(trials: readonly [RunToIngest, TotalsRun][]): void {
+  const [run] = trials[0] ?? [];
+  if (!run || run.row.workers || run.row.arrivals === 'open') return;
+  const totals = trials.flatMap(([{ folder }, { totals, isUnnumbered }]) =>
+    isUnnumbered ? totals.map((total) => ({ folder, ...total })) : [],
+  );
+  for (const same of groupBy(totals, ({ folder, kind }) => `${kind} ${folder}`).values()) {
+    const rates = Float64Array.from(same.flatMap(({ throughput_per_s }) => throughput_per_s || [])).sort();
+    const [lowest = 0, highest = 0] = [rates[0], rates.at(-1)];
+    if (highest <= MAX_SPREAD * lowest) continue;
+    throw question(
+      run.folder,
+      `${same.length} runs like ${run.row.run_id} range from ${number(lowest)} to ${number(highest)}/s, and no column has their load`,
+      {
+        'they are trials': option('workers', 'none'),
+        'they are a load curve, with the load in this column': '--columns workers=NAME (or rate=NAME)',
+      },
+    );
+  }
 }

@@ -34,6 +34,12 @@ export interface TotalsRun {
   faultQuestion?: { error: Error; faultCount: number };
   /** Why it has no totals, or none for one operation type. */
   failure?: string;
+  /** The number in its column of trials. */
+  trial?: number;
+  /** The cell that numbers or names it among the trials of its configuration. */
+  trialName?: string;
+  /** Its cells in the columns that may be parameters or results. The leading ones stand before the results. */
+  extras?: Record<'leading' | 'trailing', Readonly<Record<string, string>>>;
   /** Whether it is a row of a table in which no column numbers or names the trials. */
   isUnnumbered?: boolean;
   /** Whether it had a target rate, which its file does not state. */
@@ -123,4 +129,9 @@ export function statedOutage(outageS: number | null, failoverS: number | null): 
     failover_s: finite(failoverS),
     recovered: [outageS, failoverS].includes(Infinity) ? false : null,
   };
+}
+
+/** Without the rounding, 719 µs would be 0.7190000000000001 ms. */
+export function scale(value: number | null, factor: number): number | null {
+  return value === null || factor === 1 ? value : Number((value * factor).toPrecision(14));
 }

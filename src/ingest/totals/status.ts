@@ -1,15 +1,9 @@
-const SUCCEEDED = /^(true|yes|ok|success|succeeded|pass(ed)?|completed?|done)$/i;
-const FAILED = /^(false|no|fail(ed|ure)?|error|time-?out|aborted|crashed|oom|dnf)$/i;
+const SUCCEEDED =
+  /^(true|yes|ok(ay)?|success(ful)?|succeeded|pass(ed)?|completed?|done|finished|valid|good)$/i;
+const FAILED =
+  /^(false|no|fail(ed|ure)?|err(or)?|timed?[-_ ]?out|abort(ed)?|crash(ed)?|killed|oom|dnf|invalid|cancell?ed)$/i;
 
-/** Whether a column says which runs succeeded. */
-export function isStatusColumn(heading: string, values: readonly string[]): boolean {
-  const isNamed = /^(success|succeeded|ok|status|outcome|result|completed|valid)$/i.test(heading);
-  return (
-    isNamed &&
-    values.some((value) => SUCCEEDED.test(value)) &&
-    values.every((value) => SUCCEEDED.test(value) || FAILED.test(value))
-  );
-}
+export const meansSucceeded = (status: string): boolean => SUCCEEDED.test(status);
 
 /** People also write these words in place of the numbers of a run. */
 export const meansFailed = (status = ''): boolean => FAILED.test(status);

@@ -2,27 +2,14 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
-import { naturalOrder } from '../../common/natural-order.js';
 import { NOT_KNOWN } from '../../dataset/schema.js';
 import { UNIT_SETTING } from '../../vocabulary/data-rate.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSameName } from '../logs/column-names.js';
-import { optionName, shellWord } from '../logs/shell-word.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
-import { askForParameters, classifyColumns } from './parameters.js';
 
-type Use = 'setting' | 'fault' | 'result' | 'name';
-
-const NOTES: Record<Use, (names: readonly string[]) => string> = {
-  setting: (names) =>
-    `runs that differ in ${names.join(', ')} are different configurations. If they are trials of one, add --columns ${shellWord(`ignore=${names.map(optionName).join('+')}`)}. If a column has faults, name its baseline: --values baseline=VALUE`,
-  fault: (names) =>
-    `faults that differ in ${names.join(', ')} are different configurations. If a column has their level, add --columns severity=NAME`,
-  name: (names) => `not used, because they only name what other columns say: ${names.join(', ')}`,
-  result: (names) =>
-    `not used: ${names.join(', ')}. If a column is a parameter, add --columns parameters=NAME`,
-};
+type Use = 'setting' | 'fault' | 'name';
 
 const factOf = (run: RunToIngest, name: string): string => run.told?.facts?.[name] ?? '';
 const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
@@ -43,11 +30,7 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
       !ignored.some((one) => isSameName(one, name)) &&
       systems.some((own) => new Set(own.map((run) => factOf(run, name))).size > 1),
   );
-  const parameters = parametersAmong(differing, runs);
-  const byUse = groupBy(
-    differing,
-    (name): Use => (parameters.includes(name) ? useOf(name, runs, parameters) : 'result'),
-  );
+  const byUse = groupBy(differing, (name) => useOf(name, runs, differing));
   for (const run of all) {
     const { row, told } = run;
     const factsOf = (some: readonly string[] = []) =>
@@ -56,13 +39,11 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
       name,
       String(Number(text)) === text ? Number(text) : text,
     ]);
+    const own = Object.keys(told?.facts ?? {}).filter((name) => !isBuiltIn(name, run, differing));
     run.parameters = Object.fromEntries(
-      factsOf([
-        ...(byUse.get('setting') ?? []),
-        ...(byUse.get('fault') ?? []),
-        ...(told?.extraColumns?.parameters ?? []),
-      ]),
+      factsOf(own.filter((name) => !ignored.some((one) => isSameName(one, name)))),
     );
+    run.furtherResults = run.furtherResults?.filter(({ name }) => !own.includes(name));
     if (settings.length > 0) row.client_settings = JSON.stringify(Object.fromEntries(settings));
     const usualName = [row.fault, row.target_role].filter((one) => one !== NOT_KNOWN).join('-');
     const details = isHealthy(run)
@@ -71,12 +52,13 @@ export function tellApart(all: readonly RunToIngest[], ignored: readonly string[
     const name = told?.scenario ?? (isHealthy(run) ? 'baseline' : usualName || row.run_id);
     row.scenario = [name, ...details].filter(Boolean).join(', ');
   }
-  const areStated = all.some(({ told }) => told?.extraColumns?.areStated);
-  return [
-    ...(areStated ? [] : [...byUse].map(([use, own]) => NOTES[use](own))),
-    ...joinedBaselineNotes(runs),
-    ...missingBaselineNotes(runs),
-  ];
+  return [...joinedBaselineNotes(runs), ...missingBaselineNotes(runs)];
+}
+
+/** Whether a fact has a standard column, or is an option of a load tool that all runs share. */
+function isBuiltIn(name: string, { row }: RunToIngest, differing: readonly string[]): boolean {
+  const isSharedOption = row.client_version !== null && !differing.includes(name);
+  return isSharedOption || ['rate', 'variant', UNIT_SETTING].includes(name);
 }
 
 /** A summary that was saved without its header has the options of the runs with the same stated scenario, if these agree. */
@@ -147,30 +129,6 @@ function curveOf(run: RunToIngest, facts: readonly string[]): string {
     run.told?.faultDetails,
     ...facts.map((name) => factOf(run, name)),
   ].join('\n');
-}
-
-/** Each table has decided on the columns that vary within it. This decides on those that only differ between files. */
-function parametersAmong(names: readonly string[], runs: readonly RunToIngest[]): string[] {
-  const isListed = (list: 'parameters' | 'unused' | 'trailing', name: string) =>
-    runs.some(({ told }) => told?.extraColumns?.[list].includes(name));
-  const known = names.filter((name) => isOfLoad(name, runs) || isListed('parameters', name));
-  const open = names.filter((name) => !known.includes(name) && !isListed('unused', name));
-  const rows = runs
-    .toSorted((a, b) => naturalOrder(a.row.run_id, b.row.run_id))
-    .map((run) => ({
-      curve: curveOf(run, known),
-      load: String(run.row.workers),
-      trial: '',
-      values: run.told?.facts ?? {},
-    }));
-  const { parameters, ambiguous } = classifyColumns(
-    rows,
-    open.map((name) => ({ name, isAmongResults: isListed('trailing', name) })),
-  );
-  // a column that the user added to a mapping is meant as a parameter
-  const doubtful = ambiguous.filter((name) => isListed('trailing', name));
-  if (doubtful.length > 0) throw askForParameters(runs[0]?.folder ?? '', doubtful);
-  return [...known, ...parameters, ...ambiguous];
 }
 
 /** Whether a parameter describes the load or the fault, or only repeats the others. */

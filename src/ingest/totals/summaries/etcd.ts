@@ -1,6 +1,5 @@
 import { eachPercentile } from '../../../vocabulary/percentiles.js';
-import { scale } from '../numbers.js';
-import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
+import { kindNamed, NOT_MEASURED, scale, type Total } from '../run.js';
 import { numberAt, type Summary, type SummaryTool } from './summary.js';
 
 const SAMPLE_NOTE =

@@ -1,7 +1,6 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
 import { eachPercentile } from '../../../vocabulary/percentiles.js';
-import { scale } from '../numbers.js';
-import { kindNamed, NOT_MEASURED, RATE_TOLERANCE, type Total } from '../run.js';
+import { kindNamed, NOT_MEASURED, RATE_TOLERANCE, scale, type Total } from '../run.js';
 import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 /** The properties that change the load. The others have addresses, logins and the length of the run. */

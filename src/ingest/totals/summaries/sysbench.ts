@@ -1,7 +1,6 @@
 import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { type Progress, withProgress } from '../../series/progress.js';
-import { scale } from '../numbers.js';
-import { NOT_MEASURED } from '../run.js';
+import { NOT_MEASURED, scale } from '../run.js';
 import { numberAt, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 export const sysbench: SummaryTool = {

@@ -1,8 +1,7 @@
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
 import { eachPercentile } from '../../../vocabulary/percentiles.js';
 import { type Progress, splitAtRestarts, withProgress } from '../../series/progress.js';
-import { scale } from '../numbers.js';
-import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
+import { kindNamed, NOT_MEASURED, scale, type Total } from '../run.js';
 import { numberAt, partsFrom, type Summary, type SummaryTool, sumByKind } from './summary.js';
 
 /** These repeat other operations, or are no requests. */

@@ -1,0 +1,54 @@
+// Which rows of a table are runs, and which of these failed.
+
+import { UserError } from '../../common/errors.js';
+import { plainName } from '../logs/column-names.js';
+import { FALSE_WORDS, TRUE_WORDS } from '../logs/meanings.js';
+import type { Told } from '../logs/options.js';
+import { shellWord } from '../logs/shell-word.js';
+import { isResult } from '../totals/headings.js';
+import { kindNamed } from '../totals/run.js';
+import { meansFailed, meansSucceeded } from '../totals/status.js';
+import { type Cells, type Column, keepRows, placeOf, rowsOf, textAt } from './cells.js';
+import { option } from './questions.js';
+import type { RunColumns } from './run-columns.js';
+
+/** The first cell of a row that a spreadsheet computes from the others. */
+const SUM_ROW = /^(grand total|totals?|sum|average|mean|avg|median|std|stdd?ev)[:.]?$/i;
+
+/** Returns the lines that it removes. */
+export function removeSumRows(table: Cells): number[] {
+  const firstCell = (row: number) => table.columns.find(({ cells }) => cells[row])?.cells[row] ?? '';
+  if (rowsOf(table).every((row) => kindNamed(firstCell(row)))) return [];
+  return keepRows(table, (row) => !SUM_ROW.test(firstCell(row)));
+}
+
+/** A row with parameters but no numbers is a run that failed. A footnote, or an operation that a workload lacks, is none. */
+export function isRun(
+  table: Cells,
+  { measures, described, extras, leading }: RunColumns,
+  row: number,
+): boolean {
+  const results = measures.filter(({ role }) => isResult(role) || /count|_s$/.test(role));
+  if (results.some(({ column }) => textAt(column, row))) return true;
+  const filledCells = table.columns.filter(({ cells }) => cells[row]).length;
+  const { trial, run_id, status, kind, workers } = described;
+  if (filledCells > 1 && [trial, run_id, status].some((column) => textAt(column, row))) return true;
+  const hasOtherResults = extras.some((column) => !leading.includes(column) && Number(column.cells[row]) > 0);
+  if (kind || hasOtherResults || table.isReshaped) return false;
+  if (table.hasRecords && !results.some(({ column }) => column.cells[row]) && !workers) return false;
+  return textAt(workers, row) ? /^[1-9]\d*$/.test(textAt(workers, row)) : filledCells > 1;
+}
+
+/** Returns `ok`, `failed`, or the row's own word for its failure. @throws UserError if the word is not known */
+export function statusAt(table: Cells, status: Column, row: number, { values }: Told): string {
+  const word = textAt(status, row).toLowerCase();
+  const isFlag = /success|succeeded|ok|valid|completed/.test(plainName(status.heading));
+  const succeeded =
+    values.ok?.includes(word) ?? (meansSucceeded(word) || (isFlag && TRUE_WORDS.includes(word)));
+  if (word === '' || (succeeded && !values.fail?.includes(word))) return 'ok';
+  if (meansFailed(word)) return word;
+  if (values.ok ?? values.fail?.includes(word) ?? (isFlag && FALSE_WORDS.includes(word))) return 'failed';
+  throw new UserError(
+    `${placeOf(table, row, status.heading)}: expected a status such as ok or failed, received ${JSON.stringify(word)}. Name all values that mean success, as in --values ${shellWord(`ok=${word}`)}. If the column is no status, add ${option('ignore', status.heading)}`,
+  );
+}
