@@ -16,3 +16,15 @@ export function requireShallow(value: unknown, visit?: () => void, depth = 0): v
   if (depth === MAX_DEPTH) throw tooDeepError();
   for (const child of Object.values(value)) requireShallow(child, visit, depth + 1);
 }
+
+/** A results file that is nested too deeply. */
+export class TooDeepFile extends UserError {}
+
+/** For the parsed content of a results file. @throws TooDeepFile */
+export function requireShallowIn(source: string, content: unknown): void {
+  try {
+    requireShallow(content);
+  } catch (cause) {
+    throw new TooDeepFile(`${source}: ${(cause as Error).message}`, { cause });
+  }
+}

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { DecodeStream, decodeBuffer } from 'encoding-sniffer';
 import { UserError } from './errors.js';
 import { fileErrorMessage } from './file-errors.js';
 
@@ -18,6 +19,18 @@ export function readText(path: string): string {
   }
 }
 
+/** A byte-order mark overrides this. */
+const UTF_8 = { userEncoding: 'utf-8' };
+
+/** What stands in a decoded text for bytes that are not UTF-8. */
+const UNDECODED = '\ufffd';
+
+/** Accepts any bytes, because the error messages in a log may quote some that are no text. */
+export const textOfBytes = (bytes: Buffer): string => decodeBuffer(bytes, UTF_8);
+
+/** Does the same as `textOfBytes`, for a file of any size. */
+export const textStream = (): DecodeStream => new DecodeStream(UTF_8);
+
 export function decodeText(bytes: Buffer, source: string): string {
   const signature = bytes.toString('hex', 0, 4);
   if (signature.startsWith('1f8b')) return decodeText(gunzip(bytes, source), source);
@@ -25,9 +38,18 @@ export function decodeText(bytes: Buffer, source: string): string {
     throw new UserError(
       `${source} is a workbook or an archive, not text. Save the sheet of a workbook as “CSV UTF-8”`,
     );
-  const utf16 = signature.startsWith('fffe') ? 'utf-16le' : signature.startsWith('feff') && 'utf-16be';
-  if (!utf16 && !isUtf8(bytes)) throw notUtf8Error(bytes, source);
-  return new TextDecoder(utf16 || 'utf-8').decode(bytes).replace(/\r\n?/g, '\n');
+  const text = textOfBytes(bytes).replace(/\r\n?/g, '\n');
+  if (text.includes(UNDECODED) && !isUtf8(bytes)) {
+    const line = text.split('\n').findIndex((one) => one.includes(UNDECODED)) + 1;
+    throw notUtf8Error(`${source}, line ${line}`);
+  }
+  return text;
+}
+
+/** For names from `textOfBytes` or `textStream`. @throws UserError if one was not in UTF-8 */
+export function requireDecoded(names: readonly string[], source: string): void {
+  const garbled = names.find((name) => name.includes(UNDECODED));
+  if (garbled) throw notUtf8Error(`${source}, ${JSON.stringify(garbled.slice(0, 60))}`);
 }
 
 function gunzip(bytes: Buffer, source: string): Buffer {
@@ -42,10 +64,8 @@ function gunzip(bytes: Buffer, source: string): Buffer {
 }
 
 /** Asks the user to save the file as UTF-8, because legacy encodings cannot be told apart: the byte E9 may mean é or й. */
-function notUtf8Error(bytes: Buffer, source: string): UserError {
-  const lines = bytes.toString('latin1').split('\n');
-  const invalidLine = lines.findIndex((line) => !isUtf8(Buffer.from(line, 'latin1')));
+function notUtf8Error(place: string): UserError {
   return new UserError(
-    `${source}, line ${invalidLine + 1}: expected text in UTF-8: save the file in this encoding (in Excel as “CSV UTF-8”)`,
+    `${place}: expected text in UTF-8: save the file in this encoding (in Excel as “CSV UTF-8”)`,
   );
 }

@@ -4,6 +4,7 @@ import { CAPTURE } from '../../../collect/capture/format.js';
 import { UserError } from '../../common/errors.js';
 import { scratchFolder } from '../../common/files.js';
 import { groupBy } from '../../common/group.js';
+import { requireDecoded } from '../../common/read-text.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { classify, type InputFile, whyNoLog } from '../classify.js';
 import { trueRunName } from '../packed-runs.js';
@@ -80,6 +81,7 @@ export async function runsOfLogs(
         log: { files, runName, isOneRun: hasRunColumn },
       });
   }
+  for (const { folder, log } of locations) requireDecoded([log.runName ?? ''], folder);
   return locations;
 }
 

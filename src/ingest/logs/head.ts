@@ -1,5 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
+import { requireShallowIn } from '../../common/nesting.js';
+import { textOfBytes } from '../../common/read-text.js';
 
 /** The beginning of a file, by which it is recognised. */
 export interface Head {
@@ -9,7 +11,8 @@ export interface Head {
   /** The first lines. A line that the end of the head cuts is left out. */
   lines: string[];
   isGzip: boolean;
-  encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
+  /** Whether its bytes are its text: UTF-8 without a byte-order mark, and with LF or CRLF. */
+  isPlainText: boolean;
 }
 
 const HEAD_BYTES = 1 << 16;
@@ -19,15 +22,17 @@ export function readHead(path: string): Head {
   const isGzip = raw.toString('hex', 0, 2) === '1f8b';
   const unpacked = isGzip ? unpack(raw) : raw;
   const bytes = unpacked.subarray(0, HEAD_BYTES);
-  const mark = bytes.toString('hex', 0, 2);
-  const encoding = mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
-  const lines = new TextDecoder(encoding).decode(bytes).split(/\r*\n|\r/);
+  const text = textOfBytes(bytes);
+  const isPlainText = text === bytes.toString() && !/\r[^\n]/.test(text);
+  const lines = text.split(/\r*\n|\r/);
   const isWhole = raw.length < HEAD_BYTES && unpacked.length <= HEAD_BYTES;
   if (lines.at(-1) === '' || (!isWhole && lines.length > 1)) lines.pop();
-  return { path, bytes, lines, isGzip, encoding };
+  return { path, bytes, lines, isGzip, isPlainText };
 }
 
 export const isParquet = ({ bytes }: Head): boolean => bytes.toString('latin1', 0, 4) === 'PAR1';
+
+export const isBinary = ({ lines }: Head): boolean => lines.join('\n').slice(0, 1024).includes('\0');
 
 function unpack(bytes: Buffer): Buffer {
   try {
@@ -50,12 +55,16 @@ export function readBytes(path: string, position: number, length: number): Buffe
   }
 }
 
-/** Returns the object on a line of JSON Lines, or undefined if the line holds anything else. */
+/** Returns the object on a line of JSON Lines, or undefined if the line holds anything else. @throws TooDeepFile */
 export function objectIn(line: string): Record<string, unknown> | undefined {
+  if (!line.trimStart().startsWith('{')) return undefined;
   try {
-    return line.trimStart().startsWith('{') ? JSON.parse(line) : undefined;
-  } catch {
-    return undefined;
+    const object = JSON.parse(line);
+    requireShallowIn(`the line ${line.slice(0, 40)}…`, object);
+    return object;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
   }
 }
 

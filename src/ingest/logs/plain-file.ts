@@ -1,8 +1,10 @@
 import { createReadStream, createWriteStream, statSync } from 'node:fs';
 import { copyFile, truncate } from 'node:fs/promises';
+import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGunzip } from 'node:zlib';
 import { UserError } from '../../common/errors.js';
+import { textStream } from '../../common/read-text.js';
 import { objectIn, readBytes } from './head.js';
 import { type Layout, TIME_ROLES } from './layout.js';
 import type { LogFile } from './recognise.js';
@@ -82,13 +84,12 @@ function withPlainLines(text: string): string {
   return text.replace(/\r+\n?/g, '\n').replace(/\n[ \t]+(?=\n)/g, '\n');
 }
 
-async function decode({ path, isGzip, encoding, layout }: LogFile, copyPath: string): Promise<void> {
-  const decoder = new TextDecoder(encoding);
+async function decode({ path, isGzip, layout }: LogFile, copyPath: string): Promise<void> {
   let linesToSkip = layout.titleLines ?? 0;
-  async function* toPlainText(chunks: AsyncIterable<Buffer>) {
+  async function* toPlainText(chunks: AsyncIterable<string>) {
     let heldBack = '';
     for await (const chunk of chunks) {
-      let text = heldBack + decoder.decode(chunk, { stream: true });
+      let text = heldBack + chunk;
       heldBack = text.slice(text.trimEnd().length); // the next chunk may have the rest of a line end, or of a blank line
       text = withPlainLines(text.trimEnd());
       for (; linesToSkip > 0 && text.includes('\n'); linesToSkip--) text = text.slice(text.indexOf('\n') + 1);
@@ -96,18 +97,14 @@ async function decode({ path, isGzip, encoding, layout }: LogFile, copyPath: str
     }
     if (linesToSkip === 0) yield withPlainLines(heldBack);
   }
-  const toRows = (chunks: AsyncIterable<Buffer>) =>
+  const toRows = (chunks: AsyncIterable<string>) =>
     layout.convert?.(toPlainText(chunks)) ?? toPlainText(chunks);
   const input = createReadStream(path, { highWaterMark: 1 << 20 });
+  const unpack = isGzip
+    ? createGunzip({ chunkSize: 1 << 20, finishFlush: constants.Z_FINISH })
+    : new PassThrough();
   try {
-    if (isGzip)
-      await pipeline(
-        input,
-        createGunzip({ chunkSize: 1 << 20, finishFlush: constants.Z_FINISH }),
-        toRows,
-        createWriteStream(copyPath),
-      );
-    else await pipeline(input, toRows, createWriteStream(copyPath));
+    await pipeline(input, unpack, textStream(), toRows, createWriteStream(copyPath));
   } catch (cause) {
     if (!(cause as NodeJS.ErrnoException).code?.startsWith('Z_')) throw cause;
     throw new UserError(

@@ -10,24 +10,18 @@ import { csvTables, headerlessTable } from './tables.js';
 import { TOOLS } from './tools/index.js';
 
 /** A file with a row for each request. */
-export interface LogFile extends Pick<Head, 'path' | 'isGzip' | 'encoding'> {
+export interface LogFile extends Pick<Head, 'path' | 'isGzip'> {
   layout: Layout;
   needsDecoding: boolean;
 }
 
-export function logFileOf({ path, isGzip, encoding, bytes }: Head, layout: Layout, told: Told): LogFile {
-  const needsDecoding =
-    layout.convert !== undefined ||
-    isGzip ||
-    encoding !== 'utf-8' ||
-    bytes[0] === 0xef ||
-    /\r[^\n]/.test(bytes.toString('latin1'));
+export function logFileOf({ path, isGzip, isPlainText }: Head, layout: Layout, told: Told): LogFile {
+  const isOneRun = told.columns.run?.name === NO_COLUMN;
   return {
     path,
     isGzip,
-    encoding,
-    layout: { ...layout, zone: layout.zone ?? told.timeZone, isCaptured: told.isCaptured },
-    needsDecoding,
+    layout: { ...layout, zone: layout.zone ?? told.timeZone, isCaptured: told.isCaptured, isOneRun },
+    needsDecoding: layout.convert !== undefined || isGzip || !isPlainText,
   };
 }
 
@@ -37,7 +31,7 @@ export function toolLayoutOf(head: Head, told: Told): Layout | Refusal | undefin
     const layout = read(head, told);
     if (!layout) continue;
     const hasFixedColumns = 'tool' in layout && layout.tool && layout.tool !== 'JMeter';
-    const usedRoles = 'otherColumns' in layout ? ['run'] : ['lag', 'retries'];
+    const usedRoles = 'otherColumns' in layout ? ['run'] : ['run', 'lag', 'retries'];
     if (hasFixedColumns && Object.keys(told.columns).some((role) => !usedRoles.includes(role)))
       layout.notes.push(`the columns of ${layout.tool} are known, so --columns is not used for it`);
     return layout;

@@ -1,17 +1,21 @@
 // The table that a query calls `data`, and whose columns the refusal of an unclear file lists.
 
-import { writeFileSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { rethrowBugs } from '../../common/environment-error.js';
+import { TooDeepFile } from '../../common/nesting.js';
 import { isInside } from '../../common/paths.js';
-import { readText } from '../../common/read-text.js';
+import { readText, requireDecoded } from '../../common/read-text.js';
 import { escapeGlob, literal, openDuck } from '../../dataset/duck.js';
 import type { DataUse } from '../../dataset/query-data.js';
+import { hasOption } from '../../dataset/query-readers.js';
+import { isDecimalComma } from '../logs/formats.js';
 import { gnuplotTable } from '../logs/gnuplot.js';
 import { DATA_BLOCK, isNumeric, rowConverter } from '../logs/gnuplot-rows.js';
 import { EXAMPLE_ROWS, type Head, isParquet, readHead } from '../logs/head.js';
 import type { Table } from '../logs/table.js';
-import { cellsIn } from '../logs/tables.js';
+import { cellsIn, headerlessTable } from '../logs/tables.js';
+import { parseJson } from '../totals/json-records.js';
 import { headerIn } from '../table/header.js';
 import { columnsOf, type FileColumn } from './file-columns.js';
 
@@ -27,21 +31,57 @@ export interface DataTable {
 
 const shortPath = (path: string): string => (isInside('.', path) ? relative('.', path) : path);
 const isJson = ({ lines }: Head): boolean =>
-  /^\s*(\{|\[\s*[{[])/.test(lines.slice(0, EXAMPLE_ROWS).join('\n'));
+  /^\s*(\{|\[\s*([{[]|$))/.test(lines.slice(0, EXAMPLE_ROWS).join('\n'));
 
-/** Returns SQL that reads files of one format as they are. The first decides the format. */
-function readerSql(paths: readonly string[], options = ''): string {
+/** The table that a direct import finds in a text. */
+function directTable(head: Head): Table | undefined {
+  if (isJson(head) || !head.lines.some((line) => line.trim())) return undefined;
+  return headerIn(head) ?? headerlessTable(head);
+}
+
+/** Returns SQL that reads files of one format. The first decides the format. */
+function readerSql(paths: readonly string[], isRewritten: boolean, options = ''): string {
   const head = readHead(paths[0] ?? '');
-  const text = head.lines.slice(0, EXAMPLE_ROWS).join('\n');
   const literals = paths.map((path) => literal(escapeGlob(shortPath(path))));
   const files = paths.length > 1 ? `[${literals.join(', ')}], union_by_name = true` : literals.join();
   if (isParquet(head)) return `read_parquet(${files}${options})`;
-  if (isJson(head)) return `read_json(${files}${options})`;
-  const decimals = text.includes(';') && /\d,\d/.test(text) ? ", delim = ';', decimal_separator = ','" : '';
-  const encoding = head.encoding === 'utf-16le' ? ", encoding = 'utf-16'" : '';
-  const widths = new Set(text.split('\n').map((line) => line.split(' ').length));
-  const spaces = !/[,;\t|]/.test(text) && widths.size === 1 && !widths.has(1) ? ", delim = ' '" : '';
-  return `read_csv(${files}${decimals}${spaces}${encoding}${options})`;
+  if (isJson(head)) {
+    paths.forEach(requireShallowJson);
+    return `read_json(${files}${options})`;
+  }
+  const isStated = hasOption(options, 'delim|sep|decimal_separator');
+  return `read_csv(${files}${isStated ? '' : dialectOptions(head, isRewritten)}${options})`;
+}
+
+/** A larger file takes too long to parse twice. */
+const MAX_CHECKED_BYTES = 5e6;
+
+/** DuckDB crashes on thousands of levels. It explains other mistakes itself. */
+function requireShallowJson(path: string): void {
+  try {
+    if (statSync(path).size <= MAX_CHECKED_BYTES) parseJson(readText(path), path);
+  } catch (error) {
+    if (error instanceof TooDeepFile) throw error;
+  }
+}
+
+/** Names what DuckDB does not find by itself: decimal commas, and spaces between the columns. */
+function dialectOptions(head: Head, isRewritten: boolean): string {
+  const table = directTable(head);
+  if (table?.source.format !== 'csv') return '';
+  const { gnuplot } = table.source;
+  const separator = gnuplot && gnuplot.gap !== 'tab' ? ' ' : table.source.separator;
+  const delimiter = `, delim = ${literal(separator)}`;
+  // unless the query has failed on DuckDB's own reading, only semicolons make a number of 1,5
+  if ((separator === ';' || isRewritten) && hasDecimalComma(table, separator))
+    return `${delimiter}, decimal_separator = ','`;
+  const rows = cellsIn(head.lines.slice(table.titleLines, EXAMPLE_ROWS).join('\n'), separator);
+  return separator === ' ' && rows.every(({ length }) => length === rows[0]?.length) ? delimiter : '';
+}
+
+function hasDecimalComma({ columns }: Table, separator: string): boolean {
+  const withCommas = columns.flatMap(({ examples }) => examples.filter((cell) => /\d,\d/.test(cell)));
+  return isDecimalComma(withCommas) ?? (withCommas.length > 0 && separator === ';');
 }
 
 function alignedTable(head: Head): Table | undefined {
@@ -67,7 +107,7 @@ const asTable: Rewrite = (head, lines) => {
 
 /** A spreadsheet pads a title with empty cells, so DuckDB takes it for the header. */
 function countTitleLines(head: Head): number {
-  const table = isJson(head) ? undefined : headerIn(head);
+  const table = directTable(head);
   if (table?.source.format !== 'csv' || table.columns.some(({ name }) => isNumeric(name))) return 0;
   const titles = cellsIn(head.lines.slice(0, table.titleLines).join('\n'), table.source.separator);
   const mostCells = Math.min(2, table.columns.length - 1);
@@ -76,7 +116,10 @@ function countTitleLines(head: Head): number {
   return titles.every((cells) => isTitle(cells.filter(Boolean))) ? table.titleLines : 0;
 }
 
-const needsRewrite = (head: Head): boolean => alignedTable(head) !== undefined || countTitleLines(head) > 0;
+function needsRewrite(head: Head): boolean {
+  if (!head.isPlainText || alignedTable(head) || countTitleLines(head) > 0) return true;
+  return dialectOptions(head, true) !== dialectOptions(head, false);
+}
 
 export const asLines: Rewrite = (_, lines) => lines.map((line) => JSON.stringify({ line }));
 
@@ -88,9 +131,14 @@ export async function dataTableOf(paths: readonly string[], scratch: string): Pr
   const read = async (rewrite?: Rewrite): Promise<DataTable> => {
     const sample = join(scratch, 'sample');
     if (rewrite) writeFileSync(sample, rewrite(head, head.lines).join('\n'));
-    return { rewrite, columns: await columnsOf(duck, readerSql([rewrite ? sample : path])) };
+    return {
+      rewrite,
+      columns: await columnsOf(duck, readerSql([rewrite ? sample : path], rewrite !== undefined)),
+    };
   };
   if (isParquet(head)) return await read();
+  if (isJson(head)) requireShallowJson(path);
+  requireDecoded(head.lines.slice(0, EXAMPLE_ROWS), path);
   const rewrites = paths.some((one) => needsRewrite(readHead(one))) ? [asTable] : [undefined, asTable];
   for (const rewrite of rewrites) {
     const table = await read(rewrite).catch(rethrowBugs);
@@ -117,7 +165,7 @@ export function dataSql(
     writeFileSync(copyOf(path), lines.join('\n'));
     return copyOf(path);
   });
-  const reader = readerSql(files, use.options);
+  const reader = readerSql(files, rewrite !== undefined, use.options);
   if (!use.hasFilename) return reader;
   const original = `[${paths.map(shortPath).map(literal)}][list_position([${files.map(literal)}], filename)]`;
   return `(SELECT *, ${original} AS filename FROM ${reader})`;

@@ -1,6 +1,7 @@
 // Finds the runs in a JSON file, and flattens each into a row.
 
 import { UserError } from '../../common/errors.js';
+import { requireShallowIn } from '../../common/nesting.js';
 import { descriptionIn, isResult, measureIn } from './headings.js';
 import { kindNamed } from './run.js';
 
@@ -10,8 +11,14 @@ export type FlatRecord = Record<string, string>;
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Parses one JSON document, or JSON Lines. @throws UserError if the text is neither */
+/** Parses one JSON document, or JSON Lines. @throws UserError if the text is neither, or is nested too deeply */
 export function parseJson(text: string, path: string): unknown {
+  const content = parseDocumentOrLines(text, path);
+  requireShallowIn(path, content);
+  return content;
+}
+
+function parseDocumentOrLines(text: string, path: string): unknown {
   // Python writes these words, which are not JSON
   const strict = text.replace(/"(?:[^"\\]|\\.)*"|-?\b(NaN|Infinity)\b/g, (match, word) =>
     word ? 'null' : match,
