@@ -61,7 +61,7 @@ function rejectUnusedTotalsColumns(options: LogOptions, locations: readonly RunL
       summary.folder,
       `--columns time=… finds no table in ${summary.folder}, the output of a load tool`,
     );
-  const [column] = Object.keys(totalsColumns);
+  const [column] = Object.keys(totalsColumns).filter((role) => role !== 'ignore');
   if (column && !locations.some(({ kind }) => kind === 'totals'))
     throw new UserError(
       `--columns: ${column} is for a table with a row for each run, but there is none: leave it out`,

@@ -1,13 +1,14 @@
 import { UserError } from '../../common/errors.js';
 import { type Duck, runSql } from '../../dataset/duck.js';
 import { isNearClockChange } from '../time-zone.js';
+import { UnclearFile } from '../unclear-file.js';
 import { PAUSE_S, type Silence, type Stretch, silencesOf } from './activity.js';
 import { UNIT_NS, type Unit } from './layout.js';
 import type { PlainFile } from './plain-file.js';
 import { shellWord } from './shell-word.js';
 import type { Totals } from './totals.js';
 
-/** A shorter silence is not worth a note. */
+/** A shorter silence is no time between two runs. */
 const NOTABLE_S = 5;
 /** A chosen limit. A longer silence without a fault, which is also most of its log, is the time between two runs. */
 const BETWEEN_RUNS_S = 30 * 60;
@@ -15,13 +16,11 @@ const HOUR_S = 3600;
 /** Unix time in seconds, from 2014 to 2036. */
 const UNIX_S = { from: 1.4e9, to: 2.1e9 };
 
-const SEVERAL_RUNS = 'If the file has several runs, add --split. If it is one run, add --one-run';
-
-/** Returns a note if the times of a table seem not to be in the unit that their heading names. @throws UserError if they cannot be */
-export function doubtUnit({ path, layout: { tool, fields } }: PlainFile, totals: Totals): string[] {
+/** @throws UserError if the times of a table seem not to be in the unit that their heading names */
+export function requirePlausibleUnit({ path, layout: { tool, fields } }: PlainFile, totals: Totals): void {
   const role = fields.due ? 'due' : fields.start ? 'start' : 'end';
   const { label, unit, isTold } = fields[role]!;
-  if (tool || isTold || unit === 'iso' || unit === 's') return [];
+  if (tool || isTold || unit === 'iso' || unit === 's') return;
   const { requests, firstNs, lastDueNs } = totals;
   const [first, spanS] = [Number(firstNs) / UNIT_NS[unit], Number(lastDueNs - firstNs) / 1e9];
   const larger = (Object.keys(UNIT_NS) as Unit[]).filter((one) => UNIT_NS[one] > UNIT_NS[unit]);
@@ -29,12 +28,10 @@ export function doubtUnit({ path, layout: { tool, fields } }: PlainFile, totals:
     (one) => (first * UNIT_NS[one]) / 1e9 >= UNIX_S.from && (first * UNIT_NS[one]) / 1e9 < UNIX_S.to,
   );
   const isSqueezed = unixUnit ? spanS < 10 || requests / spanS > 1e5 : requests >= 100 && spanS < 0.5;
-  if (!isSqueezed || spanS === 0) return [];
+  if (!isSqueezed || spanS === 0) return;
   const option = (one: string) => `--columns ${shellWord(`${role}=${label}:${one}`)}`;
   const doubt = `column ${label}: in the unit ${unit}, all ${requests.toLocaleString('en-US')} requests began within ${Number(spanS.toPrecision(2))} s${unixUnit ? `, and ${Math.round(first)} looks like Unix time in ${unixUnit}` : ''}. Add ${option(unixUnit ?? larger.at(-1)!)}, or ${option(unit)} if the unit is right`;
-  // a clock that began with its machine may look like Unix time, and a load may be short, but hardly both
-  if (unixUnit && spanS < 0.5) throw new UserError(`${path}, ${doubt}`);
-  return [doubt];
+  throw new UserError(`${path}, ${doubt}`);
 }
 
 export interface StagedLog {
@@ -45,7 +42,12 @@ export interface StagedLog {
   stretches: readonly Stretch[];
   /** Whether the user has said that it is one run. */
   isOneRun: boolean;
+  /** The option by which the user can say that. */
+  oneRunOption: string;
 }
+
+export const severalRunsAdvice = ({ oneRunOption }: StagedLog): string =>
+  `If the file has several runs, add --split. If it is one run, add ${oneRunOption}`;
 
 /** @throws UserError if dates without a zone jump by an hour, at the end of an hour, on a day on which clocks change */
 export async function requireSteadyClock(
@@ -74,30 +76,25 @@ export async function requireSteadyClock(
   );
 }
 
-/** Returns a note if each row of a run is there several times, as those of a batch are. @throws UserError if the whole file repeats */
-export async function doubtCopies(
+/** @throws UserError if each row of a run is there several times, as in a copy or in batches */
+export async function requireDistinctRows(
   duck: Duck,
-  { requests, file, totals, stretches, isOneRun }: StagedLog,
-): Promise<string[]> {
+  { requests, file, totals, stretches, isOneRun, oneRunOption }: StagedLog,
+): Promise<void> {
   const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % b));
   const copies = stretches.reduce((all, one) => divisor(divisor(one.checksum, one.requests), all), 0);
   // with whole seconds, or few rows, different requests may well look the same
-  if (copies < 2 || isOneRun || totals.hasWholeSeconds || totals.requests < 10 * copies) return [];
-  const [found] = await runSql<{ least: number; apart: number }>(
+  if (copies < 2 || isOneRun || totals.hasWholeSeconds || totals.requests < 10 * copies) return;
+  const [found] = await runSql<{ least: number }>(
     duck,
-    `SELECT min(n)::INTEGER AS least, min(apart)::DOUBLE AS apart FROM (
-       SELECT count(*) AS n, max(place) - min(place) AS apart FROM (${numbered(requests)}) GROUP BY due_ns, latency_ns, client, op, ending)`,
+    `SELECT min(n)::INTEGER AS least FROM (SELECT count(*) AS n FROM (${requests}) GROUP BY due_ns, latency_ns, client, op, ending)`,
   );
-  if (!found || found.least < 2) return [];
-  const doubt = `has each row ${found.least} times`;
-  if (found.apart < totals.requests / 2)
-    return [`it ${doubt}. All count as requests: remove them if they are copies`];
-  throw new UserError(
-    `${file.path} ${doubt}, as if it was appended to itself. Remove the copies, or add --one-run if they are different requests`,
+  if (!found || found.least < 2) return;
+  throw new UnclearFile(
+    file.path,
+    `${file.path} has each row ${found.least} times. If they are different requests, add ${oneRunOption}. If they are copies, remove them, or write select distinct in a query`,
   );
 }
-
-const numbered = (requests: string): string => `SELECT *, row_number() OVER () AS place FROM (${requests})`;
 
 /** From the first stated fault to the end of the last, in seconds of the run. */
 export interface FaultSpan {
@@ -105,8 +102,9 @@ export interface FaultSpan {
   toS: number;
 }
 
-/** Returns a note on the longest time without a request. @throws UserError if such a time lies between two runs */
-export function doubtSilences({ file, totals, stretches, isOneRun }: StagedLog, fault?: FaultSpan): string[] {
+/** @throws UserError if a time without a request lies between two runs */
+export function requireNoPause(log: StagedLog, fault?: FaultSpan): void {
+  const { file, totals, stretches, isOneRun } = log;
   const silences = silencesOf(stretches, NOTABLE_S).sort((a, b) => b.lengthS - a.lengthS);
   const secondOf = (ns: bigint) => Number(ns - totals.firstNs) / 1e9;
   const tell = ({ fromNs, lengthS }: Silence) =>
@@ -123,46 +121,6 @@ export function doubtSilences({ file, totals, stretches, isOneRun }: StagedLog, 
   );
   if (pause && !isOneRun)
     throw new UserError(
-      `${file.path}: ${tell(pause)}${endsAtHeader(pause) ? ', and its header repeats' : ''}. That would count as an outage. ${SEVERAL_RUNS}${file.layout.zone === 'none' ? '. If summer time began or ended, add --time-zone' : ''}`,
+      `${file.path}: ${tell(pause)}${endsAtHeader(pause) ? ', and its header repeats' : ''}. That would count as an outage. ${severalRunsAdvice(log)}${file.layout.zone === 'none' ? '. If summer time began or ended, add --time-zone' : ''}`,
     );
-  return silences
-    .slice(0, 1)
-    .map(
-      (one) =>
-        `${tell(one)}. That counts as an outage: if the tool was not running, add --split ${Math.floor(one.lengthS)}s`,
-    );
-}
-
-/** Returns a note if times begin again below a header, as in the joined logs of several clients. @throws UserError if one client's do */
-export async function doubtRestarts(
-  duck: Duck,
-  { requests, file, totals, isOneRun }: StagedLog,
-): Promise<string[]> {
-  if (isOneRun || file.layout.fields.run) return [];
-  if (!file.rowsAboveHeaders?.length)
-    return file.layout.tool ? [] : unmarkedRestartNotes(duck, requests, totals);
-  const [restart] = await runSql<{ client: number | null }>(
-    duck,
-    `SELECT client FROM (${numbered(requests)})
-     QUALIFY lag(due_ns) OVER (PARTITION BY client ORDER BY place) - due_ns > ${(totals.lastDueNs - totals.firstNs) / 2n} LIMIT 1`,
-  );
-  if (!restart) return [];
-  const doubt = 'its header repeats, and its times begin again';
-  if (restart.client !== null) throw new UserError(`${file.path}: ${doubt}. ${SEVERAL_RUNS}`);
-  return [`${doubt}. Its parts count as clients of one run: if they are several runs, add --split`];
-}
-
-/** Rows in no order step back far more often than once in so many. */
-const MIN_ROWS_PER_RESTART = 50;
-
-async function unmarkedRestartNotes(duck: Duck, requests: string, totals: Totals): Promise<string[]> {
-  const [{ restarts = 0 } = {}] = await runSql<{ restarts: number }>(
-    duck,
-    `SELECT count(*)::DOUBLE AS restarts FROM (SELECT 1 FROM (${requests})
-       QUALIFY lag(due_ns) OVER () - due_ns - latency_ns > ${(totals.lastDueNs - totals.firstNs) / 2n} AND lag(client) OVER () IS NOT DISTINCT FROM client)`,
-  );
-  if (restarts === 0 || restarts * MIN_ROWS_PER_RESTART > totals.requests) return [];
-  return [
-    `its clock restarts, and its ${restarts + 1} parts count as clients of one run. If they are several runs, number them in a column trial`,
-  ];
 }

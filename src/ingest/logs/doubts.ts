@@ -1,37 +1,31 @@
-import { UserError } from '../../common/errors.js';
 import type { Duck } from '../../dataset/duck.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RunToIngest } from '../run.js';
 import { dropsOf } from './activity.js';
 import { completeLogRun } from './complete.js';
-import { MIN_UNIX_NS } from './dates.js';
-import { doubtOutcomes } from './doubt-outcomes.js';
+import { requireClearOutcomes } from './doubt-outcomes.js';
 import {
-  doubtCopies,
-  doubtRestarts,
-  doubtSilences,
-  doubtUnit,
   type FaultSpan,
+  requireDistinctRows,
+  requireNoPause,
+  requirePlausibleUnit,
   requireSteadyClock,
   type StagedLog,
 } from './doubt-times.js';
+import { requireOneClock } from './restarts.js';
 
-/** Completes a run like `completeLogRun`, and holds what was read against itself. @throws UserError if the file contradicts that reading */
-export async function completeWithDoubts(duck: Duck, run: RunToIngest, log: StagedLog) {
+/** Completes a run like `completeLogRun`. @throws UserError if its file can also be read in another way */
+export async function completeWithDoubts(duck: Duck, run: RunToIngest, log: StagedLog, copyPath: string) {
   const { requests, file, totals } = log;
   if (file.layout.isCaptured) return completeLogRun(run, file.layout, totals);
-  const notes = await doubtOutcomes(duck, requests, file, totals);
-  const unitNotes = doubtUnit(file, totals);
+  await requireClearOutcomes(duck, requests, file, totals);
+  requirePlausibleUnit(file, totals);
   await requireSteadyClock(duck, log);
-  notes.push(...unitNotes, ...(await doubtCopies(duck, log)));
-  const completed = await complete(duck, run, log).catch((cause: Error) => {
-    // a wrong unit explains why a stated time is outside the load
-    if (!(cause instanceof UserError) || unitNotes.length === 0) throw cause;
-    throw new UserError(`${cause.message}\n${file.path}, ${unitNotes[0]}`, { cause });
-  });
-  notes.push(...doubtSilences(log, faultSpanOf(run)));
-  if (totals.firstNs < MIN_UNIX_NS) notes.push(...(await doubtRestarts(duck, log)));
-  return { ...completed, notes: [...completed.notes, ...notes] };
+  await requireDistinctRows(duck, log);
+  await requireOneClock(duck, log, copyPath);
+  const completed = await complete(duck, run, log);
+  requireNoPause(log, faultSpanOf(run));
+  return completed;
 }
 
 async function complete(duck: Duck, run: RunToIngest, { requests, file: { layout }, totals }: StagedLog) {

@@ -19,12 +19,12 @@ export function errorColumnsAmong<C extends Column>(columns: readonly C[], examp
   return columns.filter((one) => findColumn([one.name], 'error') === 0 && !isLabel(one));
 }
 
-/** Joins columns into the first error of each row. Only the first column, and only with a clear name, outweighs a word for success. */
+/** Joins columns into the first error of each row. Given an `outcome`, only the first column, and only with a clear name, outweighs a word for success. */
 export function errorFieldOf(
   columns: readonly Column[],
   outcome: Field | undefined,
   values: Values,
-): { field?: Field; notes: string[] } {
+): Field | undefined {
   const yielding = outcome ? columns.filter(({ name }, i) => i > 0 || isVagueError(name)) : [];
   const cell = `(${outcome?.sql})::VARCHAR`;
   const saysSuccess = `${isSuccessSql(cell, values)} AND NOT ${isStatusSql(cell)}`;
@@ -35,11 +35,5 @@ export function errorFieldOf(
     cells.length > 1
       ? `coalesce(${cells.map((one) => errorTextSql(`(${one})::VARCHAR`)).join(', ')})`
       : cells[0];
-  return {
-    field: sql ? { label: columns.map(({ name }) => name).join(' or '), sql } : undefined,
-    notes: yielding.map(
-      ({ name }) =>
-        `the column ${name} counts unless ${outcome?.label} has a word for success (see --columns error=NAME)`,
-    ),
-  };
+  return sql ? { label: columns.map(({ name }) => name).join(' or '), sql } : undefined;
 }

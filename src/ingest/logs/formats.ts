@@ -1,5 +1,5 @@
-import { UserError } from '../../common/errors.js';
 import { literal } from '../../dataset/duck.js';
+import { UnclearFile } from '../unclear-file.js';
 import { EXAMPLE_ROWS } from './head.js';
 import { type Layout, TIME_ROLES, type WholeFile } from './layout.js';
 
@@ -39,17 +39,18 @@ export async function withFormats(layout: Layout, path: string, file: WholeFile)
   const unclear = texts.find((text) => text.includes(',') || isPointInDoubt(layout));
   if (hasDecimalComma !== undefined || !unclear)
     return withNamedClients({ ...layout, hasDecimalComma: hasDecimalComma ?? false }, file);
-  // a file that begins with whole numbers is read as English, unless both its separator and its mark speak against that
   const hasComma = texts.some((text) => text.includes(','));
-  if (
-    examples.some(({ text, isLate }) => text === unclear && !isLate) ||
-    (hasComma && source.separator === ';')
-  )
-    throw new UserError(
-      `${path}: ${unclear} may mean thousands or decimals: save the numbers without a mark for thousands, or with more or fewer than three decimals`,
-    );
-  const note = `${unclear} may mean thousands or decimals, and is read as ${hasComma ? 'thousands' : 'decimals'}`;
-  return withNamedClients({ ...layout, hasDecimalComma: false, notes: [...layout.notes, note] }, file);
+  // a capture that begins with whole numbers is read as English, unless both its separator and its mark speak against that
+  const isLate = examples.every((example) => example.text !== unclear || example.isLate);
+  if (layout.isCaptured && isLate && !(hasComma && source.separator === ';'))
+    return withNamedClients({ ...layout, hasDecimalComma: false }, file);
+  const [thousands, decimals] = hasComma
+    ? ["thousands = ','", "decimal_separator = ','"]
+    : ["thousands = '.', decimal_separator = ','", "decimal_separator = '.'"];
+  throw new UnclearFile(
+    path,
+    `${path}: ${unclear} may mean thousands or decimals. In a query, read thousands from read_csv(data, ${thousands}), and decimals from read_csv(data, ${decimals})`,
+  );
 }
 
 async function withNamedClients(layout: Layout, file: WholeFile): Promise<Layout> {

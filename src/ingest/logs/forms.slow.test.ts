@@ -72,6 +72,11 @@ const FORMS: Record<string, Form> = {
   },
   'outcome against error': {
     write: csv('outcome,error', ({ isOk }) => ['ok', isOk ? '' : 'timeout']),
+    refused: /--columns error=error.*--columns error=none/,
+  },
+  'outcome against error, told': {
+    write: csv('outcome,error', ({ isOk }) => ['ok', isOk ? '' : 'timeout']),
+    columns: 'error=error',
   },
   'err only in failures': { write: json(({ isOk }) => (isOk ? {} : { err: 'timeout' })) },
   'Error only in failures': { write: json(({ isOk }) => (isOk ? {} : { Error: 'timeout' })) },
@@ -213,19 +218,23 @@ test('a long pause is an outage if a stated fault lasts into it, or if the user 
   const load = loadOf(COUNT, 0);
   const paused = plain([...load, ...later(load, 3_600_000)]);
   for (const options of [{ injectAt: 30 }, { injectAt: 15 }, { fault: 'crash' }, { oneRun: true }])
-    assert.match(
-      (await readLog(context, paused, options)).notes,
-      /no request is under way for 3570 s, from 30 s on/,
+    assert.deepEqual(
+      (await readLog(context, paused, options)).runs.map(({ duration_s }) => Math.round(duration_s)),
+      [3630],
     );
   await assert.rejects(readLog(context, paused, { injectAt: 15, liftAt: 20 }), /--split/);
 });
 
 test('a request that waits, and a probe that seldom asks, make no pause', async (context) => {
-  const { notes, used } = await readLog(context, {
-    'waits.csv': 'sent_s,latency_s\n0,1\n1,0.5\n1.5,0.5\n2,100\n102,1\n103,1\n',
-    'seldom.csv': 'sent_s,latency_s\n0,1\n300,1\n600,1\n900,1\n',
-  });
-  assert.doesNotMatch(notes, /under way/);
+  const { runs, used } = await readLog(
+    context,
+    {
+      'waits.csv': 'sent_s,latency_s\n0,1\n1,0.5\n1.5,0.5\n2,100\n102,1\n103,1\n',
+      'seldom.csv': 'sent_s,latency_s\n0,1\n300,1\n600,1\n900,1\n',
+    },
+    { split: true },
+  );
+  assert.equal(runs.length, 2);
   assert.match(used, /start=sent_s:s, latency=latency_s:s/);
 });
 

@@ -1,12 +1,11 @@
 import { UserError } from '../../common/errors.js';
-import { UnclearFile } from '../unclear-file.js';
 import { findColumn, isSameName } from './column-names.js';
 import { type Head, objectIn } from './head.js';
 import type { Layout, Refusal } from './layout.js';
 import { TIME_ROLES } from './layout.js';
 import { isKnownFailure } from './meanings.js';
 import type { Told } from './options.js';
-import { shellWord } from './shell-word.js';
+import { otherColumnsOf } from './other-columns.js';
 import type { Table } from './table.js';
 import { layoutOfTable, NO_COLUMN } from './table.js';
 import { jsonTable } from './tables.js';
@@ -26,7 +25,8 @@ export function layoutOfJsonLines(head: Head, told: Told): Layout | Refusal {
         `SELECT first(json)::VARCHAR AS line FROM file WHERE json_type(json) = 'OBJECT' GROUP BY json_keys(json) ORDER BY count(*) DESC, line`,
       );
       const lines = examples.map(({ line }) => line);
-      const table = withoutLateExtras(jsonTable(start, lines), jsonTable(start), told);
+      const whole = jsonTable(start, lines);
+      const table = withoutLateExtras(whole, jsonTable(start), told);
       // a run in which all requests succeeded lacks the key of errors
       const isErrorAbsent =
         error && error.name !== NO_COLUMN && !table.columns.some(({ name }) => isSameName(name, error.name));
@@ -35,8 +35,9 @@ export function layoutOfJsonLines(head: Head, told: Told): Layout | Refusal {
       if (told.isCaptured) return layout;
       const rows = lines.map((line) => objectIn(line) ?? {});
       requireOneSpelling(path, rows, layout);
-      if (layout.fields.outcome || layout.fields.error || outcome || (error && !isErrorAbsent)) return layout;
-      return { ...layout, notes: [...layout.notes, ...doubtRareKeys(path, rows, layout)] };
+      const extras = whole.columns.filter((column) => !table.columns.includes(column));
+      const lateColumns = otherColumnsOf(whole, extras, { ...told, columns: {} });
+      return { ...layout, otherColumns: [...(layout.otherColumns ?? []), ...lateColumns] };
     },
   };
 }
@@ -70,26 +71,4 @@ function requireOneSpelling(path: string, rows: Rows, { fields }: Layout): void 
     if (twin)
       throw new UserError(`${path} has the keys ${used} and ${twin}: expected one spelling in all rows`);
   }
-}
-
-const FAILURE_TEXT = /(^| )(timeout|timed out|refused|unavailable|failed|error|exception)($|[ :])/i;
-
-/**
- * Returns a note on a key that only some rows have. `rows` has one for each set of keys, the commonest first.
- * @throws UserError if its value tells of a failure
- */
-function doubtRareKeys(path: string, [commonest = {}, ...others]: Rows, { fields }: Layout): string[] {
-  const isUsed = (key: string) => Object.values(fields).some((field) => field?.label === key);
-  const rare = others
-    .flatMap(Object.entries)
-    .filter(([key, value]) => value && !isUsed(key) && !(key in commonest));
-  const failure = rare.find(
-    ([key, value]) => typeof value === 'string' && FAILURE_TEXT.test(value) && !/retr|warn|note/i.test(key),
-  );
-  const [key, value] = failure ?? rare[0] ?? [];
-  if (key === undefined) return [];
-  const doubt = `no key tells the outcome, but only some rows have the key ${key}, such as ${JSON.stringify(value).slice(0, 60)}. If it marks failures, add --columns ${shellWord(`error=${key}`)}`;
-  if (failure)
-    throw new UnclearFile(path, `${path}: ${doubt}. If all requests succeeded, add --columns error=none`);
-  return [doubt];
 }

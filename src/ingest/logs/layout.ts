@@ -33,6 +33,8 @@ export interface OtherColumn extends Field {
   role?: 'trial' | 'database' | 'workers' | 'fault' | 'level' | 'parameter' | 'attack';
   mayNameRuns?: boolean;
   mayBeOutcome?: boolean;
+  /** Whether requests that differ in it are of concurrent clients, by its heading or because the user ignores it. */
+  namesSenders?: boolean;
 }
 
 export interface TimeField extends Field {
@@ -67,6 +69,8 @@ export interface Layout {
   unusedColumns?: readonly string[];
   /** Whether the user has named the column of outcomes or errors, or said that there is none. */
   isOutcomeTold?: boolean;
+  /** Whether the user has said that no column separates runs. The file is then one run, whatever its times are. */
+  isOneRun?: boolean;
   values: Values;
   /** SQL for whether a row is a request. Default: each row is one. */
   isRequest?: string;

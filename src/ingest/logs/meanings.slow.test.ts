@@ -51,12 +51,12 @@ test('and the text of an error', (context) =>
   }));
 
 test('--values names the successes, and the failures without an effect', async (context) => {
-  await assertMeanings(
-    context,
-    'outcome',
-    { ok: 'done, Cached', 'fail, refused': 'nope, 502', 'unknown, error': 'ok, 200, odd' },
-    'ok=done + CACHED,fail=nope+502',
+  const meanings = { ok: 'done, Cached', 'fail, refused': 'nope, 502, ok, 200', 'unknown, error': 'odd' };
+  await assertUserError(
+    assertMeanings(context, 'outcome', meanings, 'ok=done + CACHED,fail=nope+502'),
+    /usually means success.*fail=nope\+502\+200\+ok/,
   );
+  await assertMeanings(context, 'outcome', meanings, 'ok=done + CACHED,fail=nope+502+200+ok');
   await assertMeanings(context, 'outcome', { ok: '200', 'fail, refused': '302, nope' }, 'fail=302+nope');
   await assertMeanings(context, 'error', { ok: '-', 'fail, refused': 'read only' }, 'fail=read only');
 });

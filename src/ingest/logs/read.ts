@@ -1,5 +1,5 @@
 import { mkdir, rm } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { type Duck, withSettings } from '../../dataset/duck.js';
@@ -13,11 +13,11 @@ import { measureFile } from './count-lines.js';
 import { requireGoodRows } from './diagnose.js';
 import { completeWithDoubts } from './doubts.js';
 import { restoreFinalReads, setFinalReadsAside, withoutUnfitKeys } from './final-reads.js';
+import { requireNoHiddenOutcome } from './hidden-outcomes.js';
 import type { PlainFile } from './plain-file.js';
 import { type Part, stage } from './stage.js';
 import { surveyed } from './survey.js';
 import { type Totals, totalsOf } from './totals.js';
-import { requireNoHiddenFailures } from './unused-failures.js';
 import { addAttempts, type StagedRun, writeAttempts } from './write-attempts.js';
 
 const SETTINGS = {
@@ -47,7 +47,7 @@ export async function readLogs(
     for (const file of runs.flatMap(({ log }) => log!.files))
       if (!files.has(file.path)) {
         const plain = await surveyed(duck, file, join(folder, String(files.size)));
-        await requireNoHiddenFailures(duck, plain, join(folder, 'lenient'));
+        await requireNoHiddenOutcome(duck, plain, join(folder, 'lenient'));
         files.set(file.path, await withoutUnfitKeys(duck, plain, join(folder, 'lenient')));
       }
     const parts = runs
@@ -66,6 +66,9 @@ export async function readLogs(
     const runNoSql =
       runs.length === parts.length ? 'part' : `[${parts.map(({ runNo }) => runNo).join(', ')}][part + 1]`;
     const stretches = await stretchesOf(duck, `SELECT ${runNoSql} AS run, due_ns, latency_ns FROM staged`);
+    // --one-run would also join the logs of a folder
+    const sharesFolders = new Set([...files.keys()].map((file) => dirname(file))).size < files.size;
+    const oneRunOption = sharesFolders ? '--columns run=none' : '--one-run';
     const stagedRuns: StagedRun[] = [];
     for (const [run, own] of groupBy(parts, (part) => part.run)) {
       const runId = run.row.run_id;
@@ -78,9 +81,11 @@ export async function readLogs(
         requests: `FROM staged WHERE part BETWEEN ${partNo} AND ${own.at(-1)!.partNo}`,
         file,
         stretches: stretches.get(runNo) ?? [],
-        isOneRun: run.log!.isOneRun === true,
+        isOneRun: Boolean(run.log!.isOneRun || file.layout.isOneRun),
+        oneRunOption,
       };
-      const completed = total && (await completeWithDoubts(duck, run, { ...log, totals: total }));
+      const completed =
+        total && (await completeWithDoubts(duck, run, { ...log, totals: total }, join(folder, 'lenient')));
       if (completed) facts.set(runId, completed.facts);
       notes.push(...(completed?.notes ?? []).map((note) => ({ about: runId, note })));
       const reads = finalReads.filter(({ part }) => completed && own.some((one) => one.partNo === part));

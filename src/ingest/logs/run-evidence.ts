@@ -8,11 +8,11 @@ import { plainName } from './column-names.js';
 import { MIN_UNIX_NS } from './dates.js';
 import { DATA_BLOCK } from './gnuplot-rows.js';
 import type { OtherColumn } from './layout.js';
-import { CLIENT, CONFIGURATION, isVersion, MIN_REQUESTS } from './other-columns.js';
+import { CLIENT, CONFIGURATION, isVersion, MIN_REQUESTS, PERIOD, PLACE } from './other-columns.js';
 import { neighboursAmong, type RowGroup } from './row-groups.js';
 
-/** `label` describes runs that other columns separate. `doubtful` gets a note, and `ambiguous` stops the import. */
-export type Verdict = 'runs' | 'label' | 'ambiguous' | 'doubtful' | 'unrelated';
+/** `label` describes runs that other columns separate. `ambiguous` stops the import. */
+export type Verdict = 'runs' | 'label' | 'ambiguous' | 'unrelated';
 
 const MIN_PAUSE_S = 1;
 
@@ -31,7 +31,7 @@ export function verdictOn(column: OtherColumn, groups: readonly RowGroup[]): Ver
   if (CLIENT.test(name) || (!column.role && values.every(kindNamed))) return 'unrelated';
   if (restarts && evidence.shareSenders && (isSorted || mayBeInterleaved(column, evidence)))
     return 'ambiguous';
-  return mayNameRuns(column, evidence) ? 'doubtful' : 'unrelated';
+  return mayNameRuns(column, evidence) ? 'ambiguous' : 'unrelated';
 }
 
 /** Sorting a log by time mixes the rows of its runs. */
@@ -40,8 +40,12 @@ function mayBeInterleaved({ role, label }: OtherColumn, { areAlike, values }: Ev
   return describesRuns && areAlike && !values.every(kindNamed);
 }
 
-function mayNameRuns({ role, label }: OtherColumn, { isSorted, restarts, pauses }: Evidence): boolean {
+function mayNameRuns({ role, label }: OtherColumn, evidence: Evidence): boolean {
+  const { values, isSorted, restarts, pauses } = evidence;
   const name = plainName(label);
+  // a pause at which the node, the phase or the fault changes is an outage
+  if (PLACE.test(name) || PERIOD.test(name) || role === 'fault' || (role === 'database' && areNodes(values)))
+    return false;
   if (role === 'database' || role === 'attack' || name === DATA_BLOCK) return true;
   if (isSorted) return restarts || pauses;
   return restarts && CONFIGURATION.test(name);
@@ -58,12 +62,14 @@ function namesRuns({ role, label }: OtherColumn, evidence: Evidence): boolean {
   return role === 'database' && namesSystems(name, evidence);
 }
 
+function areNodes(values: readonly string[]): boolean {
+  const stems = new Set(values.map((value) => value.replace(/[\d.]+|[-_ ]\w$/g, '')));
+  return values.some(roleNamed) || stems.size === 1;
+}
+
 function namesSystems(name: string, { values, restarts, isSorted }: Evidence): boolean {
   // the node that responds changes in a failover, and one run may use several schemas or protocols
-  const areNodes =
-    values.some(roleNamed) ||
-    new Set(values.map((value) => value.replace(/[\d.]+|[-_ ]\w$/g, ''))).size === 1;
-  if (areNodes) return restarts && isSorted;
+  if (areNodes(values)) return restarts && isSorted;
   const isKnown =
     /^(system|sut|dbms)$/.test(name) || values.some((value) => findName(Object.keys(DATABASES), value));
   return isKnown || (isSorted && restarts);

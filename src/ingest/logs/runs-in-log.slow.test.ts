@@ -70,9 +70,10 @@ test('trials are found in JSON Lines that are sorted by time', async (context) =
 
 test('a clock that restarts with an unknown column stops the import, and both suggestions work', async (context) => {
   const log = logOf('trial,mode', ['1,a', '1,b', '2,a', '2,b']);
-  await assertUserError(readLog(context, log), /cover the same seconds.*run=trial\+mode.*ignore=mode/s);
+  await assertUserError(readLog(context, log), /may be separate runs.*run=trial\+mode.*ignore=mode/s);
   assert.equal((await readLog(context, log, { columns: 'run=trial+mode' })).runs.length, 4);
-  assert.equal((await readLog(context, log, { columns: 'client=mode' })).runs.length, 2);
+  for (const columns of ['ignore=mode', 'client=mode'])
+    assert.equal((await readLog(context, log, { columns })).runs.length, 2);
 });
 
 test('the blocks of a log for gnuplot are not overlaid', async (context) => {
@@ -89,7 +90,8 @@ test.for(
     'reads, then writes': logOf('label', ['read', 'write']),
     'hosts at the same Unix time': logOf('host', ['a', 'b'], () => UNIX_S),
     'a failover to another node': logOf('db', ['pg1', 'pg2'], inTurn),
-    'a new election round': logOf('round', ['1', '2'], inTurn),
+    'a pause at which the node changes': logOf('node', ['a', 'b'], inTurn),
+    'a pause at which the phase changes': logOf('phase', ['before', 'after'], inTurn),
     'a trial for each request': `trial,sent_s,latency_ms\n${SECONDS.map((second, i) => `${i},${second},4\n`).join('')}`,
   }),
 )('a log with %s is one run', async ([, log], context) => {
@@ -103,12 +105,46 @@ test.for([{ oneRun: true }, { columns: 'run=none' }])('%j joins trials', async (
   assert.equal((await readLog(context, logOf('trial', ['1', '2']), options)).runs.length, 1);
 });
 
-test('a pause at which a column changes gets a note, and so does a restart at which none does', async (context) => {
-  assert.match((await readLog(context, logOf('mode', ['a', 'b'], inTurn))).notes, /--columns run=mode/);
-  assert.match((await readLog(context, logOf('mode', ['a', 'a']))).notes, /clock restarts, and its 2 parts/);
+test.for([
+  ['mode', ['a', 'b']],
+  ['round', ['1', '2']],
+] as const)('a pause at which %s changes is asked about', async ([heading, values], context) => {
+  const log = logOf(heading, values, inTurn);
+  await assertUserError(readLog(context, log), new RegExp(`run=${heading}.*ignore=${heading}`));
+  assert.equal((await readLog(context, log, { columns: `run=${heading}` })).runs.length, 2);
+  assert.equal((await readLog(context, log, { columns: `ignore=${heading}` })).runs.length, 1);
 });
 
-test('named attacks of vegeta are runs, unless they ran at the same time', async (context) => {
+/** Two clients take turns, with 10 requests a second in all. */
+const runOf = (seconds: number) =>
+  Array.from({ length: 10 * seconds }, (_, i) => `${i % 2},${i / 10},${seconds}\n`).join('');
+
+test.for([
+  ['equal runs', logOf('mode', ['a', 'a']), [60, 60]],
+  ['a short run before a long one', `client,sent_s,latency_ms\n${runOf(6)}${runOf(60)}`, [60, 600]],
+  ['runs that are each sorted by client', logOf('client', ['1', '2', '1', '2']), [120, 120]],
+] as const)('appended runs are asked about: %s', async ([, log, sizes], context) => {
+  await assertUserError(readLog(context, log), /times begin again, so it has 2 parts.*--split.*--one-run/);
+  const sizesOf = async (options: object) =>
+    (await readLog(context, log, options)).sources.map(({ lines_kept }) => lines_kept);
+  assert.deepEqual(await sizesOf({ split: true }), sizes);
+  assert.deepEqual(await sizesOf({ oneRun: true }), [sizes[0] + sizes[1]]);
+});
+
+test('the answer for joined clients keeps the logs of a folder apart', async (context) => {
+  const logs = { 'a.csv': logOf('mode', ['a', 'a']), 'b.csv': logOf('mode', ['b', 'b']) };
+  await assertUserError(readLog(context, logs), /one run, add --columns run=none/);
+  assert.equal((await readLog(context, logs, { columns: 'run=none' })).runs.length, 2);
+});
+
+test('threads that write their buffers in turn are one run', async (context) => {
+  const rows = [0, 0, 6, 6, 12, 12, 18, 18].flatMap((fromS, i) =>
+    SECONDS.map((second) => `${fromS + second},${i}\n`),
+  );
+  assert.equal((await readLog(context, `sent_s,latency_ms\n${rows.join('')}`)).runs.length, 1);
+});
+
+test('named attacks of vegeta are runs, and are asked about if they ran at the same time', async (context) => {
   const attack = (name: string, startS: number) =>
     SECONDS.map((_, i) => `${startS * 10 + i}00000000,200,4000000,0,0,,,${name},${i},GET,http://a/,\n`).join(
       '',
@@ -116,7 +152,8 @@ test('named attacks of vegeta are runs, unless they ran at the same time', async
   const { runs } = await readLog(context, attack('slow', UNIX_S) + attack('fast', UNIX_S + 9));
   assert.deepEqual(runs.map((run) => run.client_settings).sort(), ['{"attack":"fast"}', '{"attack":"slow"}']);
   const mixed = attack('slow', UNIX_S) + attack('fast', UNIX_S + 1);
-  assert.equal((await readLog(context, mixed)).runs.length, 1);
+  await assertUserError(readLog(context, mixed), /run=attack.*ignore=attack/);
+  assert.equal((await readLog(context, mixed, { columns: 'ignore=attack' })).runs.length, 1);
   assert.equal((await readLog(context, mixed, { columns: 'run=attack' })).runs.length, 2);
 });
 
@@ -124,6 +161,7 @@ test('one question names all the columns at which the clock restarts', async (co
   const log = logOf('cache,lease', ['off,off', 'on,off', 'off,on']);
   await assertUserError(readLog(context, log), /run=lease\+cache/);
   assert.equal((await readLog(context, log, { columns: 'run=lease+cache' })).runs.length, 3);
+  assert.equal((await readLog(context, log, { columns: 'ignore=lease+cache' })).runs.length, 1);
 });
 
 const sortedByTime = (heading: string, cellOf: (row: number) => number) =>
@@ -133,7 +171,7 @@ test.for(['iteration', 'threads', 'version'])(
   'runs that differ in %s are not overlaid in a log sorted by time',
   async (heading, context) => {
     const log = sortedByTime(heading, (row) => 1 + (row % 3));
-    await assertUserError(readLog(context, log), /cover the same seconds/);
+    await assertUserError(readLog(context, log), /may be separate runs/);
     const query = `select ${heading} as setting, sent_s, latency_ms from data`;
     assert.equal((await readLog(context, log, { query })).runs.length, 3);
   },

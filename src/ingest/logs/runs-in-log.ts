@@ -43,7 +43,6 @@ export async function runsInLog([file, second]: readonly LogFile[], options: Log
   const having = (verdict: Verdict) => columns.filter((column) => verdicts.get(column) === verdict);
   if (having('ambiguous').length > 0)
     throw askForRuns(file, keys, await ambiguousColumns(columns, keys, groupsBy));
-  layout.notes.push(...having('doubtful').map((column) => doubtNote(keys, column)));
   if (keys.length === known.length) return [];
 
   const naming = [...keys, ...having('label')].sort(
@@ -93,17 +92,11 @@ function divide(file: LogFile, columns: readonly OtherColumn[], groups: readonly
   const headings = columns.map((column) => column.label).join(', ');
   const names = runs.map(({ runName }) => literal(runName));
   layout.fields.run = { label: headings, sql: `[${names.join(', ')}][${position}::INTEGER + 1]` };
-  layout.notes.push(`its file has a run for each ${headings}. If all are one run, add --one-run`);
   return runs.map((run) => ({ ...run, isOneRun: true }));
 }
 
 const namesOf = (columns: readonly OtherColumn[]): string =>
   columns.map(({ label }) => optionName(label)).join('+');
-
-function doubtNote(keys: readonly OtherColumn[], column: OtherColumn): string {
-  const pair = `run=${namesOf([...keys, column])}`;
-  return `requests that differ in ${column.label} count as one run. If they are several, add --columns ${shellWord(pair)}`;
-}
 
 function askForRuns(
   { path }: LogFile,
@@ -113,6 +106,6 @@ function askForRuns(
   const names = columns.map(({ label }) => label);
   return new UnclearFile(
     path,
-    `${path}: requests that differ in ${names.join(' or ')} cover the same seconds. They may be separate runs (--columns ${shellWord(`run=${namesOf([...keys, ...columns])}`)}), or concurrent clients (--columns ${shellWord(`ignore=${namesOf(columns)}`)})`,
+    `${path}: requests that differ in ${names.join(' or ')} may be separate runs (--columns ${shellWord(`run=${namesOf([...keys, ...columns])}`)}), or parts of one run, such as concurrent clients (--columns ${shellWord(`ignore=${namesOf(columns)}`)})`,
   );
 }

@@ -1,8 +1,9 @@
 import { type Duck, literal } from '../../dataset/duck.js';
-import { firstBadRow, requireGoodRows, unreadable } from './diagnose.js';
+import { requireGoodRows, unreadable } from './diagnose.js';
 import { isPointInDoubt } from './formats.js';
 import type { PlainFile } from './plain-file.js';
-import { checksOf, doubtsOf, rowsSql } from './rows-sql.js';
+import { type Check, checksOf, doubtsOf, rowsSql } from './rows-sql.js';
+import { optionName, shellWord } from './shell-word.js';
 import { lenientCopyOf } from './survey.js';
 
 /** A file, or the rows of one of the runs in it. Its position in the list of all parts is `part` in the table `staged`. */
@@ -53,17 +54,22 @@ export async function stage(
     for (const [i, file] of files.entries()) {
       if (files.length > 1 && (await tryStrict([file], partSql(i)))) continue;
       const { copy, headerRecords } = await lenientCopyOf(duck, file, `${folder}/lenient`);
-      file.notes = [...file.notes, ...copy.layout.notes.slice(file.layout.notes.length)];
       file.layout = copy.layout;
       file.rowsAboveHeaders = headerRecords.map((record, above) => Number(record) - above - 1);
-      const doubt = await firstBadRow(duck, copy, doubtsOf(copy.layout));
-      if (doubt) file.notes.push(doubt);
+      await requireGoodRows(duck, copy, doubtsOf(copy.layout).map(withBothReadings));
       await insert([copy], partSql(i), 'lenient').catch(async (cause: Error) => {
         await requireGoodRows(duck, copy);
         throw unreadable(copy, cause);
       });
     }
   }
+}
+
+/** For an error beside an outcome that is a success. */
+function withBothReadings(doubt: Check): Check {
+  const options = doubt.field.label.split(' or ').map((name) => shellWord(`error=${optionName(name)}`));
+  const expected = `no error, because the request’s outcome is a success. If such requests failed, add --columns ${options.join(' or ')}. If they succeeded, add --columns error=none`;
+  return { ...doubt, expected };
 }
 
 function partSqlOf(parts: readonly Part[], first: number): string {

@@ -1,4 +1,5 @@
 import { UserError } from '../../common/errors.js';
+import { requireDecoded } from '../../common/read-text.js';
 import { UnclearFile } from '../unclear-file.js';
 import { findColumn, findVagueTime, isSameName, plainName, unitIn } from './column-names.js';
 import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from './dates.js';
@@ -81,7 +82,8 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   if (isProbe ? !(chosen.due ?? chosen.start) : instants + (chosen.latency ? 1 : 0) < 2) return NO_READING;
   if (table.columns.every(({ examples }) => examples.length === 0))
     return { refusal: 'has no request, only a header: expected a row for each request' };
-  const roleNotes = chooseKeys(table, chosen, told);
+  requireDecoded(names, table.path);
+  const notes = chooseKeys(table, chosen, told);
   const fields: Fields = {};
   for (const role of TIME_ROLES) {
     const column = chosen[role];
@@ -112,12 +114,10 @@ function layoutOfColumns(table: Table, told: Told): Layout | Refusal {
   if (chosen.error && !isErrorTold) {
     const exampleRows = Math.max(...table.columns.map(({ examples }) => examples.length));
     const errors = errorColumnsAmong([chosen.error, ...free], exampleRows);
-    const { field, notes } = errorFieldOf(errors, fields.outcome, values);
-    fields.error = field;
-    roleNotes.push(...notes);
+    // an error beside a success is asked about, which a capture cannot be
+    fields.error = errorFieldOf(errors, told.isCaptured ? fields.outcome : undefined, values);
     unused = [chosen.error, ...free].filter((column) => !errors.includes(column));
   }
-  const notes = [...roleNotes];
   if (!fields.outcome && !fields.error)
     notes.push('it has no column outcome, so each request counts as a success');
   const times = TIME_ROLES.flatMap((role) => (fields[role] ? chosen[role]!.examples : []));

@@ -1,4 +1,5 @@
-import type { Head } from '../head.js';
+import { unreadableSummaryReason } from '../../totals/summaries/index.js';
+import { type Head, isBinary } from '../head.js';
 
 const ONLY_TOTALS = 'which has only totals, and no single requests';
 const OTHER_TOOL = 'Make the load with a tool that logs each request';
@@ -43,15 +44,15 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export function knownOutputReason({ lines }: Head): string | undefined {
-  const text = lines.join('\n');
-  return KNOWN.find(([pattern]) => pattern.test(text))?.[1];
+export function knownOutputReason(head: Head): string | undefined {
+  const text = head.lines.join('\n');
+  return KNOWN.find(([pattern]) => pattern.test(text))?.[1] ?? unreadableSummaryReason(head);
 }
 
-export function binaryFileReason({ bytes, encoding }: Head): string | undefined {
-  if (/^(504b0304|d0cf11e0)/.test(bytes.toString('hex', 0, 4)))
+export function binaryFileReason(head: Head): string | undefined {
+  if (/^(504b0304|d0cf11e0)/.test(head.bytes.toString('hex', 0, 4)))
     return 'is a workbook or an archive. Save the sheet of a workbook as “CSV UTF-8”, or unpack the archive';
-  if (encoding === 'utf-8' && bytes.subarray(0, 1024).includes(0))
+  if (isBinary(head))
     return 'is not text. If it is an archive, unpack it first. If it is a table, save it as “CSV UTF-8”';
   return undefined;
 }
