@@ -31,9 +31,10 @@ export function logOptions(): readonly Option[] {
     )
     .option(
       '--split [pause]',
-      'a log has several runs: split it where its header repeats, and where no request is under way for this time; default: 60s',
+      'a log has several runs: split it where its header repeats, where its clock restarts, and where no request is under way for this time; default: 60s',
       seconds,
     )
+    .option('--keep-copies', 'read all files, even if some have the same content')
     .option('--time-zone <name>', 'the zone of times that have none, such as Europe/Berlin')
     .option('--database <name>', 'the system under the load of a log')
     .option('--scenario <name>', 'a name for what was tried; several logs are then its trials')

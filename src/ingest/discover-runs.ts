@@ -5,6 +5,7 @@ import { UserError } from '../common/errors.js';
 import { groupBy } from '../common/group.js';
 import type { StudyFile } from '../dataset/files.js';
 import { readCapture } from './capture.js';
+import { requireNoCopies } from './copied-files.js';
 import { type FoundRuns, filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { findStudies } from './find-studies.js';
 import { describeImportedRun } from './imported.js';
@@ -34,6 +35,8 @@ export interface DiscoveryOptions extends LogOptions, RunOptions, QueryOptions {
   mapping?: string;
   /** Whether to accept incomplete runs, and mark them as partial. By default, such a run is an error. */
   partial?: boolean;
+  /** Whether to read files that have the same content. By default, they are an error. */
+  keepCopies?: boolean;
 }
 
 export interface IngestNote {
@@ -75,6 +78,7 @@ export async function discoverRuns(options: DiscoveryOptions, scratch = ''): Pro
   runs.sort((a, b) => (a.row.run_id < b.row.run_id ? -1 : 1));
   requireUniqueNames(runs);
   markIncomplete(runs, options.partial);
+  if (!options.keepCopies) await requireNoCopies(inOrderOfFiles, query?.files);
 
   notes.push(...mappingNotes, ...totals.notes, ...sharedFolderNotes(locations), ...checkParts(runs));
   for (const run of runs) notes.push(...notesAbout(run.row.run_id, run.notes));
@@ -131,7 +135,8 @@ function describeRunsWithTotals(
   const totalsLocations = locations.filter((location) => location.kind === 'totals');
   const { totalsColumns } = parseLogOptions(options);
   const ignoredColumns = totalsColumns?.['ignore']?.name.split('+') ?? [];
-  const { runs, notes } = describeTotals(totalsLocations, mapping, stated, ignoredColumns);
+  const parameters = totalsColumns?.['parameters']?.name.split('+') ?? [];
+  const { runs, notes } = describeTotals(totalsLocations, mapping, stated, ignoredColumns, parameters);
   const subject = runs.every(({ series }) => series) ? 'time series' : 'totals';
   return { runs, notes: notesAbout(subject, notes) };
 }

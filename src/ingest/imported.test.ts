@@ -35,6 +35,7 @@ async function imported(context: TestContext, write: (folder: string) => void, .
   writeFileSync(file, mapping.map((line) => `${line}\n`).join(''));
   const { runs, notes, ignored } = await discoverRuns({
     paths: [join(folder, 'in')],
+    keepCopies: true,
     ...(mapping.length > 0 ? { mapping: file } : {}),
   });
   return { runs: runs.map(({ row }) => row), notes: notes.map(({ note }) => note).join('\n'), ignored };

@@ -182,7 +182,7 @@ test('names may have quotes, spaces, dots and other punctuation', async (context
     ["o'clock", 'a..b', '..a', 'x"y', ' z ', ...fc.sample(any, 30)].map((name) => [name.normalize(), name]),
   );
   for (const name of names.values()) writeOutputFiles(join(folder, 'in', name), TWO_WORKERS);
-  await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
+  await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data'), keepCopies: true });
   const dataset = await openDataset(join(folder, 'data'));
   context.onTestFinished(() => dataset.close());
   const found = await dataset.query<{ run_id: string; n: number }>(

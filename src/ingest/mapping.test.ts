@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../../test/helpers/data/made-up-runs.js';
-import { assertTells } from '../../test/helpers/facts.js';
 import { assertUserError } from '../../test/helpers/rejects.js';
 import { mapping2022 } from '../evaluation-2022/mapping.js';
 import { discoverRuns, ingest } from './ingest.js';
@@ -36,11 +35,13 @@ test('a user’s mapping describes folders', async (context) => {
   await assertUserError(discoverRuns(options), /line 1: no column scenario/);
 });
 
-test('folders without a mapping, and folders with the same files, get a note', async (context) => {
+test('folders without a mapping get a note, and folders with the same files are asked about', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(join(folder, 'in/a'), TWO_WORKERS);
   writeOutputFiles(join(folder, 'in/b'), TWO_WORKERS);
-  const { runs, notes } = await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
+  const options = { paths: [join(folder, 'in')], out: join(folder, 'data') };
+  await assert.rejects(ingest(options), /have the same content.*--keep-copies/);
+  const { runs, notes } = await ingest({ ...options, keepCopies: true });
   assert.deepEqual(
     runs.map(({ scenario, workers }) => [scenario, workers]),
     [
@@ -50,7 +51,6 @@ test('folders without a mapping, and folders with the same files, get a note', a
   );
   const said = notes.map(({ about, note }) => `${about}: ${note}`).join('\n');
   assert.match(said, /a and 1 other: no mapping/);
-  assertTells(said, 'b:', 'same content as a', 'kept');
 });
 
 test('the folders of the 2022 evaluation have their faults and nodes', () => {

@@ -51,7 +51,13 @@ test('a mapping makes trials of logs, and compares a stated fault with the run w
       'folder,scenario,fault,inject_at_s,lift_at_s,lifted\nbase.csv,baseline,,,,\ncut,cable,pulled cable,2,4,yes\n',
   });
   const out = join(folder, 'dataset');
-  const options = { paths: [folder], mapping: join(folder, 'mapping.csv'), database: 'MySQL', out };
+  const options = {
+    paths: [folder],
+    mapping: join(folder, 'mapping.csv'),
+    database: 'MySQL',
+    keepCopies: true,
+    out,
+  };
   const { runs, notes } = await ingest(options);
   assert.deepEqual(
     runs.map((run) => [run.run_id, run.trial, run.fault, run.database, run.fault_confirmed, run.consistency]),

@@ -9,7 +9,7 @@ import { databaseName, type RunOptions } from './stated-run.js';
 export interface ResultsOptions
   extends LogOptions,
     RunOptions,
-    Pick<IngestOptions, 'mapping' | 'query' | 'queryFolders'> {}
+    Pick<IngestOptions, 'mapping' | 'keepCopies' | 'query' | 'queryFolders'> {}
 
 export interface TemporaryDataset {
   folder: string;

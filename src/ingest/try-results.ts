@@ -30,15 +30,19 @@ export async function tryResults(
     );
   using scratch = await scratchFolder();
   const out = join(scratch.path, 'dataset');
-  const { runs, notes } = await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch(
-    (cause) => {
-      const isUnclear = cause instanceof ImportRefusal;
-      if (!isUnclear && !(cause instanceof UserError && /--(columns|values)/.test(cause.message)))
-        throw cause;
-      const advice = 'In a stack, --columns and --values are the fields columns and values of load';
-      throw new UserError(`${isUnclear ? cause.problem : cause.message}\n${advice}`, { cause });
-    },
-  );
+  const { runs, notes } = await ingest({
+    paths: [folder],
+    out,
+    oneRun: true,
+    keepCopies: true,
+    columns,
+    values,
+  }).catch((cause) => {
+    const isUnclear = cause instanceof ImportRefusal;
+    if (!isUnclear && !(cause instanceof UserError && /--(columns|values)/.test(cause.message))) throw cause;
+    const advice = 'In a stack, --columns and --values are the fields columns and values of load';
+    throw new UserError(`${isUnclear ? cause.problem : cause.message}\n${advice}`, { cause });
+  });
   using duck = await openDuck();
   const [first] = await runSql<{ outcome: string; error: string | null }>(
     duck,

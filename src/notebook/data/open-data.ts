@@ -25,6 +25,7 @@ const OPTION_NAMES: readonly (keyof ResultsOptions)[] = [
   'values',
   'oneRun',
   'split',
+  'keepCopies',
   'timeZone',
   'database',
   'scenario',

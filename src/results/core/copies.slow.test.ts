@@ -17,7 +17,7 @@ test.for([
     const folder = await ingestLogs(
       context,
       { 'a.txt': text, 'b.txt': text },
-      { fault: 'none', scenario: 'baseline' },
+      { fault: 'none', scenario: 'baseline', keepCopies: true },
     );
     const copies = await withDataset(folder, copiedRuns);
     assert.deepEqual(

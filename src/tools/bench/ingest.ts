@@ -35,7 +35,7 @@ export async function run(folder: string): Promise<void> {
     ]);
     writeOutputFiles(join(outputFolder, `run-${i}`), Object.fromEntries(files.flat()));
   }
-  await compareWithPandas(outputFolder, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
+  await compareWithPandas(outputFolder, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS, '--keep-copies');
   await benchAttempts(folder);
   await benchSmallRun(folder);
 }

@@ -28,7 +28,15 @@ export async function run(folder: string): Promise<void> {
   for (let i = 0; i < FILES; i++) copyFileSync(join(small, 'requests.csv'), join(several, `trial-${i}.csv`));
   const measure = (title: string, tables: string, maxRatio?: number) => {
     console.log(`\n${title}`);
-    return compareWithPandas(tables, PANDAS_SCRIPT, maxRatio, '--scenario', 'outage', ...FAULT);
+    return compareWithPandas(
+      tables,
+      PANDAS_SCRIPT,
+      maxRatio,
+      '--keep-copies',
+      '--scenario',
+      'outage',
+      ...FAULT,
+    );
   };
   const { s: smallS } = await measure('1 million rows', small);
   for (const [title, tables] of Object.entries({ 'one file': large, [`${FILES} files`]: several })) {

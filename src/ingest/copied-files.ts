@@ -1,0 +1,50 @@
+// Stops an import that has a file beside its copy, which would count as further trials or requests.
+
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { checksum } from '../common/checksum.js';
+import { UserError } from '../common/errors.js';
+import { groupBy } from '../common/group.js';
+import { mapping2022 } from '../evaluation-2022/mapping.js';
+import { comparablePath } from './find-runs.js';
+import { readHead } from './logs/head.js';
+import { pathSuffixes } from './mapping.js';
+import type { RunToIngest } from './run.js';
+
+/** @param queryFiles those that the query reads, if there is one. @throws UserError that names the first two with one checksum */
+export async function requireNoCopies(
+  runs: readonly RunToIngest[],
+  queryFiles: readonly string[] | undefined,
+): Promise<void> {
+  // runs that failed in the same way print the same
+  const measured = runs.filter(({ row }) => row.source === 'imported' && row.status !== 'failed');
+  const inputs = queryFiles?.map((file) => [file]) ?? measured.flatMap(inputsOf);
+  const distinct = new Map(inputs.map((files) => [files.map((file) => resolve(file)).join(), files]));
+  const bySize = groupBy([...distinct.values()], (files) => files.map((file) => statSync(file).size).join());
+  for (const sameSize of bySize.values()) {
+    if (sameSize.length < 2) continue;
+    const originals = new Map<string, string>();
+    for (const files of sameSize.filter((own) => own.some(hasContent))) {
+      const [file = ''] = files;
+      const content = (await Promise.all(files.map(checksum))).map(({ sha256 }) => sha256).join();
+      const original = originals.get(content);
+      if (original)
+        throw new UserError(
+          `${original} and ${file} have the same content. If one is a copy, remove it. If both are meant, as two runs with equal results are, add --keep-copies`,
+        );
+      originals.set(content, file);
+    }
+  }
+}
+
+/** The files of a run of the 2022 benchmark are compared together. */
+function inputsOf({ log, benchmarkFiles, folder }: RunToIngest): string[][] {
+  if (benchmarkFiles.length > 0) {
+    // the published results have two runs twice
+    const isPublished = pathSuffixes(comparablePath(folder)).some(mapping2022);
+    return isPublished ? [] : [benchmarkFiles.map(({ path }) => path)];
+  }
+  return log ? log.files.map(({ path }) => [path]) : [[folder]];
+}
+
+const hasContent = (file: string): boolean => readHead(file).lines.some((line) => line.trim());
