@@ -158,7 +158,8 @@ function leftOutNotes(inputs: readonly InputFile[], readPaths: readonly string[]
   const endings = new Set(readPaths.map((path) => extname(path)));
   return inputs.flatMap((input) => {
     const { path, kind } = input;
-    const isExpected = kind === 'series' || kind === 'empty' || endings.has(extname(path));
+    const isOfTool = input.kind === 'unreadable' && input.isOfTool;
+    const isExpected = kind === 'series' || kind === 'empty' || isOfTool || endings.has(extname(path));
     if (kind === 'log' || !isExpected || readPaths.includes(path) || /mapping/i.test(basename(path)))
       return [];
     const advice = kind === 'series' || kind === 'totals' ? '. To read it, give it without the others' : '';

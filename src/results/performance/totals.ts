@@ -13,6 +13,9 @@ const UNMIXED_WORKLOADS: readonly string[] = [FILLING_WORKLOAD, 'reads'];
 export function totalsOf(all: readonly ConfigurationSummary[]): ConfigurationSummary[] {
   const mixed = all.filter(({ kind, workload }) => kind === 'read' && !UNMIXED_WORKLOADS.includes(workload));
   return mixed.flatMap((reads) => {
+    // a total that came with the run counts a read-modify-write once
+    const stored = all.find(({ kind, setting }) => kind === 'request' && setting === reads.setting);
+    if (stored?.trials.every((trial) => Number.isNaN(trial.reads_per_s))) return stored;
     const writes = all.find(({ kind, setting }) => kind === 'write' && setting === reads.setting);
     const rows = writes && sumRows(reads.rows, writes.rows);
     if (!rows) return [];

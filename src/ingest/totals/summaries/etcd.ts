@@ -21,7 +21,12 @@ export const etcd: SummaryTool = {
       const last = runs.at(-1);
       if (ofMixed === 'Write' && last?.totals.every(({ kind }) => kind === 'read'))
         last.totals.push(...totals);
-      else runs.push({ totals, workers: numberAt(before, /--clients[= ](\d+)/) });
+      else
+        runs.push({
+          totals,
+          workers: numberAt(before, /--clients[= ](\d+)/),
+          isUnreadable: totals.length === 0,
+        });
     }
     return text.includes('Sample in one second')
       ? runs.map((run) => ({ ...run, notes: [SAMPLE_NOTE] }))

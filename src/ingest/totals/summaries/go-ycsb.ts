@@ -62,6 +62,7 @@ function readRun(text: string): Summary {
   const rate = numberOf(properties.get('target')) ? properties.get('target') : undefined;
   return {
     totals: sumByKind(totals),
+    isUnreadable: totals.length === 0 && text.includes('- Takes(s)'),
     workers: numberOf(properties.get('threadcount')),
     options: {
       ...Object.fromEntries([...properties].filter(([name]) => OPTIONS.test(name))),

@@ -1,14 +1,14 @@
 import { readFileSync, statSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { UserError } from '../../../common/errors.js';
-import { readText } from '../../../common/read-text.js';
-import type { Head } from '../../logs/head.js';
+import { readText, textOfBytes } from '../../../common/read-text.js';
+import { type Head, isBinary } from '../../logs/head.js';
 import { RATE_TOLERANCE, type Total, type TotalsRun } from '../run.js';
 import { etcd } from './etcd.js';
 import { goYcsb } from './go-ycsb.js';
 import { memtier } from './memtier.js';
 import { pgbench } from './pgbench.js';
-import type { SummaryTool } from './summary.js';
+import type { Summary, SummaryTool } from './summary.js';
 import { sysbench } from './sysbench.js';
 import { ycsb } from './ycsb.js';
 
@@ -18,11 +18,11 @@ const TOOLS: readonly SummaryTool[] = [ycsb, goYcsb, memtier, pgbench, sysbench,
 const MAX_BYTES = 200e6;
 
 /** Empty for a file that cannot have a summary. */
-function textOf({ path, isGzip, encoding, bytes, lines }: Head, extent: 'head' | 'whole'): string {
-  const isBinary = encoding === 'utf-8' && bytes.subarray(0, 1024).includes(0);
-  if (isBinary || statSync(path).size > MAX_BYTES) return '';
+function textOf(head: Head, extent: 'head' | 'whole'): string {
+  const { path, isGzip, lines } = head;
+  if (isBinary(head) || statSync(path).size > MAX_BYTES) return '';
   // warnings may quote bytes that are no text
-  const whole = () => (isGzip ? readText(path) : new TextDecoder(encoding).decode(readFileSync(path)));
+  const whole = () => (isGzip ? readText(path) : textOfBytes(readFileSync(path)));
   return stripVTControlCharacters(extent === 'head' ? lines.join('\n') : whole())
     .replace(/\r*\n|\r/g, '\n')
     .split('\n')
@@ -30,10 +30,23 @@ function textOf({ path, isGzip, encoding, bytes, lines }: Head, extent: 'head' |
     .join('\n');
 }
 
-/** Returns the name of the load tool that printed a file. */
+/** Returns the name of the load tool that printed a file. With `whole`, the file must also be readable. */
 export function summaryToolOf(head: Head, extent: 'head' | 'whole'): string | undefined {
   const text = textOf(head, extent);
-  return TOOLS.find(({ sign }) => sign.test(text))?.name;
+  const tool = TOOLS.find(({ sign }) => sign.test(text));
+  return tool && extent === 'whole' && isUnreadable(tool.read(text)) ? undefined : tool?.name;
+}
+
+const isUnreadable = (runs: readonly Summary[]): boolean =>
+  runs.length > 0 && runs.every((run) => run.isUnreadable);
+
+const unreadableTotals = (tool: string): string =>
+  `has totals of ${tool} that cannot be read: expected them whole, and as ${tool} prints them`;
+
+/** Completes a sentence that begins with the file's path. Undefined unless a file is an unreadable summary. */
+export function unreadableSummaryReason(head: Head): string | undefined {
+  const tool = summaryToolOf(head, 'head');
+  return tool && !summaryToolOf(head, 'whole') ? unreadableTotals(tool) : undefined;
 }
 
 /** Returns the runs in the output of a load tool; none if the file is no such output. */
@@ -41,7 +54,9 @@ export function readSummaries(head: Head): TotalsRun[] {
   const text = textOf(head, 'whole');
   const tool = TOOLS.find(({ sign }) => sign.test(text));
   if (!tool) return [];
-  return tool.read(text).map(({ totals, workers, options = {}, printedRate, ...rest }) => {
+  return tool.read(text).map(({ totals, workers, options = {}, ...rest }, i) => {
+    const { printedRate } = rest;
+    if (rest.isUnreadable) throw new UserError(`${head.path}, run ${i + 1}, ${unreadableTotals(tool.name)}`);
     if (printedRate !== undefined) requireAgreement(totals, printedRate, `${head.path}: ${tool.name}`);
     const facts = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, value ?? '']));
     return {

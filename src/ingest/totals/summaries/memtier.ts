@@ -33,7 +33,8 @@ function readText(text: string): Summary[] {
       );
       return { ...fields, ...percentiles };
     });
-    return { totals: totalsOf(rows, seconds), workers };
+    const totals = totalsOf(rows, seconds);
+    return { totals, workers, isUnreadable: totals.length === 0 && /^Type +Ops/m.test(section) };
   });
 }
 
@@ -48,7 +49,7 @@ function readJson(text: string): Summary {
   try {
     file = JSON.parse(text.replace(/:\s*-?(nan|inf)\b/g, ': null'));
   } catch {
-    return { totals: [] };
+    return { totals: [], isUnreadable: true };
   }
   const [, section = {}] = Object.entries(file).find(([name]) => name.match(SECTION)) ?? [];
   const configuration: Fields = file['configuration'] ?? {};

@@ -46,6 +46,7 @@ function readRun(text: string): Summary {
   // up to PostgreSQL 13, a first line has the rate that includes the time to connect
   const firstRate = numberAt(text, /^tps = ([\d.]+) \(/m);
   const rate = numberAt(text, /^tps = ([\d.]+) \(excluding/m) ?? firstRate;
+  if (firstRate === null && /^tps\b/m.test(text)) return { totals: [], isUnreadable: true };
   if (!rate || !firstRate) return { ...run, totals: [], hasBanner: /^pgbench \(/m.test(text) };
   const [failed, skipped] = [count('failed transactions'), count('transactions skipped')];
   const unserved = (failed ?? 0) + (skipped ?? 0);

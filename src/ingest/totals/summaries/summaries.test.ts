@@ -50,6 +50,7 @@ test.for([
   const { runs } = await discoverRuns({
     paths: [writeFiles(context, Object.fromEntries(files))],
     fault: 'none',
+    keepCopies: true,
   });
   assert.deepEqual(
     runs.map(({ row }) => row.client_settings ?? undefined),
@@ -211,7 +212,7 @@ no_fault.txt,no_fault,,none,,,6,
   );
   writeFileSync(mapping, 'folder,scenario,fault\nexp3.txt,a,freeze\nno_fault.txt,b,baseline\n');
   await assertUserError(discoverRuns({ paths }), /exists, and was left as it is/);
-  const { runs } = await discoverRuns({ paths, mapping });
+  const { runs } = await discoverRuns({ paths, mapping, keepCopies: true });
   assert.deepEqual(
     runs.map(({ row }) => row.fault),
     ['pause', 'none'],
@@ -221,7 +222,11 @@ no_fault.txt,no_fault,,none,,,6,
 test('a copy of a baseline is not called its trial', async (context) => {
   const mapping = 'folder,scenario,fault\nsweep-6,sweep,none\nnofault,nofault,none\n';
   const folder = writeFiles(context, { 'sweep-6': PGBENCH, nofault: PGBENCH, 'mapping.csv': mapping });
-  const { notes } = await discoverRuns({ paths: [folder], mapping: join(folder, 'mapping.csv') });
+  const { notes } = await discoverRuns({
+    paths: [folder],
+    mapping: join(folder, 'mapping.csv'),
+    keepCopies: true,
+  });
   assert.deepEqual(
     notes.map(({ note }) => note),
     ['nofault, sweep have the same totals, and a copy is no second trial'],
@@ -356,4 +361,51 @@ test.for([
   const { runs } = await discoverRuns({ paths: [writeFiles(context, { a: text })], fault: 'none' });
   const [total] = runs[0]?.totals ?? [];
   assert.deepEqual([total?.p95_ms, total?.p999_ms], [p95, p999]);
+});
+
+test.for([
+  ['YCSB', '[OVERALL], RunTime(ms): 10000\n[OVERALL], Throughput(ops/sec): 100.0\n'],
+  ['go-ycsb', 'READ   - Takes(s): 9.9, Count: 40\n'],
+  ['pgbench', 'transaction type: a.sql\ntps: 10\n'],
+  ['sysbench', 'SQL statistics:\n    transactions: 10\n'],
+  ['memtier_benchmark', '{"ALL STATS": {'],
+  ['etcd’s benchmark', 'Summary:\n  Total:\t1.0 secs.\n'],
+])(
+  'totals of %s that cannot be parsed are unreadable, and no failed run',
+  async ([tool, text = ''], context) => {
+    const folder = writeFiles(context, {
+      'a.txt': YCSB_START + ycsbOp('READ', 1000, 700),
+      'means.dat': text,
+    });
+    const reason = `has totals of ${tool} that cannot be read`;
+    const { runs, notes } = await discoverRuns({ paths: [folder], fault: 'none' });
+    assert.deepEqual(
+      runs.map(({ row }) => row.status),
+      ['complete'],
+    );
+    assert.ok(notes.some(({ about, note }) => about.endsWith('means.dat') && note.includes(reason)));
+    await assertUserError(discoverRuns({ paths: [join(folder, 'means.dat')] }), new RegExp(reason));
+  },
+);
+
+test('YCSB: runs that differ in their mix get its overall rate, with each read-modify-write once', async (context) => {
+  const half = YCSB_START + ycsbOp('READ', 500, 1000) + ycsbOp('UPDATE', 500, 3000);
+  const files = {
+    a: half,
+    c: YCSB_START + ycsbOp('READ', 1000, 1000),
+    f:
+      YCSB_START +
+      ycsbOp('READ', 1000, 700) +
+      ycsbOp('UPDATE', 500, 700) +
+      ycsbOp('READ-MODIFY-WRITE', 500, 1400),
+  };
+  const overallOf = (totals: readonly string[]) =>
+    totals.filter((total) => total.includes(',request,')).map((total) => total.split(',').slice(0, 6).join());
+  assert.deepEqual(overallOf(await read(context, files)), [
+    'a,,request,100,0,2',
+    'c,,request,100,0,1',
+    'f,,request,100,0,',
+  ]);
+  const alike = YCSB_START + ycsbOp('READ', 505, 1000) + ycsbOp('UPDATE', 495, 3000);
+  assert.deepEqual(overallOf(await read(context, { a: half, b: alike })), []);
 });

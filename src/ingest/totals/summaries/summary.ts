@@ -12,6 +12,8 @@ export interface Summary {
   series?: Series;
   /** Why it has no totals, if the tool says so. */
   failure?: string;
+  /** Whether it has no totals although its file has lines of them. They have been edited, or cut off. */
+  isUnreadable?: boolean;
   /** Whether its file has the tool's first lines, which are printed to the same stream as a summary. */
   hasBanner?: boolean;
   /** The first line of the stack trace in which its output ends, in place of a summary. */

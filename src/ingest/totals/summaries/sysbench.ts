@@ -59,7 +59,10 @@ function joinCheckpoints(reports: readonly Summary[], checkpoints: number): Summ
 function readRun(text: string, options: string): Summary {
   const seconds = numberAt(text, /^ +(?:total time|time elapsed): +([\d.]+)s/m);
   const events = numberAt(text, /^ +total number of events: +(\d+)\n/m);
-  if (!seconds || events === null) return { totals: [], hasBanner: /^Number of threads: /m.test(options) };
+  if (!seconds || events === null) {
+    const isUnreadable = /^(SQL|General) statistics:/m.test(text);
+    return { totals: [], hasBanner: /^Number of threads: /m.test(options), isUnreadable };
+  }
   const percentile = (percent: number) =>
     numberAt(text, new RegExp(` ${percent}\\.?0*(?:th)? percentile: +([\\d.]+)`)) || null;
   const [reads, writes] = [numberAt(text, /^ +read: +(\d+)/m), numberAt(text, /^ +write: +(\d+)/m)];

@@ -107,7 +107,9 @@ function finalException(text: string): string | undefined {
 function readRun(text: string, command: string): Summary {
   const seconds = scale(numberAt(text, /^\[OVERALL\], RunTime\(ms\), (.+)\n/m), 0.001);
   const overall = numberAt(text, /^\[OVERALL\], Throughput\(ops\/sec\), (.+)/m);
-  if (!seconds || overall === null) return { totals: [], exception: finalException(text) };
+  if (seconds === null || overall === null)
+    return { totals: [], exception: finalException(text), isUnreadable: text.includes('[OVERALL]') };
+  if (seconds === 0) return { totals: [] };
   const names = [...text.matchAll(/^\[([\w-]+)\], Operations, /gm)]
     .map(([, name = '']) => name)
     .filter((name) => !NO_OPERATION.test(name));
