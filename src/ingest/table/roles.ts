@@ -84,7 +84,7 @@ function toldRolesOf(table: Cells, told: Told, measureOf: MeasureOf): Roles {
     roles.toldRoles.push(measure ? optionOf(measure) : (role ?? word));
     if (measure)
       roles.measures.push(...columns.map((column) => toldMeasure(column, measure, unit, measureOf)));
-    else if (word === 'parameters') roles.parameters = columns;
+    else if (word === 'parameters' && !(name === 'folder' && columns.length === 0)) roles.parameters = columns;
     else if (!role) roles.ignored.push(...columns);
     else if (columns[0]) roles.described[role] = columns[0];
   }

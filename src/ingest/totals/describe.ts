@@ -15,8 +15,9 @@ import type { StatedRun } from '../stated-run.js';
 import { draftMapping } from './draft-mapping.js';
 import { meansNoFault } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
-import { datedTrialsNotes, nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
+import { nameAfterDates, nameAfterFiles, nameAfterFolders } from './name-after-paths.js';
 import { addParameters, requireTrials } from './parameters.js';
+import { addOverallTotals } from './summaries/overall.js';
 import type { Summary } from './summaries/summary.js';
 import { tellApart } from './tell-apart.js';
 
@@ -34,7 +35,9 @@ export function describeTotals(
   mapping: Mapping,
   options: Options,
   ignored: readonly string[],
+  parameters: readonly string[],
 ): { runs: RunToIngest[]; notes: string[] } {
+  addOverallTotals(locations.map(({ run }) => run));
   const untold = new Set(
     locations.filter(
       (one) => !one.run.settings.fault && !options.unmapped.fault && !findSettings(one, mapping),
@@ -59,13 +62,14 @@ export function describeTotals(
     kept.map((location) => [describeRun(location, mapping, options, hasSummaries), location.run]),
   );
   const runs = [...tableRuns.keys()];
+  let stillIgnored = ignored;
   if (hasSeveralFiles && mapping.size === 0 && !options.unmapped.scenario) {
     if (locations.every(isOnlySeries)) nameAfterFiles(runs, locations);
     else nameAfterFolders(runs);
-    notes.push(...datedTrialsNotes(runs));
+    stillIgnored = nameAfterDates(runs, ignored, parameters);
   }
   spellAlike(runs);
-  notes.push(...tellApart(runs, ignored));
+  notes.push(...tellApart(runs, stillIgnored));
   requireTrials(tableRuns);
   for (const [{ told }, { trial }] of tableRuns) if (told && trial !== undefined) told.trial = trial;
   requireRates(runs, locations);

@@ -1,9 +1,10 @@
 // Runs that nothing else tells apart are only trials if their paths say so, as `etcd-run1` and `etcd-run2` do.
 
 import { dirname, resolve, sep } from 'node:path';
+import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import type { RunToIngest } from '../run.js';
-import { datedAmong } from './dated-folders.js';
+import { datedAmong, isOnlyDate } from './dated-folders.js';
 import { withoutTrial } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
 
@@ -19,16 +20,50 @@ function addSetting({ told }: RunToIngest, name: string, value: string): void {
   told.knownSettings = [...(told.knownSettings ?? []), name];
 }
 
-/** For runs that have been named after their paths. Versions such as 2024.01.15 look like dates. */
-export function datedTrialsNotes(runs: readonly RunToIngest[]): string[] {
+/** Returns the levels of folders at which alike runs have different names. */
+function differingLevels(runs: readonly RunToIngest[], namesOf: (run: RunToIngest) => string[]): Set<number> {
+  return new Set(
+    alikeGroups(runs).flatMap((alike) => {
+      const paths = alike.map(namesOf);
+      const longest = paths.reduce((a, b) => (b.length > a.length ? b : a));
+      return [...longest.keys()].filter((level) => paths.some((path) => path[level] !== longest[level]));
+    }),
+  );
+}
+
+/**
+ * For runs that have been named after their paths. Returns what is still to be ignored: where `ignore=folder` answers this question, it
+ * does not also join folders with other names.
+ * @throws UserError if alike runs are in folders such as 2024.01.15, and no option says whether these are days or versions
+ */
+export function nameAfterDates(
+  runs: readonly RunToIngest[],
+  ignored: readonly string[],
+  parameters: readonly string[],
+): readonly string[] {
   const isDated = datedAmong(runs.map(foldersAbove));
-  const datesOf = (run: RunToIngest) => foldersAbove(run).filter(isDated).join('/');
-  const datesOfGroups = alikeGroups(runs).map((alike) => [...new Set(alike.map(datesOf))].filter(Boolean));
-  const [first, second] = datesOfGroups.find(({ length }) => length > 1) ?? [];
-  if (!second) return [];
-  return [
-    `folders named by a date or a time, such as ${first} and ${second}, are read as trials. If they are configurations, put a word before their names, or select filename in a query`,
-  ];
+  const datesOf = (run: RunToIngest) =>
+    foldersAbove(run).map((name, level, path) =>
+      isDated(name, level) && isOnlyDate(name, path[level + 1]) ? name : '',
+    );
+  const hasDate = (level: number) => runs.some((run) => datesOf(run)[level]);
+  const levels = new Set([...differingLevels(runs, datesOf)].filter(hasDate));
+  if (levels.size === 0) return ignored;
+  if (ignored.includes('folder')) return ignored.filter((name) => name !== 'folder');
+  const dateOf = (run: RunToIngest) =>
+    datesOf(run)
+      .filter((_, level) => levels.has(level))
+      .filter(Boolean)
+      .join('/');
+  if (!parameters.includes('folder')) {
+    const examples = [...new Set(runs.map(dateOf))].filter(Boolean).slice(0, 2);
+    throw new UserError(
+      `folders such as ${examples.join(' and ')} are named only by a date. If they hold trials, add --columns ignore=folder. If they hold configurations, such as releases, add --columns parameters=folder`,
+    );
+  }
+  for (const run of runs)
+    addSetting(run, 'folder', [run.told?.facts?.['folder'], dateOf(run)].filter(Boolean).join('/'));
+  return ignored;
 }
 
 /** For time series. */
@@ -51,13 +86,7 @@ export function nameAfterFolders(runs: readonly RunToIngest[]): void {
   const isDated = datedAmong(runs.map(foldersAbove));
   const foldersOf = (run: RunToIngest) =>
     foldersAbove(run).map((name, level) => (isDated(name, level) ? '' : withoutTrial(name)));
-  const levels = new Set(
-    alikeGroups(runs).flatMap((alike) => {
-      const paths = alike.map(foldersOf);
-      const longest = paths.reduce((a, b) => (b.length > a.length ? b : a));
-      return [...longest.keys()].filter((level) => paths.some((path) => path[level] !== longest[level]));
-    }),
-  );
+  const levels = differingLevels(runs, foldersOf);
   if (levels.size === 0) return;
   for (const run of runs) {
     const differing = foldersOf(run).filter((_, level) => levels.has(level));
