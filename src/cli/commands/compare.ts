@@ -6,6 +6,7 @@ import type { CompareOptions } from '../../workflows/compare/compare.js';
 import { type ChosenData, chooseData, FILE_HEADING, isLog } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { reportBroken } from '../figures/broken.js';
+import { importPrinter } from '../import-printer.js';
 import { addLogOptions, logOptions } from '../log-options.js';
 import { type DefineCommand, percentage } from '../options.js';
 import { Exit, print } from '../terminal.js';
@@ -59,9 +60,10 @@ nothing is measured.`,
     .action(async (a: string, b: string, options: CompareOptions & { failIfWorse?: true }) => {
       const { compare } = await import('../../workflows/compare/compare.js');
       const { formatUntested } = await import('../../workflows/compare/untested.js');
+      const printImport = importPrinter();
       const ingest = (data: string) => {
         const isRelease = options.data !== undefined || RELEASES.some((release) => release === data);
-        return !isRelease && isLog(data) ? chooseData({ ...options, data }) : undefined;
+        return !isRelease && isLog(data) ? chooseData({ ...options, data }, printImport) : undefined;
       };
       using fileA = await ingest(a);
       using fileB = await ingest(b);

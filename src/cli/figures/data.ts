@@ -5,6 +5,7 @@ import { TABLES } from '../../dataset/schema.js';
 import { contentChecksum } from '../../dataset/source.js';
 import { added } from '../../figures/parts/added.js';
 import { type ChosenData, chooseData, type DataOptions } from '../data-or-log.js';
+import { importPrinter } from '../import-printer.js';
 import { cancelRecording, recordInputs } from './repeat.js';
 
 export type DataPool = ReturnType<typeof dataPool>;
@@ -13,7 +14,8 @@ export type DataPool = ReturnType<typeof dataPool>;
  * Ingests, opens and hashes each input of `figures` once, when it is first needed.
  * @param hasFigureFiles a user's figure may not round its sums, whose last digits differ from run to run with several threads
  */
-export function dataPool(hasFigureFiles: boolean) {
+export function dataPool(hasFigureFiles: boolean, showsPreview = true) {
+  const printImport = importPrinter(showsPreview);
   const sources = new Map<string, Promise<ChosenData>>();
   const datasets = new Map<string, Promise<Dataset>>();
   const checksums = new Map<string, Promise<string>>();
@@ -22,7 +24,7 @@ export function dataPool(hasFigureFiles: boolean) {
       recordInputs(options.data);
       // these may name files anywhere
       if ('mapping' in options || options.query || isQueryFile(options.data ?? '')) cancelRecording();
-      return once(sources, JSON.stringify(options), () => chooseData(options));
+      return once(sources, JSON.stringify(options), () => chooseData(options, printImport));
     },
     checksum(folder: string) {
       recordInputs(folder);
