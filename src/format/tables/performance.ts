@@ -29,9 +29,16 @@ import type { FindingsRow, FindingsTable } from './table.js';
 const LATENCY_NOTE =
   'Mean latency covers successful requests only. A percentile counts the others as the slowest, and says “failed” if it falls on one of them. Imported totals are shown as their load tool reported them.';
 
+const MEANS_NOTE = 'Each value is the mean over the rows of a configuration in the table `performance`';
+const RATIOS_NOTE =
+  'Each value is a ratio from the table `performance_summary`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none.';
+const OUTAGE_NOTE =
+  'The loss of a leader at a known time during a run is an outage, and is not in this table.';
+
 export const meansTable: FindingsTable = {
   title: 'Throughput and latency of each configuration',
-  about: `Each value is the mean over the rows of a configuration in the table \`performance\`: while the fault lasted, and without the phase that fills the store. A baseline covers the same seconds as most of its faults. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
+  about: `${MEANS_NOTE}: while the fault lasted, and without the phase that fills the store. A baseline covers the same seconds as most of its faults. “per second” counts the requests that succeeded, however late. ${LATENCY_NOTE}`,
+  aboutImported: `${MEANS_NOTE}. ${LATENCY_NOTE}`,
   rows: async (data) => {
     const all = (await configurationSummaries(data)).toSorted(byRoleAndFault);
     const latencies = shownLatencies(all);
@@ -41,7 +48,8 @@ export const meansTable: FindingsTable = {
 
 export const ratiosTable: FindingsTable = {
   title: 'Performance relative to the baseline',
-  about: `Each value is a ratio from the table \`performance_summary\`: the mean with a fault, divided by that of its baseline. Throughput is a percentage and latency a factor, so 100% or 1× is no change. Its 95% confidence interval is in brackets; a single trial has none. The baseline has the same load and no fault, and is measured in the same seconds. “Injector only” is the overhead of a fault injector that is set to do nothing. ${LATENCY_NOTE} The loss of a leader at a known time during a run is an outage, and is not in this table.`,
+  about: `${RATIOS_NOTE} The baseline has the same load and no fault, and is measured in the same seconds. “Injector only” is the overhead of a fault injector that is set to do nothing. ${LATENCY_NOTE} ${OUTAGE_NOTE}`,
+  aboutImported: `${RATIOS_NOTE} The baseline has the same parameters and no fault. ${LATENCY_NOTE} ${OUTAGE_NOTE}`,
   rows: async (data) => {
     const all = (await configurationSummaries(data)).filter(hasRatios).sort(byRoleAndFault);
     const labelOf = distinctFaultLabels(all);

@@ -20,8 +20,9 @@ import { bareText, costReading } from '../../format/readings.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { formatFailed } from '../../format/tables/performance.js';
 import type { FindingsRow } from '../../format/tables/table.js';
+import { aboutTable } from '../../format/tables/table.js';
 import { orEmpty } from '../../results/core/query.js';
-import { isOwnLoad, isStated, repeats2022 } from '../../results/core/run-filters.js';
+import { hasImportedRuns, isOwnLoad, isStated, repeats2022 } from '../../results/core/run-filters.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun, statedOutageByRun } from '../../results/derived/impacts.js';
@@ -71,7 +72,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
     await tableSection(data, 'consistency'),
     { id: 'more', title: main.length > 0 ? 'More figures' : 'Figures', figures: others },
     ...(await Promise.all(DETAIL_TABLES.map((id) => tableSection(data, id)))),
-    { id: 'runs', title: 'Every run', about: RUNS_NOTE, table: runs },
+    { id: 'runs', title: 'Every run', about: runsNote(await hasImportedRuns(data)), table: runs },
     await tableSection(data, 'setting'),
     { id: 'published', title: 'Comparison with 2022', figures: beside2022 },
     await tableSection(data, 'claims'),
@@ -102,12 +103,12 @@ async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFi
 }
 
 export async function tableSection(data: Dataset, id: keyof typeof FINDINGS_TABLES): Promise<Section> {
-  const { title, about, rows } = FINDINGS_TABLES[id];
+  const { title, rows } = FINDINGS_TABLES[id];
   const footnotes = await footnotesOf(data);
   return {
     id,
     title,
-    about: adaptCommands(about),
+    about: adaptCommands(await aboutTable(FINDINGS_TABLES[id], data)),
     table: tableWithMarks(toTabular(await orEmpty<FindingsRow>(rows(data))), footnotes),
     footnotes: id === (await mainTableId(data)) ? footnoteLines(footnotes) : [],
   };
@@ -118,8 +119,10 @@ export async function mainTableId(data: Dataset): Promise<'faults' | 'performanc
   return (await configurationSummaries(data)).some(hasRatios) ? 'faults' : 'performance';
 }
 
-const RUNS_NOTE =
-  'All runs of the dataset. Rates and latencies are those of the table `performance`: while the fault lasted, and without the phase that fills the store. They are empty for runs that the means exclude, such as incomplete ones. The fault of an imported run is taken as stated.';
+function runsNote(hasImports: boolean): string {
+  const method = hasImports ? '' : ': while the fault lasted, and without the phase that fills the store';
+  return `All runs of the dataset. Rates and latencies are those of the table \`performance\`${method}. They are empty for runs that the means exclude, such as incomplete ones. The fault of an imported run is taken as stated.`;
+}
 
 /** Returns the table “Every run”. */
 export async function runTable(data: Dataset): Promise<Tabular> {
