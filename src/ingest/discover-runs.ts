@@ -13,6 +13,7 @@ import { markIncomplete } from './incomplete-runs.js';
 import { listedSystems } from './listed-systems.js';
 import type { LogOptions } from './logs/index.js';
 import { parseLogOptions } from './logs/options.js';
+import { separateBaselines } from './mapped-parameters.js';
 import { type Mapping, pathSuffixes, readMapping } from './mapping.js';
 import { checkParts } from './parts.js';
 import { findRunsOfQuery, hasQuery, type QueryOptions } from './query/find.js';
@@ -20,6 +21,7 @@ import type { RunToIngest } from './run.js';
 import { type RunOptions, settingsOfOptions } from './stated-run.js';
 import { describeTotals } from './totals/describe.js';
 import { tellApart } from './totals/tell-apart.js';
+import { requireFewConfigurations } from './trials.js';
 import { rejectUnusedOptions } from './unused-options.js';
 
 export interface DiscoveryOptions extends LogOptions, RunOptions, QueryOptions {
@@ -77,6 +79,7 @@ export async function discoverRuns(options: DiscoveryOptions, scratch = ''): Pro
   const inOrderOfFiles = [...runs];
   runs.sort((a, b) => (a.row.run_id < b.row.run_id ? -1 : 1));
   requireUniqueNames(runs);
+  requireFewConfigurations(runs);
   markIncomplete(runs, options.partial);
   if (!options.keepCopies) await requireNoCopies(inOrderOfFiles, query?.files);
 
@@ -104,8 +107,7 @@ function loadMapping(
   locations: readonly RunLocation[],
 ): { mapping: Mapping; notes: IngestNote[] } {
   if (!file) return { mapping: new Map(), notes: [] };
-  const hasTotals = locations.some(({ kind }) => kind === 'totals');
-  const { mapping, notes } = readMapping(file, hasTotals);
+  const { mapping, notes } = readMapping(file, new Set(locations.map(({ kind }) => kind)));
   const runPaths = new Set(locations.flatMap(mappingPathsOf).flatMap(pathSuffixes));
   for (const folder of mapping.keys()) {
     if (!runPaths.has(folder)) notes.push(`no folder matches the row for ${folder}`);
@@ -123,6 +125,10 @@ async function describeRunsWithRequests(
     if (location.kind === 'capture') runs.push(await readCapture(location.folder));
     else if (location.kind !== 'totals') runs.push(describeImportedRun(location, mapping, stated));
   }
+  separateBaselines(
+    runs.filter(({ log }) => log),
+    mapping,
+  );
   return runs;
 }
 

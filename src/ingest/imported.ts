@@ -1,13 +1,11 @@
 import { closestName, UserError } from '../common/errors.js';
-import { groupBy } from '../common/group.js';
-import { naturalOrder } from '../common/natural-order.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import type { Flag } from '../vocabulary/flags.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { RunLocation } from './find-runs.js';
 import type { Log } from './logs/log.js';
-import { labelledSettings } from './logs/run-labels.js';
+import { labelledColumns, labelledSettings } from './logs/run-labels.js';
 import { findSettings, type Mapping } from './mapping.js';
 import { packedSettings } from './packed-runs.js';
 import { IMPORTED_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
@@ -63,6 +61,7 @@ export function describeImportedRun(
     throw new UserError(
       `${folder}: expected a duration of at most ${MAX_PLANNED_DAYS} days, received ${row.duration_s} s, which are ${Math.ceil(row.duration_s / 86_400)} days: give the duration in seconds`,
     );
+  const { trial, parameters } = labelledColumns(log?.labels ?? []);
   const sharesFolder = !isOwnLoad && name.endsWith(`/${location.writtenAtS}`);
   return {
     // `folder` names the run in messages. If several runs share a folder, the time at which their files were written tells them apart
@@ -72,7 +71,8 @@ export function describeImportedRun(
     log,
     history: location.kind === 'history' ? folder : undefined,
     stated,
-    ...(log?.settings && { told: allStated }),
+    told: { ...(log?.settings && allStated), ...(trial !== undefined && { trial }) },
+    parameters: { ...parameters, ...(log && findSettings(location, mapping)?.facts) },
     clientFolder: null,
     checksums: new Map(),
     events: [],
@@ -81,25 +81,6 @@ export function describeImportedRun(
     problems: isOwnLoad ? [] : fileProblems(row, files),
     notes: log ? logNotes(log, settings, isUnknown) : isOwnLoad ? [] : importNotes(settings),
   };
-}
-
-/** Numbers the imported runs of each configuration, in the order of their names. */
-export function numberTrials(runs: readonly RunToIngest[]): void {
-  const rows = runs.map(({ row }) => row).filter(({ source }) => source === 'imported');
-  const keyOf = (row: Row<'runs'>) =>
-    [
-      row.scenario,
-      row.database,
-      row.fault,
-      row.target_role,
-      row.severity,
-      row.workers,
-      row.client_settings,
-      row.debian_release,
-    ].join('\n');
-  for (const trials of groupBy(rows, keyOf).values())
-    for (const [i, row] of trials.sort((a, b) => naturalOrder(a.run_id, b.run_id)).entries())
-      row.trial = i + 1;
 }
 
 function logNotes({ files }: Log, settings: StatedRun | undefined, isUnknown: boolean): string[] {

@@ -33,19 +33,28 @@ const UNITS_OF_2022 = Object.values(FAULTS_OF_2022).map(({ severity_unit }) => s
 const UNITS = [...new Set([...Object.keys(SEVERITY_UNITS), ...UNITS_OF_2022])];
 const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name) && name !== OWN_WORKLOAD);
 
-/** @param hasTotals whether further columns are used. They tell the settings of totals apart */
-export function readMapping(file: string, hasTotals = false): { mapping: Mapping; notes: string[] } {
+/** @param kinds those of the runs. Further columns are parameters of totals and logs */
+export function readMapping(
+  file: string,
+  kinds: ReadonlySet<RunLocation['kind']>,
+): { mapping: Mapping; notes: string[] } {
   const mapping = new Map<string, StatedRun>();
   const rows = readTable(file, REQUIRED_COLUMNS);
+  const hasTotals = kinds.has('totals');
+  const headings = Object.keys(rows[0]?.fields ?? {});
+  const parameters = headings.filter((name) =>
+    hasTotals ? isFact(name) : kinds.has('log') && isParameterOfLog(name),
+  );
   for (const row of rows) {
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
     if (mapping.has(folder))
       throw new UserError(`${row.place('folder')}: ${folder} has two rows: expected one`);
-    mapping.set(folder, hasTotals ? settingsOfTotalsIn(row) : settingsIn(row));
+    // for totals, `workload` is a parameter, and may be any text
+    const standard = hasTotals ? { ...row, fields: { ...row.fields, workload: '' } } : row;
+    const facts = Object.entries(row.fields).filter(([name, value]) => value && parameters.includes(name));
+    mapping.set(folder, { ...settingsIn(standard), facts: Object.fromEntries(facts) });
   }
-  const unused = Object.keys(rows[0]?.fields ?? {}).filter(
-    (name) => !KNOWN_COLUMNS.includes(name) && !(hasTotals && isFact(name)),
-  );
+  const unused = headings.filter((name) => !KNOWN_COLUMNS.includes(name) && !parameters.includes(name));
   const notes = unused.map((name) => {
     const suggestion = closestName(name, OPTIONAL_COLUMNS);
     return `the column ${name} is not used${suggestion ? ` (did you mean ${suggestion}?)` : ''}`;
@@ -59,12 +68,9 @@ function isFact(column: string): boolean {
   return column === 'workload' || !(KNOWN_COLUMNS.includes(column) || isOfOneRun);
 }
 
-function settingsOfTotalsIn(row: TableRow): StatedRun {
-  const facts = Object.entries(row.fields).filter(([name, value]) => value && isFact(name));
-  return {
-    ...settingsIn({ ...row, fields: { ...row.fields, workload: '' } }),
-    facts: Object.fromEntries(facts),
-  };
+/** A heading that is nearly a standard one is taken for a slip. */
+function isParameterOfLog(column: string): boolean {
+  return isFact(column) && !KNOWN_COLUMNS.includes(column) && !closestName(column, OPTIONAL_COLUMNS);
 }
 
 function settingsIn(row: TableRow): StatedRun {

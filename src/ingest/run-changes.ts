@@ -85,6 +85,8 @@ async function runContents(folder: string, otherScenarios: ReadonlySet<unknown>)
     .map((run) => withScenarioAsColumns(run, otherScenarios));
   const rows = [...runs, ...CSV_TABLES.flatMap((table) => readIntactRows(folder, table))];
   for (const table of LARGE_TABLES) rows.push(...(await checksumsByRun(folder, table)));
+  for (const { run_id = null, role, name, kind, value = null } of readIntactRows(folder, TABLES.run_values))
+    if (role !== 'origin') rows.push({ run_id, [`${role} ${name} ${kind}`]: value });
   return [...groupBy(rows, (row) => row['run_id']).values()].map((ofRun) => {
     const ignored = ofRun[0]?.['source'] === 'imported' ? [...POSITIONS, ...NAMES] : POSITIONS;
     const cells = ofRun.flatMap((row) => Object.entries(row));

@@ -48,7 +48,7 @@ test('a mapping makes trials of logs, and compares a stated fault with the run w
     'cut/10.csv': outage,
     'README.md': 'What we measured\n',
     'mapping.csv':
-      'folder,scenario,fault,inject_at_s,lift_at_s,lifted\nbase.csv,baseline,,,,\ncut,cable,pulled cable,2,4,yes\n',
+      'folder,scenario,fault,inject_at_s,lift_at_s,lift_at\nbase.csv,baseline,,,,\ncut,cable,pulled cable,2,4,yes\n',
   });
   const out = join(folder, 'dataset');
   const options = {
@@ -67,7 +67,7 @@ test('a mapping makes trials of logs, and compares a stated fault with the run w
       ['cut/2', 1, 'pulled cable', 'MySQL', null, null],
     ],
   );
-  assert.match(notes.map(({ note }) => note).join(), /the column lifted is not used/);
+  assert.match(notes.map(({ note }) => note).join(), /the column lift_at is not used/);
   using duck = await openDuck();
   const column = async (name: string, file: string, where: string) =>
     (

@@ -21,6 +21,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
     TABLES.slice_requests,
     TABLES.series,
     TABLES.stated_outages,
+    TABLES.run_values,
   ])
     await defineTable(duck, folder, table);
   await defineTable(duck, folder, RUNS_1, 'runs_1');

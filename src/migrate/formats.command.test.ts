@@ -18,7 +18,7 @@ const SUMS = `SELECT (SELECT count(*) FROM runs) AS runs, (SELECT count(*) FROM 
   (SELECT round(sum(throughput_per_s), 1) FROM performance) AS throughput, (SELECT round(sum(p99_ms), 1) FROM performance) AS p99,
   (SELECT round(sum(longest_gap_s), 2) FROM impact) AS gap, (SELECT round(sum(disruption_s), 2) FROM impact) AS outage`;
 
-/** Each was written by a release, and its name begins with its format. The sums are those that 0.9.0 gives. */
+/** Each was written by a release, and its name begins with its format. Up to format 5, the sums are those that 0.9.0 gives. */
 const STORED = {
   'dataset-1': [2, 74, 59.2, 193.4, 0.1, 0],
   '2-superseded-results': [2, 659, 0, 7853.2, 4, 4.14],
@@ -30,6 +30,7 @@ const STORED = {
   '3-study': [20, 0, 3590.3, 1728, null, null],
   '4-series': [2, 0, 1439.7, null, 7, null],
   '5-stated-outages': [6, 0, null, null, null, 17.75],
+  '6-own-columns': [8, 0, 36800, 29.5, null, null],
 };
 
 const RESULT_FILES = [

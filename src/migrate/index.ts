@@ -2,7 +2,7 @@ import type { Catalog } from '../dataset/catalog.js';
 import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { defineTables } from '../dataset/define-tables.js';
 import type { Duck } from '../dataset/duck.js';
-import type { TableDef } from '../dataset/schema.js';
+import { TABLES, type TableDef } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
 import type { Result } from '../results/core/result.js';
 import { RESULTS } from '../results/index.js';
@@ -11,6 +11,7 @@ import { defineTables1, RUNS_1 } from './dataset-1.js';
 import { declareResults } from './declare-results.js';
 import { isGarbledTitle } from './description.js';
 import { RESULT_TABLES_1 } from './results-1.js';
+import { deriveRunValues } from './run-values.js';
 import { SUPERSEDED_RESULTS } from './superseded-results.js';
 import { TRANSLATED_VERSION } from './translated.js';
 
@@ -49,7 +50,11 @@ export async function migrationOf(folder: string): Promise<Migration> {
     title: isGarbledTitle(title) ? undefined : title,
     needsUpgrade: replacedTables.length > 0 && !isListed(RESULTS.service_levels),
     replacedTables,
-    defineTables: (duck) => (format === 1 ? defineTables1(duck, folder) : defineTables(duck, folder)),
+    async defineTables(duck) {
+      await (format === 1 ? defineTables1(duck, folder) : defineTables(duck, folder));
+      // the package of an older dataset has the newest format, but the same tables
+      if (!isListed(TABLES.run_values)) await deriveRunValues(duck);
+    },
     declareResults: (catalog, recomputed) => declareResults(catalog, folder, format, recomputed),
     comparableRows: (catalog, result) => comparableRows(catalog, folder, result),
     currentCell,

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../common/paths.js';
-import type { DataPackage } from '../dataset/datapackage.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
 import { EXPORTED_TABLES, PACKED_TABLES } from '../open/tables.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 import { SERIES_SUMMARY } from '../results/series/summary-table.js';
 import { isDocumented, RUN_TABLES } from '../results/store/tables.js';
+import { asPacked, type PackedFile } from './packed-table.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
 export function dictionary(
@@ -18,14 +18,6 @@ export function dictionary(
     /(?<=<!-- (tables|columns) -->\n).*?(?=\n<!-- \/\1 -->)/gs,
     (_, name: string) => sections[name]!,
   );
-}
-
-type PackedFile = Pick<DataPackage['resources'][number], 'name' | 'path' | 'schema'>;
-
-/** A file may lack optional columns. */
-function asPacked(table: TableDef, { path, schema }: PackedFile): TableDef {
-  const isPacked = (column: Column) => !schema || schema.fields.some(({ name }) => name === column.name);
-  return { ...table, file: path, columns: table.columns.filter(isPacked) };
 }
 
 /** Returns the DICTIONARY.md of a packed dataset. It describes only the tables and columns of `files`. */
@@ -122,7 +114,7 @@ function columnRow(column: Column): string {
   ];
   const about = column.about.endsWith('.') ? column.about : `${column.about}.`;
   const meaning = [about, ...notes].filter(Boolean).join(' ').replaceAll('|', '\\|');
-  return `| \`${column.name}\` | ${column.type}${column.optional ? '?' : ''} | ${column.unit ?? ''} | ${meaning} |`;
+  return `| \`${column.name.replaceAll('|', '\\|')}\` | ${column.type}${column.optional ? '?' : ''} | ${column.unit ?? ''} | ${meaning} |`;
 }
 
 function codeList(words: readonly string[]): string {

@@ -57,6 +57,7 @@ async function rewriteTables(folder: string, out: string): Promise<TableDef[]> {
   const rewritesByTable = new Map<TableDef, CellRewrites>([
     [TABLES.runs, { host: hostAlias, machines: publicMachines, status_reason: cleanMessage }],
     [TABLES.events, { detail: cleanMessage }],
+    [TABLES.run_values, { value: cleanMessage }],
   ]);
   using duck = await openDuck(settingsForDatasets(folder));
   const rewritten = await rewriteErrors(duck, folder, out, cleanMessage);

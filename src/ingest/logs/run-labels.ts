@@ -21,16 +21,10 @@ export function labelledSettings(
   const valueFor = (role: RunLabel['role']) => labels.find((label) => label.role === role)?.value;
   const database = valueFor('database');
   const workers = Number(valueFor('workers'));
-  const hasWorkers = Number.isInteger(workers) && workers > 0;
-  const own = { ...(database && { database: databaseName(database) }), ...(hasWorkers && { workers }) };
+  const own = { ...(database && { database: databaseName(database) }), ...(isCount(workers) && { workers }) };
   if (hasOwnMappingRow) return { ...own, ...told };
-  const describing = labels
-    .filter(({ role, value }) => role !== 'trial' || !isTrialName(value))
-    .map((label) => ({ ...label, value: withoutTrial(label.value) }));
-  const parameters = describing.filter(
-    ({ role, value }) =>
-      value !== database && role !== 'fault' && role !== 'level' && !(role === 'workers' && hasWorkers),
-  );
+  const describing = describingLabels(labels);
+  const parameters = parametersAmong(labels).filter(({ role }) => role !== 'level');
   const fileName = location.name.slice(0, -runName.length - 1);
   return {
     ...told,
@@ -44,6 +38,35 @@ export function labelledSettings(
     }),
   };
 }
+
+/** Returns the number of a run's trial, as in `7` or `trial-7`, and the labels that have no standard column. */
+export function labelledColumns(labels: readonly RunLabel[]): {
+  trial: number | undefined;
+  parameters: Record<string, string>;
+} {
+  const [label, second] = labels.filter(({ role, value }) => role === 'trial' && isTrialName(value));
+  const [, digits] = /^(?:trial|run|rep)?[-_ ]?(\d+)$/i.exec(label?.value ?? '') ?? [];
+  return {
+    trial: digits && !second ? Number(digits) : undefined,
+    parameters: Object.fromEntries(parametersAmong(labels).map(({ heading, value }) => [heading, value])),
+  };
+}
+
+function describingLabels(labels: readonly RunLabel[]): RunLabel[] {
+  return labels
+    .filter(({ role, value }) => role !== 'trial' || !isTrialName(value))
+    .map((label) => ({ ...label, value: withoutTrial(label.value) }));
+}
+
+function parametersAmong(labels: readonly RunLabel[]): RunLabel[] {
+  const database = labels.find(({ role }) => role === 'database')?.value;
+  return describingLabels(labels).filter(
+    ({ role, value }) =>
+      value !== database && role !== 'fault' && !(role === 'workers' && isCount(Number(value))),
+  );
+}
+
+const isCount = (number: number): boolean => Number.isInteger(number) && number > 0;
 
 /** A column `run` may also have names such as `small-cache`. */
 const isTrialName = (value: string): boolean =>

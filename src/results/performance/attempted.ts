@@ -11,7 +11,7 @@ import { rowMeasurements } from './baseline-windows.js';
 import { type ExcludedRun, excludedRuns } from './excluded-runs.js';
 import type { MeasuredRow } from './measured.js';
 import { configurationNames, type Origins, type PlaceNames, placeNames, sourceNames } from './names.js';
-import type { PerformanceRow } from './table.js';
+import { PERFORMANCE, type PerformanceRow } from './table.js';
 
 export interface NamedConfiguration
   extends MeasuredConfiguration,
@@ -66,10 +66,12 @@ export async function namedConfigurations(data: Queryable): Promise<NamedConfigu
 
 async function rowsWithSuccesses(data: Queryable): Promise<MeasuredRow[]> {
   const measurements = await rowMeasurements(data);
-  const rows = await data.query<PerformanceRow>('FROM performance');
+  // a user's own column may have the name of a field of `MeasuredRow`
+  const columns = PERFORMANCE.columns.map(({ name }) => `"${name}"`);
+  const rows = await data.query<PerformanceRow>(`SELECT ${columns.join(', ')} FROM performance`);
   return rows.map((row) => {
     const measured = measurements.get(row.run_id)?.find(({ kind }) => kind === row.kind);
-    return { ...row, succeeded_per_s: measured?.succeeded_per_s };
+    return Object.assign(row, { succeeded_per_s: measured?.succeeded_per_s });
   });
 }
 

@@ -81,7 +81,7 @@ export const PERFORMANCE = {
   sortedBy: [],
   columns: [
     runId,
-    integer('trial', 'The repetition of the configuration, from 1'),
+    integer('trial', 'The repetition of the configuration, from 1. An imported run keeps its own number'),
     integer('block?', 'The round of the campaign, from 1. A block has a run of each configuration'),
     NAME_COLUMNS.setting,
     NAME_COLUMNS.baseline,

@@ -3,16 +3,14 @@ import { dayOf } from '../../dataset/date.js';
 import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
 import type { Column, SqlType, TableDef } from '../../dataset/schema.js';
 import { PACKED_TABLES } from '../../open/tables.js';
+import { asPacked } from '../packed-table.js';
 import { personOf } from './ro-crate.js';
 
 /** Describes a dataset to search engines, in Croissant 1.0: https://docs.mlcommons.org/croissant/docs/croissant-spec.html */
 export function croissant(dataPackage: DataPackage): string {
   const files = dataPackage.resources.flatMap((resource) => {
     const table = PACKED_TABLES.find(({ name }) => name === resource.name);
-    // describes only the columns that the file has, because older files lack newer columns
-    const fieldNames = resource.schema?.fields.map(({ name }) => name);
-    const columns = table?.columns.filter(({ name }) => !fieldNames || fieldNames.includes(name));
-    return table && columns ? [{ ...resource, table: { ...table, columns } }] : [];
+    return table ? [{ ...resource, table: asPacked(table, resource) }] : [];
   });
   const licences = dataPackage.licenses.map((one) => licenceAddress(one) ?? licenceLabel(one));
   const content = {

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
 import { firstRepeated } from '../../common/repeated.js';
 import { say } from '../../common/say.js';
 import type { Row } from '../../dataset/schema.js';
@@ -35,14 +36,18 @@ export function withUniqueRunIds(datasets: readonly DatasetRuns[]): Row<'runs'>[
 
 /** @throws UserError if two datasets have the same run, even if an earlier merge put a prefix before its name in one of them */
 function refuseDuplicateRuns(datasets: readonly DatasetRuns[]): void {
-  const startedRuns = datasets.flatMap(({ folder, runs }) =>
-    runs
+  const startedRuns = datasets.flatMap(({ folder, runs }) => {
+    const started = runs
       // a run is recognised by its ID and the time at which its load began. Runs that failed before their load began are skipped
       .filter(({ started_at }) => started_at !== null)
-      .map(({ run_id, started_at }) => ({ folder, run_id, key: `${run_id.split('/').at(-1)} ${started_at}` }))
-      // duplicates within one dataset are allowed: `ingest` may have read two copies of the 2022 benchmark's output files
-      .filter(({ key }, i, all) => all.findIndex((one) => one.key === key) === i),
-  );
+      .map(({ run_id, started_at }) => ({
+        folder,
+        run_id,
+        key: `${run_id.split('/').at(-1)} ${started_at}`,
+      }));
+    // duplicates within one dataset are allowed: `ingest` may have read two copies of the 2022 benchmark's output files
+    return [...groupBy(started, ({ key }) => key).values()].flatMap((copies) => copies.slice(0, 1));
+  });
   const duplicate = firstRepeated(startedRuns.map(({ key }) => key));
   const [one, other] = startedRuns.filter(({ key }) => key === duplicate);
   if (one)

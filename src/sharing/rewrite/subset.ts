@@ -1,9 +1,11 @@
 import { basename, resolve } from 'node:path';
 import { unknownName } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
 import { type Cited, slugOf } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import type { Row } from '../../dataset/schema.js';
+import { configurationKey } from '../../results/derived/configurations.js';
 import { typedLabels } from '../../vocabulary/fault-labels.js';
 import { rewrite, type Source } from './rewrite.js';
 
@@ -14,7 +16,7 @@ export interface SubsetOptions {
   status?: readonly string[];
   /** The IDs of the runs that meet the option --where. */
   matching?: readonly string[];
-  /** The option --operations-of-trials: how many trials of each configuration keep their requests. With 3, the trials 1 to 3 do. */
+  /** The option --operations-of-trials: how many trials of each configuration keep their requests. With 3, the first three do. */
   operationsOfTrials?: number;
   /** The IDs of the runs that keep their requests. Default: all. */
   operationsOfRuns?: readonly string[];
@@ -24,9 +26,13 @@ export interface SubsetOptions {
 /** Copies some runs of a dataset into a new one, with or without their requests. Returns the number of copied runs. */
 export function subset(folder: string, out: string, options: SubsetOptions): Promise<number> {
   const { operationsOfTrials = Infinity, operationsOfRuns, force } = options;
+  let positions: ReadonlyMap<string, number> = new Map();
   return rewrite([folder], out, {
     replace: force,
-    choose: (all) => chooseRuns(all, options),
+    choose(all) {
+      positions = importedTrialPositions(all);
+      return chooseRuns(all, options);
+    },
     describe: ([source], chosen) => ({
       ...describeRuns(chosen, {
         title: titleOfSubset(source!, chosen.length),
@@ -35,7 +41,8 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
       ...licensingOf(source!),
       ...(source && { name: nameOfSubset(source, out), sources: parentsOfSubset(source) }),
     }),
-    keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
+    keepsRequests: ({ run_id, trial }) =>
+      (positions.get(run_id) ?? trial) <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
 }
 
@@ -65,6 +72,18 @@ function scenariosNamed(name: string, runs: readonly Row<'runs'>[]): string[] {
   );
   if (found.length === 0) throw unknownName('scenario', name, known);
   return found.map(({ scenario }) => scenario);
+}
+
+/** By run ID, from 1. The numbers of imported trials may begin anywhere. */
+function importedTrialPositions(runs: readonly Row<'runs'>[]): Map<string, number> {
+  const positions = new Map<string, number>();
+  const imported = runs.filter(({ source }) => source === 'imported');
+  for (const trials of groupBy(imported, (run) => `${run.scenario}\n${configurationKey(run)}`).values()) {
+    const byNumber = [...groupBy(trials, ({ trial }) => trial)].sort(([a], [b]) => a - b);
+    for (const [index, [, same]] of byNumber.entries())
+      for (const { run_id } of same) positions.set(run_id, index + 1);
+  }
+  return positions;
 }
 
 function nameOfSubset({ name }: Source, out: string): string {

@@ -8,14 +8,14 @@ import { withDataset } from '../../open/dataset.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
 
 const RUN_COLUMNS: readonly string[] = TABLES.runs.columns.map(({ name }) => name);
-const FURTHER_COLUMNS = PERFORMANCE.columns
+const SHARED_COLUMNS = PERFORMANCE.columns
   .map(({ name }) => name)
-  .filter((name) => !RUN_COLUMNS.includes(name));
+  .filter((name) => RUN_COLUMNS.includes(name));
 
 /** Older runs leave `database` empty for dqlite. With `hasBothSources`, `source` is ambiguous on purpose. */
 const candidatesSql = (hasBothSources: boolean): string => `
   (SELECT * REPLACE (coalesce(database, 'dqlite') AS database) FROM runs) runs LEFT JOIN
-  (SELECT run_id, ${hasBothSources ? 'source, ' : ''}${FURTHER_COLUMNS.join(', ')} FROM performance) performance USING (run_id)`;
+  (SELECT run_id, ${hasBothSources ? 'source, ' : ''}* EXCLUDE (${SHARED_COLUMNS.join(', ')}) FROM performance) performance USING (run_id)`;
 
 function adviceOn({ message }: Error): string {
   if (/Ambiguous reference to column name "source"/i.test(message))

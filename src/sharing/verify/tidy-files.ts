@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { unescapeFormula } from '../../common/formulas.js';
 import { say } from '../../common/say.js';
+import type { Dataset } from '../../dataset/open.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { type Migration, migrationOf } from '../../migrate/index.js';
 import { withDataset } from '../../open/dataset.js';
@@ -23,26 +24,41 @@ export async function staleTidyFiles(folder: string): Promise<Problem[]> {
   const migration = await migrationOf(folder);
   const { resources } = migration.description;
   const listed = TIDY_TABLES.filter(({ file }) => resources.some(({ path }) => path === file));
-  const files = listed.map((table) => {
-    const [header = [], ...stored] = parse(readFileSync(join(folder, table.file)), { bom: true });
-    return { table, stored, hasOtherColumns: header.join() !== table.columns.map(({ name }) => name).join() };
-  });
-  // the labels in one file may have changed, although its columns have not
-  const isOfOtherRelease = files.some(({ hasOtherColumns }) => hasOtherColumns);
   await withDataset(folder, async (data) => {
-    for (const { table, stored } of files) {
+    const files = await Promise.all(listed.map((table) => readTidyFile(data, table)));
+    // the labels in one file may have changed, although its columns have not
+    const isOfOtherRelease = files.some(({ hasOtherColumns }) => hasOtherColumns);
+    for (const tidyFile of files) {
+      const { name, file } = tidyFile.table;
       if (isOfOtherRelease)
-        say(`note: ${table.file} is from another release, and may be stale. ${upgradeAdvice(folder)}`);
-      else
-        problems.push(...firstDifference(table, stored, await data.query(`FROM ${table.name}`), migration));
+        say(`note: ${file} is from another release, and may be stale. ${upgradeAdvice(folder)}`);
+      else problems.push(...firstDifference(tidyFile, await data.query(`FROM ${name}`), migration));
     }
   });
   return problems;
 }
 
+interface TidyFile {
+  table: TableDef;
+  /** The names of the columns that are compared. */
+  columns: string[];
+  stored: string[][];
+  hasOtherColumns: boolean;
+}
+
+/** The file may end after the standard columns, because those of imported runs can be derived from an older dataset. */
+async function readTidyFile(data: Dataset, table: TableDef): Promise<TidyFile> {
+  const [header = [], ...stored] = parse(readFileSync(join(data.folder, table.file)), { bom: true });
+  const all = await data.query<{ column_name: string }>(`DESCRIBE ${table.name}`);
+  const count = header.length === table.columns.length ? header.length : all.length;
+  const columns = all.slice(0, count).map(({ column_name }) => column_name);
+  const hasOtherColumns =
+    header.length !== count || columns.some((name, i) => !isSame(header[i] ?? '', name));
+  return { table, columns, stored, hasOtherColumns };
+}
+
 function firstDifference(
-  { file, columns }: TableDef,
-  stored: readonly string[][],
+  { table: { file }, columns, stored }: TidyFile,
   computed: readonly Record<string, unknown>[],
   migration: Migration,
 ): Problem[] {
@@ -51,7 +67,7 @@ function firstDifference(
       { file, problem: `is stale: it has ${stored.length} rows, but the runs give ${computed.length}` },
     ];
   for (const [row, cells] of stored.entries()) {
-    for (const [index, { name: column }] of columns.entries()) {
+    for (const [index, column] of columns.entries()) {
       const [text, value] = [cells[index] ?? '', computed[row]?.[column] ?? ''];
       const current = migration.currentCell(column, text, computed[row] ?? {});
       if (!isSame(text, value) && !isSame(current, value))
