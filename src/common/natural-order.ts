@@ -1,6 +1,10 @@
+/** Is made at its first use, which takes some milliseconds. */
+let collator: Intl.Collator | undefined;
+
 /** Compares texts as people sort them: `t2` before `t10`. */
 export function naturalOrder(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true });
+  collator ??= new Intl.Collator('en', { numeric: true });
+  return collator.compare(a, b);
 }
 
 /** Like `naturalOrder`, but also for decimals: `0.25` before `0.5`. */

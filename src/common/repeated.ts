@@ -1,3 +1,8 @@
 export function firstRepeated<T>(values: readonly T[]): T | undefined {
-  return values.find((value, i) => values.indexOf(value) < i);
+  const seen = new Set<T>();
+  for (const value of values) {
+    if (seen.has(value)) return value;
+    seen.add(value);
+  }
+  return undefined;
 }

@@ -1,5 +1,6 @@
 // How long runs were measured, and the period of their CPU limits.
 
+import { maxOf, minOf } from '../../common/extremes.js';
 import { groupBy } from '../../common/group.js';
 import type { Queryable } from '../../results/core/query.js';
 import { slicedRuns } from '../../results/runs/conditions.js';
@@ -11,7 +12,7 @@ import { round } from '../phrases.js';
 import { listAll, listNumbers, type Run } from './values.js';
 
 function rangeOf(values: readonly number[], digits: number): string {
-  const ends = [Math.min(...values), Math.max(...values)].map((value) => round(value, digits));
+  const ends = [minOf(values), maxOf(values)].map((value) => round(value, digits));
   return [...new Set(ends)].map((value) => value.toLocaleString('en-US')).join(' to ');
 }
 

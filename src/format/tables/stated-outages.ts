@@ -70,7 +70,7 @@ export function statedMean({ times }: StatedOutages, measure: StatedMeasure): St
 export function statedCell(configuration: StatedOutages, measure: StatedMeasure): string | null {
   const time = statedMean(configuration, measure);
   if (!time) return inSomeTrials(configuration, measure) || null;
-  const [min, max] = [Math.min(...time.values), Math.max(...time.values)];
+  const [min, max] = [time.values[0] ?? time.max, time.max];
   const range = min < max ? ` (${number(min)} to ${number(max)})` : '';
   return joinWithCommas(plusMinus(time) + range, inSomeTrials(configuration, measure));
 }

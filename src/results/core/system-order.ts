@@ -1,5 +1,6 @@
 // The order in which the user listed the systems: in the option `database`, or else in their file.
 
+import { combined } from '../../common/combined.js';
 import { type Duck, literal } from '../../dataset/duck.js';
 import { cached } from './query.js';
 
@@ -30,7 +31,7 @@ export function withOrder<T extends { database: string | null }>(
   names: readonly string[],
 ): T & Ordered {
   const position = names.indexOf(row.database ?? 'dqlite');
-  return { ...row, system_order: position < 0 ? names.length : position };
+  return combined(row, { system_order: position < 0 ? names.length : position }) as T & Ordered;
 }
 
 export function inSystemOrder(a: Ordered, b: Ordered): number {

@@ -1,3 +1,4 @@
+import { maxOf, minOf } from '../../common/extremes.js';
 import { fractionEstimate, meanEstimate, type Ratio } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import type { Configuration } from './configurations.js';
@@ -40,8 +41,8 @@ export async function makeEstimates(data: Queryable): Promise<EstimateRow[]> {
       const runValues = runs.map((run) => run[measure]!);
       return {
         ...estimateRow(one, 'all', measure, { ...meanEstimate(runValues), method: 'mean' }),
-        min: round(Math.min(...runValues)),
-        max: round(Math.max(...runValues)),
+        min: round(minOf(runValues)),
+        max: round(maxOf(runValues)),
         lower_bound: ended.length === 0,
       };
     }),

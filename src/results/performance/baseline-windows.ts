@@ -65,10 +65,12 @@ async function matchBaseline(
 
 /** The times of an imported fault can differ between trials, so each healthy run takes those of one trial. */
 function pairTrials(healthyRuns: readonly Trial[], faultRuns: readonly Trial[]): WindowPair[] {
-  const unpaired = faultRuns.filter(({ trial }) => !healthyRuns.some((run) => run.trial === trial));
+  const healthyTrials = new Set(healthyRuns.map(({ trial }) => trial));
+  const byTrial = groupBy(faultRuns, ({ trial }) => trial);
+  const unpaired = faultRuns.filter(({ trial }) => !healthyTrials.has(trial));
   const spare = unpaired.length > 0 ? unpaired : faultRuns;
   return healthyRuns.flatMap((healthy, index) => {
-    const faulty = faultRuns.find(({ trial }) => trial === healthy.trial) ?? spare[index % spare.length];
+    const faulty = byTrial.get(healthy.trial)?.[0] ?? spare[index % spare.length];
     return faulty ? { healthy, faulty } : [];
   });
 }

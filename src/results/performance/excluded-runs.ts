@@ -39,6 +39,14 @@ export const excludedRuns = cached(async (data): Promise<ExcludedRun[]> => {
   const measured = await measuredByRun(data);
   const measuredKinds = ({ run_id }: Trial) => (measured.get(run_id) ?? []).map(({ kind }) => kind);
 
+  const kindsByConfiguration = new Map<string, Kind[]>();
+  const plannedKindsOf = (run: Trial): Kind[] => {
+    const key = [run.session_id, namedKind(run), configurationKey(run)].join('\n');
+    const kinds = kindsByConfiguration.get(key) ?? plannedKinds(run, attempted, measuredKinds);
+    kindsByConfiguration.set(key, kinds);
+    return kinds;
+  };
+
   return attempted.flatMap((stored): ExcludedRun | ExcludedRun[] => {
     const status = statusByRun.get(stored.run_id);
     if (!status) return [];
@@ -51,7 +59,7 @@ export const excludedRuns = cached(async (data): Promise<ExcludedRun[]> => {
     if (status.repeated && cause !== 'system') return [];
     const isCutSummary = stored.source === 'imported' && cause === 'system' && status.client_version;
     const run = isCutSummary ? withLoadOfPeers(stored, configurations) : withRelativeLimit(stored);
-    const kinds = cause === 'unconfirmed' ? measuredKinds(run) : plannedKinds(run, attempted, measuredKinds);
+    const kinds = cause === 'unconfirmed' ? measuredKinds(run) : plannedKindsOf(run);
     return kinds.map((kind) => ({ run, kind, cause, reason }));
   });
 });

@@ -25,7 +25,8 @@ export interface RatioEstimate extends Estimate {
 export function ratioOfMeans(own: readonly BlockValue[], baseline: readonly BlockValue[]): RatioEstimate {
   const blocks = pairedBlocks(own, baseline);
   if (blocks.length === 0) return quotient(uncertainMean(valuesOf(own)), uncertainMean(valuesOf(baseline)));
-  const trials = own.filter(({ block }) => blocks.includes(block)).length;
+  const common = new Set(blocks);
+  const trials = own.filter(({ block }) => common.has(block)).length;
   return { ...pairedRatio(blockMeans(own, blocks), blockMeans(baseline, blocks)), trials };
 }
 

@@ -1,10 +1,12 @@
 // Computes the table `performance`: each run's measurements, with its configuration, baseline and notes.
 
+import { combined } from '../../common/combined.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { baselineOf } from '../derived/baseline.js';
 import type { MeasuredConfiguration } from '../derived/counted-runs.js';
+import { KINDS } from '../derived/find-service-levels.js';
 import { SEVERAL_MACHINES } from '../derived/machines.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
@@ -90,19 +92,21 @@ function configurationRows(configuration: MeasuredConfiguration, inputs: TableIn
   const sharedNotes = comparabilityNotes(configuration, baseline, inputs.configurations);
   if (match) sharedNotes.push(...windowNotes(match, inputs));
 
+  const trends = new Map(KINDS.map((kind) => [kind, inputs.trendOf(configuration.trials, kind)]));
   const rows: UnlabelledRow[] = [];
   for (const run of configuration.trials) {
     for (const measurement of inputs.measurements.get(run.run_id) ?? []) {
-      const ownNotes = measurementNotes(measurement, run, configuration, inputs);
-      rows.push({
-        ...run,
-        ...measurement,
-        ...names,
-        source: run.campaign,
-        baseline: baselineName,
-        block_id: inputs.blockIds.get(run.in_block) ?? null,
-        note: joinNotes(run, ownNotes.concat(sharedNotes)),
-      });
+      const ownNotes = measurementNotes(measurement, run, trends.get(measurement.kind), inputs);
+      rows.push(
+        combined(run, {
+          baseline: baselineName,
+          block_id: inputs.blockIds.get(run.in_block) ?? null,
+          ...measurement,
+          ...names,
+          source: run.campaign,
+          note: joinNotes(run, ownNotes.concat(sharedNotes)),
+        }),
+      );
     }
   }
   return rows;
@@ -133,13 +137,12 @@ function windowNotes(match: MatchedBaseline, { measurements }: TableInputs): str
 function measurementNotes(
   measurement: Measured,
   run: Trial,
-  configuration: MeasuredConfiguration,
-  { series, trendOf }: TableInputs,
+  trend: number | undefined,
+  { series }: TableInputs,
 ): string[] {
   const storedNotes = measurement.note?.split(NOTE_SEPARATOR) ?? [];
   const notes = storedNotes.concat(notesOfRun(run, measurement, series.get(run.run_id)));
-  const trend = hasOutage(run) ? undefined : trendOf(configuration.trials, measurement.kind);
-  if (trend !== undefined) notes.push(trendNote(trend));
+  if (trend !== undefined && !hasOutage(run)) notes.push(trendNote(trend));
   return notes;
 }
 

@@ -1,5 +1,7 @@
 // The values of each run that `compare` tests: its row of `performance`, and its outage.
 
+import { maxOf } from '../../common/extremes.js';
+import { groupBy } from '../../common/group.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { cached, orEmpty, type Queryable } from '../core/query.js';
 import { isOwnLoad } from '../core/run-filters.js';
@@ -77,18 +79,21 @@ export const runMetrics = cached(async (data): Promise<MeasuredValues[]> => {
   const summaries = await configurationSummaries(data);
   const runs = summaries.flatMap((summary) => [...completedRuns(summary, results), ...failedRuns(summary)]);
   const byRun = await statedOutageByRun(data);
+  const positions = new Map(runs.map(({ run_id }, position) => [run_id, position]));
   for (const stated of await statedOutages(data)) {
-    const runIds = new Set(runIdsOf(stated));
+    const last = maxOf(runIdsOf(stated).map((runId) => positions.get(runId) ?? -1));
     // the outage of a run with totals goes with its last operation type
-    const ofTotals = runs.findLast(({ run_id }) => runIds.has(run_id))?.configuration;
+    const ofTotals = runs[last]?.configuration;
     const summary = ofTotals ?? averageTrials({ ...stated, kind: ANY_REQUEST });
-    if (!ofTotals) runs.push(...failedRuns(summary));
+    if (!ofTotals) for (const run of failedRuns(summary)) runs.push(run);
+    const ofSummary = groupBy(
+      runs.filter(({ configuration }) => configuration === summary),
+      ({ run_id }) => run_id,
+    );
     for (const trial of stated.trials) {
       const { disruption_s = null, failover_s = null, recovered } = byRun.get(trial.run_id) ?? {};
       const times = { disruption_s, failover_s, isStated: true };
-      const run = runs.find(
-        ({ run_id, configuration }) => run_id === trial.run_id && configuration === summary,
-      );
+      const run = ofSummary.get(trial.run_id)?.[0];
       const endless = STATED_MEASURES.filter((measure) => recovered === false && times[measure] === null);
       if (run) Object.assign(run, times, { censored: [...run.censored, ...endless] });
       else runs.push({ ...withoutValues(summary, trial, summary.kind), ...times, censored: endless });

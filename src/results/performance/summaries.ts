@@ -1,6 +1,7 @@
 // Means and ratios over the rows of `performance`. The table `performance_summary` and every other output
 // take them from here.
 
+import { groupBy } from '../../common/group.js';
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { isFurtherPercentile, isPercentile, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
@@ -42,7 +43,9 @@ const CONTROL_SIGNIFICANCE_LEVEL = 0.05 / 4;
 export const configurationSummaries = cached(async (data): Promise<ConfigurationSummary[]> => {
   const configurations = await attemptedConfigurations(data);
   const summaries = configurations.map(averageTrials);
-  const matches = await matchedBaselines(data);
+  const matches = new Map<string, MatchedBaseline>();
+  for (const match of await matchedBaselines(data))
+    for (const { run_id } of match.fault.trials) matches.set(run_id, match);
   for (const summary of summaries) {
     const baseline = findBaseline(summary, summaries);
     if (baseline) addRatios(summary, baseline, rowsInWindow(summary, baseline, matches));
@@ -85,7 +88,8 @@ export function meanOverTrials(
   statistic: Statistic,
 ): Estimate | null {
   if (countUnbounded({ rows }, statistic) > 0) return null;
-  const values = rows.map((row) => row[statistic]).filter((value) => value !== null);
+  const values: number[] = [];
+  for (const { [statistic]: value } of rows) if (value !== null) values.push(value);
   return values.length > 0 ? meanEstimate(values) : null;
 }
 
@@ -109,11 +113,11 @@ function findBaseline(
 function rowsInWindow(
   summary: ConfigurationSummary,
   baseline: ConfigurationSummary,
-  matches: readonly MatchedBaseline[],
+  matches: ReadonlyMap<string, MatchedBaseline>,
 ): MeasuredRow[] {
-  const runId = summary.rows[0]?.run_id;
-  const match = matches.find(({ fault }) => fault.trials.some(({ run_id }) => run_id === runId));
-  return baseline.rows.map((row) => withMeasurements(row, match?.measurements));
+  const match = matches.get(summary.rows[0]?.run_id ?? '');
+  const byRun = groupBy(match?.measurements ?? [], ({ run_id }) => run_id);
+  return baseline.rows.map((row) => withMeasurements(row, byRun.get(row.run_id)));
 }
 
 /** Changes the summary in place, because figures recognize a summary by its identity. */
@@ -185,7 +189,7 @@ export function countUnbounded(
   { rows }: { rows: readonly Pick<PerformanceRow, Statistic>[] },
   statistic: Statistic,
 ): number {
-  if (!isPercentile(statistic)) return 0;
+  if (!isPercentile(statistic) || !rows.some((row) => row.failed_per_s)) return 0;
   const tailFraction = PERCENTILE_FACTS[statistic].tailPercent / 100;
 
   const rowsWithoutValue = rows.filter((row) => row[statistic] === null);

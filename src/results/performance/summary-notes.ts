@@ -56,9 +56,9 @@ function failedRunNotes(configuration: AttemptedConfiguration): string[] {
 
 /** Returns a note if a paired ratio leaves out trials, because the other side lacks their block. */
 export function notesOnPairing(own: readonly BlockValue[], baseline: readonly BlockValue[]): string[] {
-  const blocks = pairedBlocks(own, baseline);
-  const usesEveryTrial = own.concat(baseline).every(({ block }) => blocks.includes(block));
-  return usesEveryTrial ? [] : [`the ratio uses the ${blocks.length} blocks in common with the baseline`];
+  const blocks = new Set(pairedBlocks(own, baseline));
+  const usesEveryTrial = own.concat(baseline).every(({ block }) => blocks.has(block));
+  return usesEveryTrial ? [] : [`the ratio uses the ${blocks.size} blocks in common with the baseline`];
 }
 
 /** An injector that changes no metric by more than this factor distorts nothing. */

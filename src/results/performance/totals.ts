@@ -28,9 +28,10 @@ export function totalsOf(all: readonly ConfigurationSummary[]): ConfigurationSum
 
 /** Undefined unless both are of the same runs and the same seconds. */
 function sumRows(reads: readonly MeasuredRow[], writes: readonly MeasuredRow[]): MeasuredRow[] | undefined {
+  const writeByRun = new Map(writes.map((write) => [write.run_id, write]));
   const sums = reads.flatMap((read) => {
-    const write = writes.find(({ run_id, seconds }) => run_id === read.run_id && seconds === read.seconds);
-    if (!write) return [];
+    const write = writeByRun.get(read.run_id);
+    if (!write || write.seconds !== read.seconds) return [];
     const [readRate, writeRate] = [read.throughput_per_s, write.throughput_per_s];
     const throughput_per_s = readRate === null || writeRate === null ? null : readRate + writeRate;
     const failed_per_s = (read.failed_per_s ?? 0) + (write.failed_per_s ?? 0);

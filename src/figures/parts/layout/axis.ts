@@ -1,3 +1,4 @@
+import { maxOf, minOf } from '../../../common/extremes.js';
 import { MIN_FONT_PX } from '../../render/theme.js';
 
 export function plotHeading(text: string) {
@@ -29,9 +30,8 @@ export function styleEncoding<Style extends { name: string }, K extends keyof St
 /** Returns the powers of ten that span the positive values: 1, 10 and 100 for the values 3 and 42. */
 export function powersOfTen(values: readonly (number | null)[]): number[] {
   const exponents = values.filter((value) => value !== null && value > 0).map((value) => Math.log10(value!));
-  // `Math.min(...exponents)` would overflow the stack, because a plot can have a million rows
-  const from = Math.floor(exponents.reduce((a, b) => Math.min(a, b), Infinity));
-  const to = Math.ceil(exponents.reduce((a, b) => Math.max(a, b), -Infinity));
+  const from = Math.floor(minOf(exponents));
+  const to = Math.ceil(maxOf(exponents));
   return Array.from({ length: to - from + 1 }, (_, i) => 10 ** (from + i));
 }
 

@@ -1,5 +1,6 @@
 // Chooses the range of an axis, and ticks whose labels have room. Vega would drop labels until only two are left.
 
+import { maxOf, minOf } from '../../../common/extremes.js';
 import { round } from '../../../format/phrases.js';
 import type { Estimate } from '../../../results/core/interval.js';
 import { powersOfTen } from './axis.js';
@@ -39,9 +40,9 @@ export function scaleFor(estimates: readonly Interval[], wantsLog = false, range
     .filter((value) => value > 0);
   if (range) return { domain: range, isLog: wantsLog && range[0] > 0 };
   if (values.length === 0) return { domain: [0, 1], isLog: false };
-  const highest = Math.max(...values, ...estimates.map(({ value, high }) => high ?? value));
-  const end = (wantsLog ? 1.3 : 1.04) * Math.min(MAX_STRETCH * Math.max(...values), highest);
-  const start = wantsLog ? Math.min(Math.min(...values) / 1.5, end / MIN_LOG_RATIO) : 0;
+  const highest = maxOf([...values, ...estimates.map(({ value, high }) => high ?? value)]);
+  const end = (wantsLog ? 1.3 : 1.04) * Math.min(MAX_STRETCH * maxOf(values), highest);
+  const start = wantsLog ? Math.min(minOf(values) / 1.5, end / MIN_LOG_RATIO) : 0;
   return { domain: [round(start), round(end)], isLog: wantsLog };
 }
 

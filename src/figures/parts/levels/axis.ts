@@ -1,5 +1,6 @@
 // An x axis with a tick at each measured level of a number.
 
+import { maxOf, minOf } from '../../../common/extremes.js';
 import { round } from '../../../format/phrases.js';
 import { FONT_PX } from '../layout/layout.js';
 import { textPx } from '../layout/wrap.js';
@@ -69,7 +70,7 @@ function chooseSpacing(levels: readonly number[]): Spacing {
 
 /** Maps values linearly to the range from `start` to 1. */
 function spread(values: readonly number[], start = 0): number[] {
-  const [min, max] = [Math.min(...values), Math.max(...values)];
+  const [min, max] = [minOf(values), maxOf(values)];
   return values.map((value) => (min === max ? 0.5 : start + ((1 - start) * (value - min)) / (max - min)));
 }
 

@@ -1,5 +1,6 @@
 // A cell of a trial table: a number, its bar, a point for each trial, and remarks.
 
+import { maxOf } from '../../../common/extremes.js';
 import { round } from '../../../format/phrases.js';
 import { sumOf } from '../../../results/core/interval.js';
 import { boldLinesOf, FONT_PX, LINE_PX, linesOf, type TextLine, textLines } from '../layout/layout.js';
@@ -79,7 +80,7 @@ export function withRoomForTrials(cell: TrialCell): TrialCell {
 }
 
 export function maxValueOf({ segments, trials, lowerBounds, interval }: TrialCell): number {
-  return Math.max(sumOf(segments.map(({ length }) => length)), ...trials, ...lowerBounds, interval?.[1] ?? 0);
+  return maxOf([sumOf(segments.map(({ length }) => length)), ...trials, ...lowerBounds, interval?.[1] ?? 0]);
 }
 
 /** The legend entries of the bars and points that these cells have. */
