@@ -2,8 +2,8 @@ import { escapeFormulas } from './formulas.js';
 
 /** Formats rows as CSV with a header and LF line ends. Null is written as an empty field, and an empty string is written as `""`. */
 export function csv(columns: readonly string[], rows: readonly object[]): string {
-  const cells = rows.map((row) => columns.map((name) => (row as Record<string, unknown>)[name]));
-  return [columns, ...cells].map((line) => `${csvLine(line)}\n`).join('');
+  const lines = rows.map((row) => csvLine(columns.map((name) => (row as Record<string, unknown>)[name])));
+  return `${[csvLine(columns), ...lines].join('\n')}\n`;
 }
 
 /** Like {@link csv}, for a file that people open in a spreadsheet: text that looks like a formula gets an apostrophe before it. */

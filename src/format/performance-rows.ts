@@ -21,7 +21,7 @@ export function inFigureOrder(configurations: readonly ConfigurationRows[]): Per
   return sorted(configurations, labels).flatMap((configuration) => {
     const label = labels.get(configuration) ?? '';
     const rows = configuration.rows.toSorted((a, b) => naturalOrder(a.kind, b.kind) || a.trial - b.trial);
-    return rows.map((row) => Object.assign(row, { label }));
+    return rows.map((row) => ({ label, ...row }));
   });
 }
 

@@ -23,6 +23,8 @@ interface Sample {
 }
 
 const SHOWN_ROWS = 3;
+/** The preview has the columns that one of this many runs fills. */
+const MAX_SURVEYED_RUNS = 10_000;
 const SHAPE_WORDS: Record<Shape, string> = {
   runs: 'a table of runs',
   series: 'a time series',
@@ -83,14 +85,15 @@ function descriptionOf({ row, parameters }: RunToIngest): ShownRow {
 
 function storedSample(shape: Shape, runs: readonly RunToIngest[]): Sample {
   if (shape === 'runs') {
-    const rows = runs.flatMap((run) =>
+    const count = runs.reduce((sum, { totals }) => sum + (totals?.length || 1), 0);
+    const rows = runs.slice(0, MAX_SURVEYED_RUNS).flatMap((run) =>
       (run.totals?.length ? run.totals : [{ note: null }]).map(({ note, ...total }) => ({
         ...descriptionOf(run),
         ...total,
         ...run.outage,
       })),
     );
-    return { size: counted(rows.length, 'row'), count: rows.length, rows };
+    return { size: counted(count, 'row'), count, rows };
   }
   const all = runs.flatMap((run) => (run.series?.kinds ?? []).map((intervals) => ({ run, intervals })));
   const rows = all.slice(0, 1).flatMap(({ run, intervals }) =>

@@ -31,7 +31,7 @@ export function withOrder<T extends { database: string | null }>(
   names: readonly string[],
 ): T & Ordered {
   const position = names.indexOf(row.database ?? 'dqlite');
-  return combined(row, { system_order: position < 0 ? names.length : position }) as T & Ordered;
+  return combined(row, { system_order: position < 0 ? names.length : position });
 }
 
 export function inSystemOrder(a: Ordered, b: Ordered): number {

@@ -71,7 +71,7 @@ async function rowsWithSuccesses(data: Queryable): Promise<MeasuredRow[]> {
   const rows = await data.query<PerformanceRow>(`SELECT ${columns.join(', ')} FROM performance`);
   return rows.map((row) => {
     const measured = measurements.get(row.run_id)?.find(({ kind }) => kind === row.kind);
-    return Object.assign(row, { succeeded_per_s: measured?.succeeded_per_s });
+    return { succeeded_per_s: measured?.succeeded_per_s, ...row };
   });
 }
 

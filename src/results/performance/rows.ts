@@ -1,6 +1,5 @@
 // Computes the table `performance`: each run's measurements, with its configuration, baseline and notes.
 
-import { combined } from '../../common/combined.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
@@ -95,18 +94,25 @@ function configurationRows(configuration: MeasuredConfiguration, inputs: TableIn
   const trends = new Map(KINDS.map((kind) => [kind, inputs.trendOf(configuration.trials, kind)]));
   const rows: UnlabelledRow[] = [];
   for (const run of configuration.trials) {
+    const { trial, block, workload, workers, fault, target_role, severity, severity_unit } = run;
     for (const measurement of inputs.measurements.get(run.run_id) ?? []) {
       const ownNotes = measurementNotes(measurement, run, trends.get(measurement.kind), inputs);
-      rows.push(
-        combined(run, {
-          baseline: baselineName,
-          block_id: inputs.blockIds.get(run.in_block) ?? null,
-          ...measurement,
-          ...names,
-          source: run.campaign,
-          note: joinNotes(run, ownNotes.concat(sharedNotes)),
-        }),
-      );
+      rows.push({
+        trial,
+        block,
+        workload,
+        workers,
+        fault,
+        target_role,
+        severity,
+        severity_unit,
+        ...measurement,
+        ...names,
+        source: run.campaign,
+        baseline: baselineName,
+        block_id: inputs.blockIds.get(run.in_block) ?? null,
+        note: joinNotes(run, ownNotes.concat(sharedNotes)),
+      });
     }
   }
   return rows;
