@@ -113,7 +113,7 @@ function bars(plot: StatedPlot, width: number): Strip[] {
   const unit = unitOfBars(plot);
   const rows = rowsOf(plot).map((row) => ({
     ...row,
-    cells: plot.measures.map((measure) => cellOf(row.configuration, measure, unit)),
+    cells: plot.measures.map((measure) => cellOf(row.configuration, measure, unit, maxPointsOf(plot))),
   }));
   const headings = plot.measures.map(titleOf);
   const namesGroups = rows.some(({ group }) => group);
@@ -162,9 +162,28 @@ function remarkOnCdf(configuration: StatedOutages, measure: StatedMeasure): stri
   return `${time.allTrials - time.trials} of ${time.allTrials} trials did not recover`;
 }
 
-function cellOf(configuration: StatedOutages, measure: StatedMeasure, { perSecond }: TimeUnit): TrialCell {
+/** Chosen limits. More points would merge, and take minutes to draw. */
+const [MAX_POINTS, MIN_POINTS_OF_BAR] = [20_000, 50];
+
+function maxPointsOf({ all }: StatedPlot): number {
+  return Math.max(MIN_POINTS_OF_BAR, Math.floor(MAX_POINTS / all.length));
+}
+
+/** Returns values of evenly spaced ranks, from the first to the last. */
+function thinned(sorted: readonly number[], count: number): number[] {
+  if (sorted.length <= count) return [...sorted];
+  const step = (sorted.length - 1) / (count - 1);
+  return Array.from({ length: count }, (_, i) => sorted[Math.round(i * step)] ?? 0);
+}
+
+function cellOf(
+  configuration: StatedOutages,
+  measure: StatedMeasure,
+  { perSecond }: TimeUnit,
+  maxPoints: number,
+): TrialCell {
   const stated = configuration.times[measure];
-  const scaled = stated && scaleEstimate({ ...stated, singles: stated.values }, perSecond);
+  const scaled = stated && scaleEstimate({ ...stated, singles: thinned(stated.values, maxPoints) }, perSecond);
   const time = statedMean(configuration, measure) && scaled;
   const withoutMean = stated ? NO_MEAN : '';
   const remark = remarkOn(configuration, measure);
@@ -200,9 +219,15 @@ function caption(plot: StatedPlot): CaptionParts {
   const isCdf = suitsCdfs(all);
   const quantities = measures.map(headingOf).join(' and ');
   const ofAll = hasUnrecovered ? ' of all trials. A curve ends at the fraction that recovered' : '';
+  const isThinned = all.some(({ times }) =>
+    Object.values(times).some(({ trials }) => trials > maxPointsOf(plot)),
+  );
+  const points = isThinned
+    ? `points for up to ${maxPointsOf(plot)} trials, evenly spaced by rank`
+    : `a point for each trial${hasUnrecovered ? ' that recovered' : ''}`;
   const marks = isCdf
     ? `CDF of ${quantities}, as stated, with the median and p95${ofAll}.`
-    : `${capitalize(quantities)} in ${UNIT_WORDS[unitOfBars(plot).name]}, as stated, with a point for each trial${hasUnrecovered ? ' that recovered' : ''}.`;
+    : `${capitalize(quantities)} in ${UNIT_WORDS[unitOfBars(plot).name]}, as stated, with ${points}.`;
   const failed = all.flatMap((configuration) => configuration.failed);
   const subject = subjectOf(plot);
   return {
