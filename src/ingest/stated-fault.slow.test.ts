@@ -101,42 +101,38 @@ test('the mapping states the fault of the 2022 benchmark’s files, and a table 
   await assertUserError(ingest({ ...options, injectAt: 5 }), /--inject-at is for runs that neither/);
 });
 
-/** Ten requests a second for 40 s, which fail for 3 s from each of `outagesS` on. */
-function withMark(mark: string, ...outagesS: number[]): string {
-  const rows = Array.from({ length: 400 }, (_, i) => i / 10).map(
-    (s) => `${s};4.5;${outagesS.some((from) => s >= from && s < from + 3) ? 'fail' : 'ok'}\n`,
-  );
+/** Ten requests a second for 40 s. */
+function withMark(mark: string): string {
+  const rows = Array.from({ length: 400 }, (_, i) => `${i / 10};4.5;ok\n`);
   return `due_s;latency_ms;outcome\n${rows.join('').replaceAll('.', mark)}`;
 }
 
-const READINGS: [string, string, object, RegExp][] = [
-  [
-    'a list that leaves the load',
-    withMark('.', 11),
-    { liftAt: '20,75' },
-    /10.25 s until 20.75 s.*\n.*do not fit/,
-  ],
-  ['decimal commas and one outage', withMark(',', 11), {}, /fault came at 10.25 s.*\n.*decimal commas/],
-  ['decimal commas and two outages', withMark(',', 10, 25), {}, /2 faults.*\n.*as a list/],
-  ['decimal points', withMark('.', 10), {}, /2 faults.*\n.*write only 10.25/],
-  [
-    'an option that overrides itself',
-    withMark('.', 11),
-    { injectAt: `20${GIVEN_AGAIN}10` },
-    /fault came at 10 s/,
-  ],
-];
-for (const [name, log, options, note] of READINGS)
-  test(`the log decides between one time and a list: ${name}`, async (context) => {
-    assert.match((await readLog(context, log, { injectAt: '10,25', ...options })).notes, note);
-  });
+test.for([
+  [{ injectAt: '10,25', liftAt: '20,75' }, /came at 10.25 s until 20.75 s/],
+  [{ injectAt: `20${GIVEN_AGAIN}10` }, /came at 10 s/],
+] as const)(
+  'the times %j are of one fault, because a list does not fit',
+  async ([options, note], context) => {
+    assert.match((await readLog(context, withMark('.'), options)).notes, note);
+  },
+);
+
+test('10,25 is two faults, unless the log has decimal commas', async (context) => {
+  const timesIn = async (mark: string, injectAt: string) => {
+    const [run] = (await readLog(context, withMark(mark), { injectAt })).runs;
+    return run?.faults ? JSON.parse(run.faults).length : run?.inject_at_s;
+  };
+  assert.equal(await timesIn('.', '10,25'), 2);
+  await assertUserError(timesIn(',', '10,25'), /write 10.25\. For two, write '10;25'/);
+  assert.deepEqual([await timesIn(',', '10.25'), await timesIn(',', '10;25')], [10.25, 2]);
+});
 
 test.for([
   [{ injectAt: '10,25', liftAt: '20,5' }, [10.25, 20.5]],
   [{ injectAt: 10, liftAt: '20,25' }, [10, 20.25]],
   [{ injectAt: 10 }, [10, null]],
 ] as const)('the times %j have one reading, and get no note', async ([options, times], context) => {
-  const { runs, notes } = await readLog(context, withMark('.', 11), options);
+  const { runs, notes } = await readLog(context, withMark('.'), options);
   assert.deepEqual([runs[0]?.inject_at_s, runs[0]?.lift_at_s], times);
   assert.doesNotMatch(notes, /came at/);
 });

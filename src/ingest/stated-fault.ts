@@ -1,3 +1,4 @@
+import { rethrowBugs } from '../common/environment-error.js';
 import { UserError } from '../common/errors.js';
 import { type Duck, readFilesSql, runSql } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
@@ -10,25 +11,15 @@ interface ScheduledFault {
   lift_at_s: number | null;
 }
 
-/** What a log with decimal commas tells about times such as 10,25. */
-export interface CommaEvidence {
-  /** The seconds, counted from its first request, in which service got worse. */
-  dropsS: readonly number[];
-}
-
-/** A drop of service belongs to a fault if it comes within this time of it. */
-const NEAR_S = 5;
-
 /** Adds the start of the load, and the faults as the user stated them, to the events and the row of an imported run. Returns notes. */
-export function stateFault(run: RunToIngest, clock: Clock, commas?: CommaEvidence): string[] {
+export function stateFault(run: RunToIngest, clock: Clock, hasDecimalComma = false): string[] {
   const { row, stated } = run;
   run.events.push(eventOf(row, clock.startNs, 'workload_started', 0));
   if (!stated?.inject?.length) return [];
-  const { times, why } = chooseReading(run, stated, clock, commas);
+  const times = chooseReading(run, stated, clock, hasDecimalComma);
   const { faults, note } = faultsAt(run, times, clock);
   scheduleFaults(run, faults, clock.startNs);
-  if (why) return [note, why];
-  return repeatsOptions(faults, times, clock) ? [] : [note];
+  return times === stated && repeatsOptions(faults, times, clock) ? [] : [note];
 }
 
 /** Whether the times are used as they were typed, on a clock that starts with the load. */
@@ -41,38 +32,29 @@ function repeatsOptions(faults: readonly ScheduledFault[], times: StatedTimes, c
   return typed.join() === used.join() && (clock.isUnix || clock.zeroNs < 1e9);
 }
 
-/** Decides whether options such as --inject-at 10,25 state one fault or several. */
+/** --inject-at 10,25 is a list, unless only 10.25 fits the run. @throws UserError if both fit a log with decimal commas */
 function chooseReading(
   run: RunToIngest,
   list: StatedTimes,
   clock: Clock,
-  commas?: CommaEvidence,
-): { times: StatedTimes; why?: string } {
-  const fitting = (times: StatedTimes): ScheduledFault[] | undefined => {
+  hasDecimalComma: boolean,
+): StatedTimes {
+  const fits = (times: StatedTimes): boolean => {
     try {
-      return faultsAt(run, times, clock).faults;
+      return faultsAt(run, times, clock).faults.length > 0;
     } catch (error) {
-      if (error instanceof UserError) return undefined;
-      throw error;
+      rethrowBugs(error);
+      return false;
     }
   };
   const one = list.asOneFault;
-  if (!one || !fitting(one)) return { times: list };
+  if (!one || !fits(one)) return list;
+  if (!fits(list)) return one;
+  if (!one.hasComma || !hasDecimalComma) return list;
   const [oneText, listText] = [one, list].map(({ inject = [] }) => inject.map(({ text }) => text).join(';'));
-  const asOne = `--inject-at is read as the one time ${oneText}, because`;
-  const [first, second] = fitting(list) ?? [];
-  if (!first || !second)
-    return { times: one, why: `${asOne} several faults at these times do not fit the log` };
-  const laterDropsS = commas?.dropsS.filter((s) => s >= first.inject_at_s + 2);
-  if (one.hasComma && laterDropsS?.every((s) => Math.abs(s - second.inject_at_s) > NEAR_S))
-    return {
-      times: one,
-      why: `${asOne} the log has decimal commas, and shows no second fault. For a list, write '${listText}'`,
-    };
-  return {
-    times: list,
-    why: `--inject-at is read as a list, which fits the log. For one fault, write only ${oneText}`,
-  };
+  throw new UserError(
+    `--inject-at may be one time or two, because ${run.folder} has decimal commas. For one fault, write ${oneText}. For two, write '${listText}'`,
+  );
 }
 
 /** @throws UserError if the times are outside the load, or out of order */

@@ -11,7 +11,7 @@ export interface StatedTime {
 export interface StatedTimes {
   inject?: readonly StatedTime[];
   lift?: readonly StatedTime[];
-  /** The same options as the times of one fault, if they can also be read so: 10,25 may be 10.25. The log decides. */
+  /** The same options as the times of one fault, if they can also be read so: 10,25 may be 10.25. */
   asOneFault?: StatedTimes & { hasComma: boolean };
   /** Beside a query, the options are on the clock of its columns. */
   areOnFileClock?: boolean;

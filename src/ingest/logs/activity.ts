@@ -55,15 +55,3 @@ export function silencesOf(stretches: readonly Stretch[], minS: number): Silence
   }
   return silences;
 }
-
-/** Returns the seconds after `firstNs` that have a quarter fewer quick successes than the one before. `requests` is SQL for rows of `staged`. */
-export async function dropsOf(duck: Duck, requests: string, firstNs: bigint): Promise<number[]> {
-  const seconds = await runSql<{ s: number; good: number }>(
-    duck,
-    `SELECT ((due_ns - (${firstNs})) // 1000000000)::INTEGER AS s, count(*) FILTER (ending = 1 AND latency_ns < 1e9)::INTEGER AS good
-     FROM (${requests}) GROUP BY 1 ORDER BY 1`,
-  );
-  const goodIn = new Map(seconds.map(({ s, good }) => [s, good]));
-  // the last second is seldom a whole one
-  return seconds.slice(0, -2).flatMap(({ s, good }) => ((goodIn.get(s + 1) ?? 0) < 0.75 * good ? s + 1 : []));
-}

@@ -4,13 +4,13 @@ import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
 import type { ColumnUse } from '../column-use.js';
 import type { RequestFacts } from '../complete-run.js';
 import type { RunToIngest } from '../run.js';
-import { type CommaEvidence, stateFault } from '../stated-fault.js';
+import { stateFault } from '../stated-fault.js';
 import { MIN_UNIX_NS } from './dates.js';
 import type { Layout } from './layout.js';
 import type { Totals } from './totals.js';
 
 /** Completes the row and the events of a run with what its requests show. */
-export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals, commas?: CommaEvidence) {
+export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals) {
   const { row } = run;
   const { files, startNs: knownStartNs, runName, labels } = run.log!;
   const { firstNs, lastDueNs, lastEndNs, requests } = totals;
@@ -70,7 +70,7 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals,
     row.offered_per_s ??=
       Number(((requests - 1) / (Number(lastDueNs - firstNs) / 1e9)).toPrecision(2)) || null;
   if (isUnix && zone !== 'none') row.started_at = new Date(Number(startNs / 1_000_000n)).toISOString();
-  notes.push(...stateFault(run, { startNs, zeroNs, isUnix, zone }, commas));
+  notes.push(...stateFault(run, { startNs, zeroNs, isUnix, zone }, layout.hasDecimalComma));
   if (fields.kind && totals.withoutKind > 0)
     notes.push(
       `${counted(totals.withoutKind, 'request is', 'requests are')} neither read nor write. To tell, name values of the column ${fields.kind.label}: --values read=VALUE+VALUE,write=VALUE`,

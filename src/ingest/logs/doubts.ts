@@ -1,7 +1,6 @@
 import type { Duck } from '../../dataset/duck.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RunToIngest } from '../run.js';
-import { dropsOf } from './activity.js';
 import { completeLogRun } from './complete.js';
 import { requireClearOutcomes } from './doubt-outcomes.js';
 import {
@@ -23,15 +22,9 @@ export async function completeWithDoubts(duck: Duck, run: RunToIngest, log: Stag
   await requireSteadyClock(duck, log);
   await requireDistinctRows(duck, log);
   await requireOneClock(duck, log, copyPath);
-  const completed = await complete(duck, run, log);
+  const completed = completeLogRun(run, file.layout, totals);
   requireNoPause(log, faultSpanOf(run));
   return completed;
-}
-
-async function complete(duck: Duck, run: RunToIngest, { requests, file: { layout }, totals }: StagedLog) {
-  const isInDoubt = layout.hasDecimalComma && run.stated?.asOneFault;
-  const commas = isInDoubt ? { dropsS: await dropsOf(duck, requests, totals.firstNs) } : undefined;
-  return completeLogRun(run, layout, totals, commas);
 }
 
 /** A fault without a stated time counts for the whole run. */

@@ -102,8 +102,8 @@ These describe a run: ${DESCRIPTIONS.join(', ')}. A column with a different name
 function problemOf(name: string, shape: Shape): string | undefined {
   if (MEASURES[shape].includes(name) || DESCRIPTIONS.includes(name) || name === UNIT_SETTING)
     return undefined;
-  if (STANDARD_NAMES.includes(name) && !(shape === 'series' && name === 'status'))
-    return `that has no ${name}`;
+  if (name === 'status') return shape === 'series' ? undefined : 'it has status (did you mean outcome?)';
+  if (STANDARD_NAMES.includes(name)) return `that has no ${name}`;
   if (/[()]/.test(name)) return `${name} needs a name, given with AS`;
   const meant = standardNameNear(name, shape);
   return meant && `${name} is no standard name (did you mean ${meant}?)`;

@@ -2,8 +2,8 @@
 
 import { ANY_REQUEST } from '../../../vocabulary/attempts.js';
 import { NO_PERCENTILES } from '../../../vocabulary/percentiles.js';
-import { scale } from '../numbers.js';
 import type { Total, TotalsRun } from '../run.js';
+import { scale } from '../run.js';
 import { type Summary, sumByKind } from './summary.js';
 
 type ToolRun = TotalsRun & Pick<Summary, 'printedRate'>;
