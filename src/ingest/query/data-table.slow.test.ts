@@ -162,3 +162,41 @@ test('an inner query may define its own data', async (context) => {
   const { runs } = await discoverRuns({ paths, query }, temporaryFolder(context));
   assert.equal(runs[0]?.totals?.[0]?.throughput_per_s, 7);
 });
+
+test('a blank file and an earlier dataset in the folder stop nothing', async (context) => {
+  const files = {
+    'a.csv': 'db,tps\na,1\n',
+    'b.csv': '\n',
+    'out/datapackage.json': '{}',
+    'out/runs.csv': 'x\n1\n',
+  };
+  assert.deepEqual((await readFolder(context, files)).rates, [1]);
+});
+
+test('an inner definition of data does not hide the file', async (context) => {
+  const query =
+    'with x as (with data as (select 2 as k) from data) select k * tps as throughput_per_s from x, data';
+  assert.deepEqual(await ratesOf(context, 'db,tps\na,450\n', query), [900]);
+});
+
+test('rows with numbers above a header are not taken for a title', async (context) => {
+  const text = 'sys,bar,\nx,7,\ny,8,\nsys,foo,baz\na,1,900\nb,2,700\n';
+  await assertUserError(ratesOf(context, text, 'select sys, baz as throughput_per_s from data'), /baz/);
+});
+
+test.for([
+  ['{"foo": 1, "errors": []}\n{"foo": 2, "errors": ["timeout"]}\n', 'foo, errors'],
+  ['{"runs": [{"foo": 1}], "hosts": ["a", "b"]}', 'runs, hosts'],
+])('the query for %j changes no rows with unnest', async ([text = '', columns], context) => {
+  const [folder, out] = [writeFiles(context, { 'a.json': text }), join(temporaryFolder(context), 'out')];
+  const importing = ingest({ paths: [join(folder, 'a.json')], out });
+  await assertUserError(importing, new RegExp(`select ${columns} from data`));
+});
+
+test('beside decimal commas, a point marks thousands', async (context) => {
+  const query = 'select tps as throughput_per_s, ms as mean_ms from data';
+  assert.deepEqual(await ratesOf(context, 'tps;ms\n12.000;3,5\n900;4,5\n', query), [12_000, 900]);
+});
+
+test('a query on an empty file says so', (context) =>
+  assertUserError(ratesOf(context, '', 'select tps as throughput_per_s from data'), /a\.txt is empty/));

@@ -3,6 +3,7 @@
 import { statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { rethrowBugs } from '../../common/environment-error.js';
+import { UserError } from '../../common/errors.js';
 import { TooDeepFile } from '../../common/nesting.js';
 import { isInside } from '../../common/paths.js';
 import { readText, requireDecoded } from '../../common/read-text.js';
@@ -39,6 +40,11 @@ function directTable(head: Head): Table | undefined {
   return headerIn(head) ?? headerlessTable(head);
 }
 
+const OVERRIDING_OPTIONS: Record<string, string> = {
+  delim: 'delim|sep',
+  thousands: 'thousands|decimal_separator',
+};
+
 /** Returns SQL that reads files of one format. The first decides the format. */
 function readerSql(paths: readonly string[], isRewritten: boolean, options = ''): string {
   const head = readHead(paths[0] ?? '');
@@ -49,8 +55,10 @@ function readerSql(paths: readonly string[], isRewritten: boolean, options = '')
     paths.forEach(requireShallowJson);
     return `read_json(${files}${options})`;
   }
-  const isStated = hasOption(options, 'delim|sep|decimal_separator');
-  return `read_csv(${files}${isStated ? '' : dialectOptions(head, isRewritten)}${options})`;
+  const dialect = Object.entries(dialectOf(head, isRewritten))
+    .filter(([name]) => !hasOption(options, OVERRIDING_OPTIONS[name] ?? name))
+    .map(([name, mark]) => `, ${name} = ${literal(mark)}`);
+  return `read_csv(${files}${dialect.join('')}${options})`;
 }
 
 /** A larger file takes too long to parse twice. */
@@ -65,23 +73,27 @@ function requireShallowJson(path: string): void {
   }
 }
 
-/** Names what DuckDB does not find by itself: decimal commas, and spaces between the columns. */
-function dialectOptions(head: Head, isRewritten: boolean): string {
+/** Returns the options that DuckDB does not find by itself: decimal commas, and spaces between the columns. */
+function dialectOf(head: Head, isRewritten: boolean): Record<string, string> {
   const table = directTable(head);
-  if (table?.source.format !== 'csv') return '';
-  const { gnuplot } = table.source;
-  const separator = gnuplot && gnuplot.gap !== 'tab' ? ' ' : table.source.separator;
-  const delimiter = `, delim = ${literal(separator)}`;
+  if (table?.source.format !== 'csv') return {};
+  const { gnuplot, separator } = table.source;
+  const delim = gnuplot && gnuplot.gap !== 'tab' ? ' ' : separator;
   // unless the query has failed on DuckDB's own reading, only semicolons make a number of 1,5
-  if ((separator === ';' || isRewritten) && hasDecimalComma(table, separator))
-    return `${delimiter}, decimal_separator = ','`;
-  const rows = cellsIn(head.lines.slice(table.titleLines, EXAMPLE_ROWS).join('\n'), separator);
-  return separator === ' ' && rows.every(({ length }) => length === rows[0]?.length) ? delimiter : '';
+  const marks = delim === ';' || isRewritten ? numberMarksOf(table, delim) : undefined;
+  if (marks) return { delim, ...marks };
+  const rows = cellsIn(head.lines.slice(table.titleLines, EXAMPLE_ROWS).join('\n'), delim);
+  return delim === ' ' && rows.every(({ length }) => length === rows[0]?.length) ? { delim } : {};
 }
 
-function hasDecimalComma({ columns }: Table, separator: string): boolean {
-  const withCommas = columns.flatMap(({ examples }) => examples.filter((cell) => /\d,\d/.test(cell)));
-  return isDecimalComma(withCommas) ?? (withCommas.length > 0 && separator === ';');
+/** Undefined unless a table has decimal commas. Beside them, DuckDB would take 12.000 for 12. */
+function numberMarksOf({ columns }: Table, delim: string): Record<string, string> | undefined {
+  const cells = columns.flatMap(({ examples }) => examples);
+  const withCommas = cells.filter((cell) => /\d,\d/.test(cell));
+  if (!(isDecimalComma(withCommas) ?? (withCommas.length > 0 && delim === ';'))) return undefined;
+  const withPoints = cells.filter((cell) => /^-?\d+\.\d+(\.\d{3})*(,\d+)?$/.test(cell));
+  const areThousands = withPoints.every((cell) => /^-?[1-9]\d{0,2}(\.\d{3})+(,\d+)?$/.test(cell));
+  return { decimal_separator: ',', ...(withPoints.length > 0 && areThousands && { thousands: '.' }) };
 }
 
 function alignedTable(head: Head): Table | undefined {
@@ -118,7 +130,7 @@ function countTitleLines(head: Head): number {
 
 function needsRewrite(head: Head): boolean {
   if (!head.isPlainText || alignedTable(head) || countTitleLines(head) > 0) return true;
-  return dialectOptions(head, true) !== dialectOptions(head, false);
+  return Object.keys(dialectOf(head, true)).length > Object.keys(dialectOf(head, false)).length;
 }
 
 export const asLines: Rewrite = (_, lines) => lines.map((line) => JSON.stringify({ line }));
@@ -137,6 +149,8 @@ export async function dataTableOf(paths: readonly string[], scratch: string): Pr
     };
   };
   if (isParquet(head)) return await read();
+  if (paths.length === 1 && !head.lines.some((line) => line.trim()))
+    return { columns: [], problem: new UserError(`${path} is empty`) };
   if (isJson(head)) requireShallowJson(path);
   requireDecoded(head.lines.slice(0, EXAMPLE_ROWS), path);
   const rewrites = paths.some((one) => needsRewrite(readHead(one))) ? [asTable] : [undefined, asTable];

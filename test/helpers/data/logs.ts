@@ -17,7 +17,7 @@ export function writeFiles(context: Context, files: Readonly<Record<string, stri
   return folder;
 }
 
-/** Makes a dataset of these logs, and returns its folder. */
+/** Makes a dataset of these logs, and returns its folder. Made-up runs are often equal, so copies are kept. */
 export async function ingestLogs(
   context: Context,
   files: Readonly<Record<string, string>>,
@@ -25,7 +25,7 @@ export async function ingestLogs(
 ): Promise<string> {
   const folder = writeFiles(context, files);
   const out = join(folder, '../data');
-  await ingest({ paths: [folder], out, ...options });
+  await ingest({ paths: [folder], out, keepCopies: true, ...options });
   return out;
 }
 
