@@ -67,7 +67,7 @@ test('a copy of a summary is no second trial', async (context) => {
   const summary = (tps: number) =>
     `transaction type: a.sql\nlatency average = 2 ms\ntps = ${tps} (excluding connections establishing)\n`;
   const cwd = writeFiles(context, { 'logs/a': summary(10), 'logs/copy': summary(10), 'logs/b': summary(40) });
-  await run(cwd, 'ingest logs --fault none --out data');
+  await run(cwd, 'ingest logs --fault none --keep-copies --out data');
   assert.match(await run(cwd, 'summary --data data'), /Left out, 1 run \(a copy of another run\): copy/);
   assert.deepEqual(await barsOf(join(cwd, 'data')), ['No fault||2|25|2']);
 });
