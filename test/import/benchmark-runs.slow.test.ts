@@ -30,7 +30,12 @@ writeOutputFiles(join(folder, 'in/copy-of-a'), worker(times(10, 60, 20)));
 writeOutputFiles(join(folder, 'in/stalled'), worker([...times(10, 30, 20), ...times(40, 60, 20)]));
 const rows = ['a', 'copy-of-a', 'stalled'].map((name) => `${name},baseline,none,write100-then-read,60\n`);
 writeFileSync(join(folder, 'map.csv'), `folder,scenario,fault,workload,duration_s\n${rows.join('')}`);
-await ingest({ paths: [join(folder, 'in')], mapping: join(folder, 'map.csv'), out: join(folder, 'data') });
+await ingest({
+  keepCopies: true,
+  paths: [join(folder, 'in')],
+  mapping: join(folder, 'map.csv'),
+  out: join(folder, 'data'),
+});
 const data = await openDataset(join(folder, 'data'));
 afterFile.onTestFinished(() => data.close());
 
