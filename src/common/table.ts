@@ -1,3 +1,5 @@
+import { maxOf } from './extremes.js';
+
 export const TERMINAL_COLUMNS = 100;
 
 /** Formats a table for the terminal. Numeric columns are right-aligned. Numbers other than integers get `decimals` decimal places. */
@@ -8,7 +10,7 @@ export function textTable<R extends object>(
 ): string {
   const body = rows.map((row) => columns.map((name) => formatCell(row[name], decimals)));
   const cells = [columns as readonly string[], ...body];
-  const widths = columns.map((_, i) => Math.max(...cells.map((line) => line[i]!.length)));
+  const widths = columns.map((_, i) => maxOf(cells.map((line) => line[i]!.length)));
   const isNumeric = columns.map((name) => rows.some((row) => typeof row[name] === 'number'));
   const lines = cells.map((line) =>
     line.map((text, i) => (isNumeric[i] ? text.padStart(widths[i]!) : text.padEnd(widths[i]!))).join('  '),

@@ -1,4 +1,5 @@
 import { counted } from '../common/counted.js';
+import { maxOf, minOf } from '../common/extremes.js';
 import { groupBy } from '../common/group.js';
 import { meanOf } from '../results/core/interval.js';
 import type { Configuration } from '../results/derived/configurations.js';
@@ -194,7 +195,7 @@ export function systemAndLoadNames(
   const [{ workload, arrivals }] = all as [Configuration];
   const rangeOf = (values: readonly (number | null)[], unit: string) => {
     const known = values.filter((value) => value !== null);
-    const ends = new Set([Math.min(...known), Math.max(...known)].map(number));
+    const ends = new Set([minOf(known), maxOf(known)].map(number));
     return known.length > 0 && `${[...ends].join(' to ')} ${unit}`.replace(/^1 workers/, '1 worker');
   };
   const rates = all.map(({ trials }) =>

@@ -1,5 +1,6 @@
 // One table for the terminal, for Markdown and for LaTeX.
 
+import { maxOf } from '../../common/extremes.js';
 import { escapeLatex, footnoteMarks } from '../../common/latex.js';
 import { TERMINAL_COLUMNS, textTable } from '../../common/table.js';
 import { sumOf } from '../../results/core/interval.js';
@@ -111,7 +112,7 @@ export function fitRows(
 ): FindingsRow[][] {
   const columns = filledColumns(rows).map((name) => ({
     name,
-    width: Math.max(name.length, ...rows.map((row) => cellText(row[name] ?? null).length)),
+    width: maxOf([name.length, ...rows.map((row) => cellText(row[name] ?? null).length)]),
   }));
   while (sumOf(columns.map(({ width }) => width + 2)) - 2 > maxLength) {
     const [widest] = columns

@@ -1,3 +1,4 @@
+import { maxOf, minOf } from '../../common/extremes.js';
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import type { Row } from '../../dataset/schema.js';
@@ -72,7 +73,7 @@ export const setupTable: FindingsTable = {
       Trials: listValues(runs, ({ campaign }) => trialsByCampaign.get(campaign)),
       'Run length':
         new Set(lengths).size > MAX_LENGTHS
-          ? `${Math.min(...lengths)} to ${Math.max(...lengths)} s`
+          ? `${minOf(lengths)} to ${maxOf(lengths)} s`
           : distinct((run) => (run.duration_s > 0 ? `${lengthS(run)} s` : null)),
       ...describeMachines(runs, await conditionsByRun(data)),
       ...(legend && { Labels: legend }),
