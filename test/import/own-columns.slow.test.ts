@@ -184,18 +184,28 @@ test('a further column in the mapping of logs is a parameter, which separates th
 });
 
 test('a merge pools the trials of a configuration, and each keeps its origin', async (context) => {
-  const mine = await imported(context, ['run_id,ops_per_sec,cpu_pct', 'a,100,50', 'b,200,60'], {}, 'mine');
-  const theirs = await imported(context, ['run_id,ops_per_sec,mem_mb', 'c,600,7', 'e,400,9'], {}, 'theirs');
+  const mine = await imported(
+    context,
+    ['run_id,ops_per_sec,cpu_pct', 'a,100,50.5', 'b,200,60.1'],
+    {},
+    'mine',
+  );
+  const theirs = await imported(
+    context,
+    ['run_id,ops_per_sec,mem_mb', 'c,600,7.3', 'e,400,9.1'],
+    {},
+    'theirs',
+  );
   const later = await imported(context, ['run_id,ops_per_sec', 'd,700'], {}, 'mine');
   const [both, all] = [`${mine}-both`, `${mine}-all`];
   await merge([mine, theirs], both);
   await merge([both, later], all);
   assert.deepEqual(await valuesIn(all, 'SELECT origin, cpu_pct, mem_mb FROM performance ORDER BY run_id'), [
-    ['mine', 50, null],
-    ['mine', 60, null],
-    ['theirs', null, 7],
+    ['mine', 50.5, null],
+    ['mine', 60.1, null],
+    ['theirs', null, 7.3],
     ['mine-2', null, null],
-    ['theirs', null, 9],
+    ['theirs', null, 9.1],
   ]);
   assert.deepEqual(await valuesIn(all, 'SELECT trials, mean FROM performance_summary'), [[5, 400]]);
   assert.deepEqual(await runsWhere(all, `origin = 'theirs' and mem_mb < 8`), ['c']);
