@@ -32,6 +32,7 @@ const BATCHES = [
   'none,,8,100,7,7200,83.7',
 ];
 const BY_BATCH = { columns: 'parameters=batch' };
+const AS_RESULTS = { columns: 'parameters=none' };
 
 type Options = Omit<IngestOptions, 'paths' | 'out'>;
 
@@ -187,13 +188,13 @@ test('a merge pools the trials of a configuration, and each keeps its origin', a
   const mine = await imported(
     context,
     ['run_id,ops_per_sec,cpu_pct', 'a,100,50.5', 'b,200,60.1'],
-    {},
+    AS_RESULTS,
     'mine',
   );
   const theirs = await imported(
     context,
     ['run_id,ops_per_sec,mem_mb', 'c,600,7.3', 'e,400,9.1'],
-    {},
+    AS_RESULTS,
     'theirs',
   );
   const later = await imported(context, ['run_id,ops_per_sec', 'd,700'], {}, 'mine');
