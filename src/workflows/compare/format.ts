@@ -5,6 +5,7 @@ import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.j
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import type { JudgedRatio, Judgement, Verdict } from './judge.js';
+import { OUTSIDE_PREFIXES } from './latency-measures.js';
 import {
   type ComparedMetric,
   MEASURES,
@@ -122,9 +123,7 @@ function speedTable(rows: Rows): Record<string, string>[] {
 
 function outsideTable(rows: Rows): Record<string, string>[] {
   const measured = OUTSIDE_MEASURES.filter((name) => rows.some((row) => ratioIn(row, name)));
-  const shown = ['before_', 'since_'].flatMap(
-    (prefix) => measured.find((name) => name.startsWith(prefix)) ?? [],
-  );
+  const shown = OUTSIDE_PREFIXES.flatMap((prefix) => measured.find((name) => name.startsWith(prefix)) ?? []);
   return rows.map((row) => ({
     configuration: row.condition,
     type: `${row.kind}s`,

@@ -108,7 +108,7 @@ function plannedRows(all: readonly Point[]) {
       if (!ofB) return [];
       const ofCondition = byCondition.get(ofB.condition) ?? [];
       if (question === 'outside' && !needsOutside(ofCondition)) return [];
-      const leftToOutage = measuresLeftToOutage(ofCondition);
+      const leftToOutage = measuresLeftToOutage(points, ofCondition);
       const tests = QUESTIONS[question]
         .map(
           (measure): Test => ({ points, question, measure, isLeftToOutage: leftToOutage.includes(measure) }),
@@ -122,12 +122,15 @@ function plannedRows(all: readonly Point[]) {
   );
 }
 
-/** If each trial of A has a latency since the fault, a trial of B whose outage leaves none is slower than all. */
+/** If each trial of A has a latency since the fault, or after its lift, a trial of B whose outage leaves none is slower than all. */
 function withLateTrials(points: readonly Point[]): readonly Point[] {
-  if (runsOf(points, 'A').some((run) => !run.failure && run.since_median_ms == null)) return points;
-  return points.map((run) =>
-    run.since_median_ms === null ? { ...run, censored: [...(run.censored ?? []), 'since_median_ms'] } : run,
+  const medians = (['since_median_ms', 'after_median_ms'] as const).filter((median) =>
+    runsOf(points, 'A').every((run) => run.failure || run[median] != null),
   );
+  return points.map((run) => {
+    const lacking = medians.filter((median) => run[median] === null);
+    return lacking.length > 0 ? { ...run, censored: [...(run.censored ?? []), ...lacking] } : run;
+  });
 }
 
 function findWorse(suspect: Point['side'], tests: readonly Test[], margin: number): TestResults {

@@ -12,20 +12,20 @@ const TRIALS = [1, 2, 3];
 const CRASH = { fault: 'crash', role: 'leader', injectAt: 10 };
 /** The outage takes most of the time after the fault. */
 const [FAULT_S, BACK_S, END_S] = [10, 24, 30];
-const isDown = (second: number) => second >= FAULT_S && second < BACK_S;
+const isDown = (second: number, backS = BACK_S) => second >= FAULT_S && second < backS;
 
 /** By how much a request is slower than usual. */
 type Slowdown = (second: number, kind: string, index: number) => number;
 const EQUAL: Slowdown = () => 1.01;
 
 /** Four of five requests are reads. During the outage they fail, or wait for its end. */
-function log(slowdown: Slowdown, { start = 'due_s', waits = false } = {}): string {
+function log(slowdown: Slowdown, { start = 'due_s', waits = false, backS = BACK_S } = {}): string {
   const rows = TRIALS.flatMap((trial) =>
     Array.from({ length: 50 * END_S }, (_, i) => {
       const [second, kind] = [i / 50, i % 5 === 0 ? 'write' : 'read'];
-      const waitMs = waits && isDown(second) ? 1000 * (BACK_S - second) : 0;
+      const waitMs = waits && isDown(second, backS) ? 1000 * (backS - second) : 0;
       const ms = waitMs + (5 + trial / 100) * slowdown(second, kind, i);
-      return `${trial},${second},${ms},${!waits && isDown(second) ? 'fail' : 'ok'},${kind}`;
+      return `${trial},${second},${ms},${!waits && isDown(second, backS) ? 'fail' : 'ok'},${kind}`;
     }),
   );
   return [`trial,${start},latency_ms,outcome,kind`, ...rows].join('\n');
@@ -90,6 +90,15 @@ test.for([
 
 test('a slower time after the lift of the fault is found', async (context) => {
   const { worse } = await judged(context, log(EQUAL), log(writesAfter), { ...CRASH, liftAt: BACK_S });
+  assert.deepEqual(worse, ['write after_median_ms 10×']);
+});
+
+test('a slower time before the lift is found, although more requests come after it', async (context) => {
+  const writesUntilLift: Slowdown = (second, kind) =>
+    second >= 14 && second < 18 && kind === 'write' ? 10 : 1;
+  const shortOutage = { backS: 14 };
+  const [a, b] = [log(EQUAL, shortOutage), log(writesUntilLift, shortOutage)];
+  const { worse } = await judged(context, a, b, { ...CRASH, liftAt: 18 });
   assert.deepEqual(worse, ['write since_median_ms 10×']);
 });
 

@@ -7,10 +7,10 @@ import { isPercentile, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js'
 type OfWindow = Exclude<LatencyStatistic, 'p50_ms'> | 'median_ms';
 
 /**
- * A latency without a prefix is of the measurement window. `before_` and `since_` are of the requests that an outage did not hit, before
- * the fault and since. `typical_` stands in where the window has no such value.
+ * A latency without a prefix is of the measurement window. `before_`, `since_` and `after_` are of the requests that an outage did not hit:
+ * before the fault, from then until its lift, and after that. `typical_` stands in where the window has no such value.
  */
-export type Prefix = '' | 'typical_' | 'before_' | 'since_';
+export type Prefix = '' | 'typical_' | 'before_' | 'since_' | 'after_';
 export type LatencyMeasure = `${Prefix}${OfWindow}`;
 
 const HEADINGS: Record<Prefix, (name: string) => string> = {
@@ -18,6 +18,7 @@ const HEADINGS: Record<Prefix, (name: string) => string> = {
   typical_: (name) => `typical ${name}`,
   before_: (name) => `${name} before the fault`,
   since_: (name) => `${name} since the fault`,
+  after_: (name) => `${name} after the lift`,
 };
 
 export function latencyMeasure(prefix: Prefix, statistic: LatencyStatistic): LatencyMeasure {
@@ -34,7 +35,8 @@ export function latencyHeading(measure: LatencyMeasure): string {
   return HEADINGS[prefix](isPercentile(statistic) ? PERCENTILE_FACTS[statistic].name : 'mean');
 }
 
-export const LATENCY_MEASURES = latenciesOf('', 'typical_', 'before_', 'since_');
+export const OUTSIDE_PREFIXES: readonly Prefix[] = ['before_', 'since_', 'after_'];
+export const LATENCY_MEASURES = latenciesOf('', 'typical_', ...OUTSIDE_PREFIXES);
 
 /** Whether it is a percentile above the median, which few requests decide. */
 export const isTail = (measure: string): boolean => /p\d+_ms$/.test(measure);

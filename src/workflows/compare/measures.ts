@@ -1,5 +1,13 @@
 import type { MeasuredValues } from '../../results/performance/run-measures.js';
-import { LATENCY_MEASURES, type LatencyMeasure, latenciesOf, latencyHeading } from './latency-measures.js';
+import { PERCENTILE_COLUMNS, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
+import {
+  isTail,
+  LATENCY_MEASURES,
+  type LatencyMeasure,
+  latenciesOf,
+  latencyHeading,
+  OUTSIDE_PREFIXES,
+} from './latency-measures.js';
 
 const LATENCIES = Object.fromEntries(
   LATENCY_MEASURES.map((name) => [name, { column: latencyHeading(name), worseIf: 'more', floor: 0.001 }]),
@@ -22,7 +30,7 @@ export const MEASURES = {
 
 export type ComparedMetric = keyof typeof MEASURES;
 export const SPEED_MEASURES: readonly ComparedMetric[] = ['served', ...latenciesOf('', 'typical_')];
-export const OUTSIDE_MEASURES: readonly ComparedMetric[] = latenciesOf('before_', 'since_');
+export const OUTSIDE_MEASURES: readonly ComparedMetric[] = latenciesOf(...OUTSIDE_PREFIXES);
 const SERVICE_MEASURES: readonly ComparedMetric[] = [...SPEED_MEASURES, 'failed_fraction'];
 export const OUTAGE_MEASURES = (Object.keys(MEASURES) as ComparedMetric[]).filter(
   (name) => !SERVICE_MEASURES.includes(name) && !OUTSIDE_MEASURES.includes(name),
@@ -90,7 +98,10 @@ const STANDSTILL_PER_S = 1;
  * The speed measures that a condition's outage, and the latency outside it, stand in for: they mostly show which election a trial happened to get.
  * Downtime counts each request that failed or exceeded the latency threshold, but is only a lower bound where A did not recover.
  */
-export function measuresLeftToOutage(ofCondition: readonly Point[]): readonly ComparedMetric[] {
+export function measuresLeftToOutage(
+  ofRow: readonly Point[],
+  ofCondition: readonly Point[],
+): readonly ComparedMetric[] {
   const ofA = runsOf(ofCondition, 'A');
   const hasOutage = ofA.some((run) => run.losesLeader && (run.disruption_s || run.failed_fraction));
   const hasDowntime = (runs: readonly Point[]) => runs.some((run) => run.downtime_s != null);
@@ -99,7 +110,17 @@ export function measuresLeftToOutage(ofCondition: readonly Point[]): readonly Co
     run.losesLeader && run.onTime == null && (run.served ?? 0) < STANDSTILL_PER_S;
   if (!hasDowntime(ofA)) return ofA.every(standsStill) ? ['served'] : [];
   if (!hasOutage || !hasDowntime(runsOf(ofCondition, 'B'))) return [];
-  return ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
+  const measures = ofA.some((run) => isCensored(run, 'downtime_s')) ? SPEED_MEASURES : SERVICE_MEASURES;
+  const spared = tailsBeyondOutage(runsOf(ofRow, 'A'));
+  return measures.filter((measure) => !spared.includes(measure));
+}
+
+/** An outage does not decide a percentile if it hits at most half as many requests as lie above that. */
+function tailsBeyondOutage(runs: readonly Point[]): string[] {
+  const percentHit = 100 * Math.max(...runs.map(({ onTime }) => 1 - (onTime ?? 0)));
+  return PERCENTILE_COLUMNS.filter(isTail).filter(
+    (column) => percentHit <= PERCENTILE_FACTS[column].tailPercent / 2,
+  );
 }
 
 /** Whether A has an outage under this condition, or may hide one, so that the latency outside it is tested. */

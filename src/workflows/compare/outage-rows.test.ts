@@ -77,7 +77,11 @@ test('latency is tested under a slow fault, if A has no outage, and if a side ha
   assert.deepEqual(worseMeasures({}, { ...SLOWER, downtime_s: null }), ['p99_ms']);
 });
 
-test.for([0.1, 0.998])(
+test('a percentile counts if the outage hit at most half of its tail', () => {
+  assert.deepEqual(worseMeasures({ onTime: 0.998 }, SLOWER), ['p99_ms']);
+});
+
+test.for([0.1, 0.99])(
   'if %s of the requests are on time, only the latency outside the outage counts',
   (onTime) => {
     assert.deepEqual(worseMeasures({ onTime }, { ...SLOWER, median_ms: 50 }), []);

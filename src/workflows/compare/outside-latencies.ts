@@ -30,7 +30,7 @@ const CURVES = `(
 
 /**
  * The requests that waited out an outage are the slowest successes. So if a fraction f of the successes was on time, their median is the
- * quantile f / 2 of all, which is interpolated between the stored ones. A lifted fault has two parts, of which the fuller one counts.
+ * quantile f / 2 of all, which is interpolated between the stored ones.
  */
 const SINCE_SQL = `
   WITH parts AS (
@@ -38,17 +38,16 @@ const SINCE_SQL = `
       sum(within_1s) AS timely, count(*) FILTER (within_1s > 0) AS timely_s
     FROM seconds JOIN (SELECT run_id, inject_at_s, lift_at_s FROM runs) USING (run_id)
     WHERE second >= coalesce(inject_at_s, 0) AND run_id IN (SELECT run_id FROM ${CURVES}) GROUP BY ALL
-  ), fullest AS (
-    FROM parts QUALIFY row_number() OVER (PARTITION BY run_id, kind ORDER BY timely DESC, part) = 1
   ), steps AS (
     SELECT *, lead(share) OVER curve AS next_share, lead(ms) OVER curve AS next_ms FROM ${CURVES}
     WINDOW curve AS (PARTITION BY run_id, kind, part ORDER BY share)
   ), medians AS (
-    SELECT run_id, kind, least(timely / n, 1) / 2 AS wanted, ms + (next_ms - ms) * (wanted - share) / (next_share - share) AS median_ms
-    FROM fullest JOIN steps USING (run_id, kind, part) WHERE timely_s >= ${MIN_TIMELY_SECONDS} AND share <= wanted AND wanted < next_share
+    SELECT run_id, kind, part, least(timely / n, 1) / 2 AS wanted, ms + (next_ms - ms) * (wanted - share) / (next_share - share) AS median_ms
+    FROM parts JOIN steps USING (run_id, kind, part) WHERE timely_s >= ${MIN_TIMELY_SECONDS} AND share <= wanted AND wanted < next_share
       AND run_id NOT IN (SELECT run_id FROM impact WHERE NOT recovered)
   )
-  SELECT run_id, kind, 'since_median_ms' AS measure, median_ms AS ms FROM fullest LEFT JOIN medians USING (run_id, kind)`;
+  SELECT run_id, kind, if(part = 'after', 'after_median_ms', 'since_median_ms') AS measure, median_ms AS ms
+  FROM parts LEFT JOIN medians USING (run_id, kind, part)`;
 
 /** The oldest datasets have no parts. But a closed loop sends almost nothing during an outage, so its median is not of the outage. */
 const WHOLE_RUN_SQL = `
@@ -58,7 +57,8 @@ const WHOLE_RUN_SQL = `
 const INTERVALS: Record<Exclude<Prefix, ''>, string> = {
   typical_: `phase = 'during' OR fault_s IS NULL`,
   before_: `phase = 'before'`,
-  since_: `phase IN ('during', 'after')`,
+  since_: `phase = 'during'`,
+  after_: `phase = 'after'`,
 };
 
 export async function outsideLatencies(data: Queryable): Promise<Latency[]> {

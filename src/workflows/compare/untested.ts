@@ -58,7 +58,7 @@ function reasonsIn(ofCondition: readonly Point[], kind: Point['kind']): string[]
   if (ofB.length < MIN_TRIALS) return [TOO_FEW];
 
   const unused = [
-    ...measuresLeftToOutage(ofCondition),
+    ...measuresLeftToOutage(points, ofCondition),
     ...(needsOutside(ofCondition) ? [] : OUTSIDE_MEASURES),
   ];
   const isDue = (measure: ComparedMetric) => !unused.includes(measure) && isTestable(ofA, measure);
