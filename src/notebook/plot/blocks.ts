@@ -7,7 +7,7 @@ import type { Columns } from '../data/rows.js';
 /** Rows are in the same block if they have the same key. */
 export function blockKey(columns: Columns, row: number): string {
   // every session numbers the `block` of `performance` from 1
-  const isOfPerformance = columns.has('setting') || columns.has('fault_label');
+  const isOfPerformance = columns.has('fault_label') || (columns.has('label') && columns.has('setting'));
   const name = columns.has('block_id') || isOfPerformance ? 'block_id' : 'block';
   return String(columns.get(name)?.[row]);
 }

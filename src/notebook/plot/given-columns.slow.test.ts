@@ -81,6 +81,11 @@ test.for([
   assert.deepEqual(await lastBar(drawing), [ratio, ratio, ratio]);
 });
 
+test('a table of your own is paired by block, even if it has a column setting', async () => {
+  const rows = await data.frame(`select label as setting, trial as block, throughput_per_s ${ON_LEADER}`);
+  assert.deepEqual(await lastBar(await plot(rows, { ...RATIOS, y: 'setting' })), [0.25, 0.25, 0.25]);
+});
+
 test.for(['label, setting', 'label, setting, block'])('trials are not paired by %s', async (columns) => {
   const drawing = await plot(await data.sql(`select ${columns}, throughput_per_s ${ON_LEADER}`), RATIOS);
   const [ratio, low] = await lastBar(drawing);
