@@ -9,7 +9,10 @@ const SPACED_FOLDER = String.raw`[\p{L}\w@+-]+(?: [\p{L}\w(][\p{L}\w.@+()-]*){1,
 const PATH_PART = String.raw`(?:${SPACED_FOLDER}|[\p{L}\w.@+-]+)`;
 const HOME = String.raw`/root(?![\w-])|(?:(?:/var|/mnt/[a-z])?/(?:home|Users)/|[A-Z]:\\+Users\\+)${PATH_PART}`;
 /** Other paths may be those of a request or of a container, and tell nothing of the author. */
-const HOME_PATH = new RegExp(String.raw`(?<![\w.~-]|:/)(?:${HOME})((?:(?:/|\\+)${PATH_PART})*)`, 'gu');
+const HOME_PATH = new RegExp(
+  String.raw`(?<![\w.~-]|:/|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) )(?:${HOME})((?:(?:/|\\+)${PATH_PART})*)`,
+  'gu',
+);
 /** An import records no machines, so their names are recognized by their place or their form. */
 const HOST_NAMES = [
   // in a URL, or after a user
@@ -19,7 +22,8 @@ const HOST_NAMES = [
   // with a domain. The name of a class has capitals
   /(?<![\w./\\-])[a-z][a-z\d-]*(?:\.[a-z][a-z\d-]*){2,}(?![\w(-]|\.\w)/g,
 ];
-const PUBLIC_HOST = /^(?:localhost$|host-[0-9a-f]{8})/;
+/** A source file with its line looks like a host with its port. */
+const PUBLIC_HOST = /^(?:localhost$|host-[0-9a-f]{8}|[\w-]+\.(?:c|cpp|h|go|rs|py|java|js|ts|erl)$)/;
 /** An absolute path where SQL takes a file: after FROM or JOIN, or as the first argument of a reader, also in a list. */
 const QUOTED_PATH =
   /(?<=(?:\bfrom|\bjoin|\b(?:read_\w+|glob)\s*\((?:\s*\[(?:\s*'[^']*'\s*,)*)?)\s*')(?:\/|~\/|[a-z]:[\\/])[^'\n]*(?=')/gi;

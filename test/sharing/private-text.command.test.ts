@@ -76,6 +76,7 @@ test('the rest of a message stays, and pack names the files that it attaches', a
   const error = `${hostAlias(HOST)} cannot open db.pem for postgres://bench:[redacted]@${hostAlias('db.example')}/app`;
   assert.deepEqual(errors, [{ error }]);
   assert.match(printed, /^attached: study.yml, notes.txt$/m);
+  assert.match(printed, /^passwords or home folders were removed from: study.yml$/m);
 });
 
 test('an imported error is stored without its password', async () => {
@@ -93,6 +94,7 @@ test('runs that come back in a package are of the same machine', async () => {
 });
 
 test.for([
+  ['GET /home/feed failed', 'GET /home/feed failed'],
   ['GET /api/v1/users failed', 'GET /api/v1/users failed'],
   ['see https://example.org/home/news/1', 'see https://example.org/home/news/1'],
   ['no space in /var/lib/data or /rootfs', 'no space in /var/lib/data or /rootfs'],
@@ -130,7 +132,8 @@ test.for([
 });
 
 test('an imported error keeps what is no host name', () => {
-  const message = 'java.net.ConnectException at Load.java:12, code:1045, localhost:5432, 10.0.0.1:5432';
+  const message =
+    'java.net.ConnectException at Load.java:12, raft.go:1234, code:1045, localhost:5432, 10.0.0.1:5432';
   assert.equal(messageCleaner([], true)(message), message);
 });
 

@@ -90,6 +90,9 @@ test.for([
 
 test.for([
   'token: expired',
+  'stale fencing token: 33',
+  'image: redis:7.2@sha256:0a1b',
+  'etcd --initial-cluster-token etcd',
   'invalid token: signature is wrong',
   'http://db:8080/users failed for ada@example.org',
   'load -port 5432',

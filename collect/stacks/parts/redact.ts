@@ -5,25 +5,28 @@ const SECRET_KEY =
   /pass|pwd|(^|_)pw($|_)|secret|token|(^|[_.-]|api)key($|[_.-])|auth|credential|cookie|salt|private/i;
 const SWITCH_KEY = /allow|enable|disable|random|require|skip|auth$|(^|_)(use|no)_/i;
 const SWITCH_VALUE = /^(true|false|yes|no|on|off|none|0|1)$/i;
-const NAMED = String.raw`(?:pass(?:word|wd)?|pwd|secret|token)["']?\s*[=:]\s*`;
+const NAMED = String.raw`(?:pass(?:word|wd)?|pwd|secret|(?<!initial-cluster-)token)["']?\s*[=:]\s*`;
 /** A value reaches to its closing quote, or else to the next space. */
 const VALUE = String.raw`(?:(["'])([^\s"'].*?)(?<!\\)\1|["']?([^\s"']*[^\s"'&;,]))`;
 /** The last group that matches is a password. */
 const INNER_SECRETS = [
-  /:([^\s/@:][^\s/]*)@/g,
+  /:([^\s/@:][^\s/]*)@(?!sha256:)/g,
   // all the rest of a URL's user part, unless a port shows that the URL has none
   /:\/\/[^\s/:@[]*:(?!\d{1,5}\b[^@])(\S.*?)@(?![^\s/]*@)/g,
   new RegExp(NAMED + VALUE, 'gi'),
   // in a connection string, a semicolon ends the value
   new RegExp(String.raw`${NAMED}(?<==)([^\s"';=][^"';=\n]*);`, 'gi'),
-  new RegExp(String.raw`--[\w-]*(?:pass(?:word)?|secret|token|masterauth)\s+(?!-)${VALUE}`, 'gi'),
+  new RegExp(
+    String.raw`--[\w-]*(?:pass(?:word)?|secret|(?<!initial-cluster-)token|masterauth)\s+(?!-)${VALUE}`,
+    'gi',
+  ),
   // elsewhere, -p begins options such as -port
   new RegExp(String.raw`(?:mysql|mariadb|\s-u).*?\s-p${VALUE}`, 'g'),
 ];
 /** Such as `$PASSWORD`, `${password}` or `$1`. */
 const VARIABLE = /^\$+(?:[{(]|[A-Z\d_]+\W*$)/;
-/** A token is no ordinary word, so `token: expired` is a sentence. */
-const ABOUT_TOKEN = /(?<![\w-])[Tt]oken: (?=[A-Za-z][a-z]{1,14}[.,:;)"']*(?!\S))/g;
+/** A token is no ordinary word or small number, so `token: expired` is a sentence. */
+const ABOUT_TOKEN = /(?<![\w-])[Tt]oken: (?=(?:[A-Za-z][a-z]{1,14}|\d{1,5})[.,:;)"']*(?!\S))/g;
 /** A shorter value is only removed where it is a whole word, because its letters are part of many other words. */
 const MIN_CHARS_WITHIN_WORDS = 6;
 /** A longer value is removed in pieces, because a regular expression has a limited size. */
