@@ -83,10 +83,11 @@ function namesIn(node: SyntaxNode): string[] {
   return node.type === 'ARRAY_EXTRACT' ? textsIn(node) : (node.using_columns ?? [columnOf(node)]);
 }
 
-/** Leaves out each `select` that lists its columns. */
+/** Leaves out each `select` that lists its columns, and each `describe` or `summarize`, which shows the types. */
 function nodesBehindStars(tree: unknown): SyntaxNode[] {
   if (!tree || typeof tree !== 'object') return [];
-  const { select_list }: SyntaxNode = tree;
+  const { select_list, type: kind }: SyntaxNode = tree;
+  if (kind === 'SHOW_REF') return [];
   if (select_list && !select_list.some(({ type, columns }) => type === 'STAR' && !columns)) return [];
   return [tree, ...Object.values(tree).flatMap(nodesBehindStars)];
 }

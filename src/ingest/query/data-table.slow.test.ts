@@ -5,7 +5,7 @@ import { type TestContext, test } from 'vitest';
 import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { assertUserError } from '../../../test/helpers/rejects.js';
-import { discoverRuns } from '../ingest.js';
+import { discoverRuns, ingest } from '../ingest.js';
 
 async function ratesOf(context: TestContext, text: string, query?: string) {
   const paths = [join(writeFiles(context, { 'a.txt': text }), 'a.txt')];

@@ -16,6 +16,7 @@ const FILES = {
   'quoted.jsonl': '{"version": "1.1"}\n{"version": "1.10"}\n',
   'printed.csv': 'python,fixed,Latency (ms),tput,CPU %\n100.0,0,9.50,9.50,9.50\n2.25,2.50,10.5,10.5,10.5\n',
   'gaps.csv': 'n,release,status,setup\n10,1.2.3,200,3 nodes\nNA,1.2.4,timeout,5 nodes\n9,1.2.4,200,5 nodes\n',
+  'settings.csv': 'timeout_ms\n100\n200\ndefault\n',
   'sparse.csv': 'n\n10\nNA\nNA\nNA\n9\n',
   'gaps.jsonl': '{"n": 10}\n{"n": "NA"}\n{"n": 9}\n',
 };
@@ -42,7 +43,7 @@ test.for([
   "from read_csv(['old.csv', 'new.csv'])",
   "from read_csv('german.csv', decimal_separator = ',')",
 ])('the type of 1.10 is asked for: %s', async (text, context) => {
-  const message = /\.csv, column version: 1[.,]10, beside 1[.,][19],.*types = \{'version': 'VARCHAR'\}/i;
+  const message = /\.csv, column version: 1[.,]10, beside 1[.,][19]\b.*types = \{'version': 'VARCHAR'\}/i;
   await assertUserError(rowsOf(context, text), message);
 });
 
@@ -90,6 +91,9 @@ test.for([
 
 test.for([
   'from printed.csv',
+  'from settings.csv',
+  'describe from gaps.csv',
+  'summarize from gaps.csv',
   'select * exclude (version) from runs.csv',
   'with t as (from runs.csv) select system, ms, 1.10 as version from t',
   'select max(release) from gaps.csv',

@@ -17,8 +17,10 @@ export async function requireClearTypes(query: QueryOverFiles): Promise<void> {
 
 const QUANTITY = /(^|_)(percent|pct|bytes|[kmg]i?b(ps)?|cpus?|cores|ratio|loss|time|delay|std|stddev|p\d+)$/;
 
+const isResult = (heading: string): boolean => Boolean(measureIn(heading) ?? meaningOf(heading));
+
 function isMeasurement(heading: string): boolean {
-  const isKnown = unitIn(`in_${heading}`) ?? measureIn(heading) ?? meaningOf(heading);
+  const isKnown = unitIn(`in_${heading}`) ?? isResult(heading);
   const name = plainName(heading.replace('%', ' percent'));
   return Boolean(isKnown) || findVagueTime([heading]) === 0 || QUANTITY.test(name);
 }
@@ -47,7 +49,9 @@ async function findLostZero({ duck, nodes, named }: QueryOverFiles): Promise<str
       column.source.format === 'csv'
         ? `use read_csv(…, types = {${literal(column.name)}: 'VARCHAR'}). If they are numbers, use 'DOUBLE' there`
         : `put them in quotes in the file. If they are numbers, write ${quoteName(column.name)}::double in every place`;
-    return `${placeOf(column)}: ${zero.text}, beside ${other.text}, would lose its last zero. If these are names, as versions are, ${advice}`;
+    const otherFile = columns[other.i]?.source.file;
+    const beside = otherFile === column.source.file ? other.text : `${other.text} in ${otherFile}`;
+    return `${placeOf(column)}: ${zero.text}, beside ${beside}, would lose its last zero. If these are names, as versions are, ${advice}`;
   }
   return undefined;
 }
@@ -101,7 +105,7 @@ async function findNumbersAsText({ duck, nodes, named }: QueryOverFiles): Promis
     if (uses.length === 0) continue;
     const isRanked = uses.some((use) => ranked.includes(use));
     const cell = await findTextCell(duck, column, { mayHaveUnit: isRanked });
-    const needsNumbers = isRanked || uses.some((use) => sorted.includes(use)) || isMeasurement(column.name);
+    const needsNumbers = isRanked || uses.some((use) => sorted.includes(use)) || isResult(column.name);
     if (cell && (needsNumbers || MISSING_VALUE.test(cell.text))) return cell.message;
   }
   return undefined;
