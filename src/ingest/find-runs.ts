@@ -121,7 +121,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     const readPaths = [...foundLogs, ...foundTotals].map((file) => file.path);
     if (readPaths.length === 0) throw noRunError(path, others, inputs);
     logs.push(...foundLogs.map((file) => ({ file, root })));
-    totals.push(...foundTotals);
+    for (const run of foundTotals) totals.push(run); // too many for the arguments of one call
     notes.push(...leftOutNotes(inputs, readPaths));
   }
   const measured = withoutLoadPhases(totals);

@@ -213,6 +213,16 @@ test('a merge pools the trials of a configuration, and each keeps its origin', a
   await assertSound(all);
 });
 
+test('the performance.csv of a merge is imported with its trials pooled', async (context) => {
+  const mine = await imported(context, ['run_id,ops_per_sec', 'a,100', 'b,200'], {}, 'mine');
+  const theirs = await imported(context, ['run_id,ops_per_sec', 'c,600'], {}, 'theirs');
+  await merge([mine, theirs], `${mine}-both`);
+  await ingest({ paths: [`${mine}-both/performance.csv`], out: `${mine}-again` });
+  assert.deepEqual(await valuesIn(`${mine}-again`, 'SELECT trials, mean FROM performance_summary'), [
+    [3, 300],
+  ]);
+});
+
 test('a merge does not pool runs that differ in a parameter that is constant in each dataset', async (context) => {
   const small = await imported(context, ['run_id,batch,ops_per_sec', 'a,10,100', 'b,10,200'], BY_BATCH);
   const large = await imported(context, ['run_id,batch,ops_per_sec', 'c,100,600'], BY_BATCH);

@@ -29,10 +29,6 @@ const NO_ERROR = [...NOTHING, ...FALSE_WORDS, 'ok', 'success'];
 const FAILURES = [REFUSED, UNCONNECTED, LOST, OTHER_ERRORS].join('|');
 const GOOD_STATUS = '^(101|[23]\\d\\d)(\\.0| .*)?$';
 
-/** A cell that reports a failure, whatever its column. */
-export const FAILURE_WORD =
-  /(^|[ _])(err|error|fail|failed|failure|time[d_ -]*out|refused|unavailable|aborted|exception)($|[ :_])/i;
-
 /** What a probe prints of an answer. */
 export const PROBE_STATUS = /^(0|[0-5]\d\d(\.0)?|ok|up|down|fail(ed)?|error|success|true|false|timeout)$/i;
 

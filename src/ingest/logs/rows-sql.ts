@@ -148,7 +148,7 @@ export function checksOf(layout: Layout, way: 'strict' | 'lenient'): Check[] {
   return [...checks, ...keyChecksOf(layout), ...(way === 'strict' ? doubtsOf(layout) : [])];
 }
 
-/** What a row may break at the cost of a note. */
+/** A row that breaks one of these can be read in two ways. */
 export function doubtsOf({ tool, fields: { outcome, error }, isCaptured }: Layout): Check[] {
   if (!outcome || !error || error.isTold || tool || isCaptured) return [];
   return [

@@ -25,7 +25,8 @@ export function runColumnsOf(table: Cells, told: Told): RunColumns {
   const measures = found.filter((measure) => !found.some((other) => replaces(other, measure, found)));
   const replaced = found.filter((measure) => !measures.includes(measure)).map(({ column }) => column);
   const isFree = (column: Column) => !roles.parameters?.includes(column);
-  const isOwnLabel = ({ heading }: Column) => roles.described.block_id && /^(label|source)$/.test(heading);
+  const isOwnLabel = ({ heading }: Column) =>
+    roles.described.block_id && /^(label|source|origin)$/.test(heading);
   const isTimeOrIndex = (column: Column) =>
     clockName(column.heading) === 'clear' ||
     /^(unnamed.*|index|.*(date|timestamp|started|finished).*)$/i.test(column.heading) ||

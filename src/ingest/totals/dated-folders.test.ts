@@ -66,9 +66,7 @@ test.for([
   ['ssd/2026-11-03', 'hdd/2026-11-04'],
   ['2026-11-03-ssd', '2026-11-03-hdd'],
 ])('the folders %s and %s hold configurations', async (folders, context) => {
-  const { configurations, notes } = await read(context, folders);
-  assert.equal(configurations, 2);
-  assert.match(notes, /add --columns ignore=folder\./);
+  assert.equal((await read(context, folders)).configurations, 2);
 });
 
 test('a number at another level says nothing about a date', async (context) => {

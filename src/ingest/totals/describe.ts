@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { checksum } from '../../common/checksum.js';
 import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
+import { maxOf, minOf } from '../../common/extremes.js';
 import { groupBy } from '../../common/group.js';
 import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
@@ -96,7 +97,7 @@ function requireRates(runs: readonly RunToIngest[], locations: readonly TotalsLo
     [row.database, row.workers, row.client_settings].join(),
   ).values()) {
     const rates = trials.flatMap(({ totals }) => totals?.[0]?.throughput_per_s ?? []);
-    if (Math.max(...rates) > MAX_RATE_SPREAD * Math.min(...rates))
+    if (maxOf(rates) > MAX_RATE_SPREAD * minOf(rates))
       throw new UserError(
         `${trials.map(({ row }) => row.run_id).join(', ')} had different target rates, which pgbench does not print. Put each value of -R into the column rate of a mapping. The command drafts one if you give it neither --fault nor --mapping`,
       );
@@ -141,8 +142,8 @@ function describeRun(
   return {
     folder: location.folder,
     row: {
+      run_id: location.name, // first, because an object that begins with a spread takes four times the memory
       ...IMPORTED_COLUMNS,
-      run_id: location.name,
       fault: NO_FAULT,
       target_role: 'none',
       workload: OWN_WORKLOAD,
