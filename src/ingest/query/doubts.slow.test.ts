@@ -17,6 +17,7 @@ const FILES = {
   'printed.csv': 'python,fixed,Latency (ms),tput,CPU %\n100.0,0,9.50,9.50,9.50\n2.25,2.50,10.5,10.5,10.5\n',
   'gaps.csv': 'n,release,status,setup\n10,1.2.3,200,3 nodes\nNA,1.2.4,timeout,5 nodes\n9,1.2.4,200,5 nodes\n',
   'settings.csv': 'timeout_ms\n100\n200\ndefault\n',
+  'etcd.csv': 'version,ms\n3.5.12,1\n3.5.13,2\n',
   'sparse.csv': 'n\n10\nNA\nNA\nNA\n9\n',
   'gaps.jsonl': '{"n": 10}\n{"n": "NA"}\n{"n": 9}\n',
 };
@@ -49,6 +50,7 @@ test.for([
 
 test.for([
   ["select columns('*ms') from old.csv", /the query failed/],
+  ['from etcd.csv', /column version: 3\.5\.12 may be a version or a date/],
   ['from runs.jsonl', /column version: 1\.10.*quotes in the file.*"version"::double/],
   ["select ms from read_csv('runs.csv', types = {'Version': 'VARCHAR'}) where version = 1.10", /'quotes'/],
   ['from quoted.jsonl where version in (1.10, 2.5)', /'quotes'/],
@@ -79,6 +81,7 @@ test.for([
   ["select ms from read_csv('runs.csv', types = {'Version': 'VARCHAR'}) where version = '1.10'", [4.5]],
   ["from read_csv('next.csv', types = {'version': 'VARCHAR'})", ['1.9', '1.10']],
   ["from read_csv('next.csv', types = {'version': 'DOUBLE'})", [1.9, 1.1]],
+  ["select version from read_csv('etcd.csv', types = {'version': 'VARCHAR'})", ['3.5.12', '3.5.13']],
   ['select version::double as version from runs.jsonl', [1.9, 1.1]],
   ["from quoted.jsonl where version = '1.10'", ['1.10']],
   ["select median(n) from read_csv('gaps.csv', nullstr = ['', 'NA'])", [9.5]],

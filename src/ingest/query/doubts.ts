@@ -11,7 +11,11 @@ import { meaningOf } from '../series/headings.js';
 import { measureIn } from '../totals/headings.js';
 
 export async function requireClearTypes(query: QueryOverFiles): Promise<void> {
-  const doubt = (await findNumbersAsText(query)) ?? (await findLostZero(query)) ?? findUnquotedText(query);
+  const doubt =
+    (await findNumbersAsText(query)) ??
+    (await findLostZero(query)) ??
+    (await findVersionAsDate(query)) ??
+    findUnquotedText(query);
   if (doubt) throw new UserError(doubt);
 }
 
@@ -52,6 +56,22 @@ async function findLostZero({ duck, nodes, named }: QueryOverFiles): Promise<str
     const otherFile = columns[other.i]?.source.file;
     const beside = otherFile === column.source.file ? other.text : `${other.text} in ${otherFile}`;
     return `${placeOf(column)}: ${zero.text}, beside ${beside}, would lose its last zero. If these are names, as versions are, ${advice}`;
+  }
+  return undefined;
+}
+
+/** DuckDB reads the version 3.5.12 as a day in 2012. */
+async function findVersionAsDate({ duck, named }: QueryOverFiles): Promise<string | undefined> {
+  const dates = named.filter(
+    ({ type, source, isStated }) => type === 'DATE' && source.format === 'csv' && !isStated,
+  );
+  for (const column of dates) {
+    const [first] = await runSql<{ cell: string }>(
+      duck,
+      `SELECT ${cellSql(column)} WHERE cell <> '' LIMIT 1`,
+    );
+    if (first && /^\d\d?\.\d\d?\.\d\d?$/.test(first.cell))
+      return `${placeOf(column)}: ${first.cell} may be a version or a date. For a version, use read_csv(…, types = {${literal(column.name)}: 'VARCHAR'}). For a date, use 'DATE' there`;
   }
   return undefined;
 }
