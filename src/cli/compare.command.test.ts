@@ -154,6 +154,6 @@ test('a run that does not count is named', async () => {
   const files = { 'old/a': 100, 'old/b': 101, 'new/a': 100, 'new/b': 102, 'new/copy': 102 };
   for (const side of ['old', 'new']) mkdirSync(join(folder, side));
   for (const [name, tps] of Object.entries(files)) writeFileSync(join(folder, name), summary(tps));
-  const { stdout } = await compare('old', 'new', '--fault', 'none');
+  const { stdout } = await compare('old', 'new', '--fault', 'none', '--keep-copies');
   assert.match(stdout, /Runs of new that do not count:\n.*a copy of another run\): copy/);
 });

@@ -30,7 +30,7 @@ export async function requireNoCopies(
       const original = originals.get(content);
       if (original)
         throw new UserError(
-          `${original} and ${file} have the same content. If one is a copy, remove it. If both are meant, as two runs with equal results are, add --keep-copies`,
+          `${original} and ${file} have the same content. If one is a copy, remove it. If both are meant, add --keep-copies. Equal logs, or equal summaries of a load tool, still count as one trial of a configuration`,
         );
       originals.set(content, file);
     }

@@ -59,7 +59,7 @@ test('figures and summary take a table of totals', async (context) => {
   assert.ok(existsSync(join(cwd, 'drawn/leader-throughput.png')));
   assert.match(
     await run(cwd, 'summary --data totals.csv --format csv'),
-    /^line-6,pause-leader,request,,,,,,200,9,,,,,$/m,
+    /^line-7,pause-leader,request,,,,,,200,9,,,,,$/m,
   );
 });
 

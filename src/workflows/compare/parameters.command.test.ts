@@ -80,6 +80,7 @@ test('a column that differs among the trials of A is no parameter of A', async (
     'a/run3.csv': table('workers,skew', '1,0.9544,103\n'),
     'b.csv': table('workers,skew', '1,0.9137,50\n1,0.5,51\n', '8,0.9137,49\n8,0.5,100\n'),
   });
-  const compared = await runCli(['compare', 'a', 'b.csv', '--fault', 'none'], { cwd });
-  assert.match(compared.stderr, /a and b cannot be compared/);
+  await runCli('ingest a --out measured --fault none --columns parameters=none'.split(' '), { cwd });
+  const compared = await runCli(['compare', 'measured', 'b.csv', '--fault', 'none'], { cwd });
+  assert.match(compared.stderr, /measured and b cannot be compared/);
 });
