@@ -4625,3 +4625,259 @@
   answers: [ cumulative_errors=errors ]
   runs:
     - a | request time_s=0,1,2,3 width_s=1×4 throughput_per_s=9,0,0,9 failed_per_s=NaN,5,7,0
+
+- name: "13 Nov 2026 10:00:00 is a clock"
+  table: |
+    time,tps
+    13 Nov 2026 10:00:00,100
+    13 Nov 2026 10:00:01,120
+    13 Nov 2026 10:00:02,0
+    13 Nov 2026 10:00:03,80
+  runs:
+    - a | request time_s=0,1,2,3 width_s=1×4 throughput_per_s=100,120,0,80
+
+- name: "Fri Nov 13 10:00:00 UTC 2026 is a clock"
+  table: |
+    time,tps
+    Fri Nov 13 10:00:00 UTC 2026,100
+    Fri Nov 13 10:00:01 UTC 2026,120
+    Fri Nov 13 10:00:02 UTC 2026,0
+    Fri Nov 13 10:00:03 UTC 2026,80
+  runs:
+    - a | request time_s=0,1,2,3 width_s=1×4 throughput_per_s=100,120,0,80
+
+- name: "13/Nov/2026:10:00:00 +0000 is a clock"
+  table: |
+    time,tps
+    13/Nov/2026:10:00:00 +0000,100
+    13/Nov/2026:10:00:01 +0000,120
+    13/Nov/2026:10:00:02 +0000,0
+    13/Nov/2026:10:00:03 +0000,80
+  runs:
+    - a | request time_s=0,1,2,3 width_s=1×4 throughput_per_s=100,120,0,80
+
+- name: the serial dates of a spreadsheet are neither seconds nor trials
+  table: |
+    time,tps
+    46339.50000000,100
+    46339.50001157,107
+    46339.50002315,103
+    46339.50003472,110
+    46339.50004630,106
+    46339.50005787,102
+    46339.50006944,109
+    46339.50008102,105
+    46339.50009259,101
+    46339.50010417,108
+    46339.50011574,104
+    46339.50012731,100
+  refusal: "If it counts days, as a spreadsheet does"
+
+- name: a version or a list says nothing about the decimal mark
+  table: |
+    threads,tps,p99_ms,version,cpus
+    4,90,3.125,3.5.12,"0,1"
+  runs:
+    - line-2 workers=4 | request throughput_per_s=90 p99_ms=3.125
+
+- name: trials that are numbered through the table keep their parameter
+  table: |
+    mode,trial,tps
+    sync,1,100
+    sync,2,101
+    async,3,170
+    async,4,171
+  runs:
+    - line-2 settings={"mode":"sync"} | request throughput_per_s=100
+    - line-3 settings={"mode":"sync"} | request throughput_per_s=101
+    - line-4 settings={"mode":"async"} | request throughput_per_s=170
+    - line-5 settings={"mode":"async"} | request throughput_per_s=171
+
+- name: a payload beside one numbering may be a parameter
+  table: |
+    payload,trial,tps
+    1460,1,100
+    2920,2,70
+  answers: [ parameters=payload ]
+  runs:
+    - line-2 settings={"payload":1460} | request throughput_per_s=100
+    - line-3 settings={"payload":2920} | request throughput_per_s=70
+
+- name: a host for each trial may be no parameter
+  table: |
+    host,trial,tps
+    a,1,100
+    b,2,101
+  answers: [ parameters=none ]
+  runs:
+    - line-2 | request throughput_per_s=100
+    - line-3 | request throughput_per_s=101
+
+- name: update_ratio is no date or row number
+  table: |
+    update_ratio,tps
+    0.1,100
+    0.1,101
+    0.5,170
+    0.5,171
+  runs:
+    - line-2 settings={"update_ratio":0.1} | request throughput_per_s=100
+    - line-3 settings={"update_ratio":0.1} | request throughput_per_s=101
+    - line-4 settings={"update_ratio":0.5} | request throughput_per_s=170
+    - line-5 settings={"update_ratio":0.5} | request throughput_per_s=171
+
+- name: memory is no date or row number
+  table: |
+    memory,tps
+    1073741824,100
+    1073741824,101
+    2147483648,170
+    2147483648,171
+  runs:
+    - line-2 settings={"memory":1073741824} | request throughput_per_s=100
+    - line-3 settings={"memory":1073741824} | request throughput_per_s=101
+    - line-4 settings={"memory":2147483648} | request throughput_per_s=170
+    - line-5 settings={"memory":2147483648} | request throughput_per_s=171
+
+- name: index is no date or row number
+  table: |
+    index,tps
+    btree,100
+    btree,101
+    hash,170
+    hash,171
+  runs:
+    - line-2 settings={"index":"btree"} | request throughput_per_s=100
+    - line-3 settings={"index":"btree"} | request throughput_per_s=101
+    - line-4 settings={"index":"hash"} | request throughput_per_s=170
+    - line-5 settings={"index":"hash"} | request throughput_per_s=171
+
+- name: time is no date or row number
+  table: |
+    time,tps
+    30,100
+    30,101
+    60,170
+    60,171
+  runs:
+    - line-2 settings={"time":30} | request throughput_per_s=100
+    - line-3 settings={"time":30} | request throughput_per_s=101
+    - line-4 settings={"time":60} | request throughput_per_s=170
+    - line-5 settings={"time":60} | request throughput_per_s=171
+
+- name: a percentage of failures may have been injected
+  table: |
+    failure_pct,tps
+    0,100
+    0,101
+    10,170
+    10,171
+  answers: [ parameters=failure_pct ]
+  runs:
+    - line-2 settings={"failure_pct":0} | request throughput_per_s=100
+    - line-3 settings={"failure_pct":0} | request throughput_per_s=101
+    - line-4 settings={"failure_pct":10} | request throughput_per_s=170
+    - line-5 settings={"failure_pct":10} | request throughput_per_s=171
+
+- name: a repeated number of requests may be a parameter
+  table: |
+    tps,requests
+    100,1000
+    101,1000
+    170,5000
+    171,5000
+  answers: [ parameters=requests ]
+  runs:
+    - line-2 settings={"requests":1000} | request throughput_per_s=100
+    - line-3 settings={"requests":1000} | request throughput_per_s=101
+    - line-4 settings={"requests":5000} | request throughput_per_s=170
+    - line-5 settings={"requests":5000} | request throughput_per_s=171
+
+- name: a count beside the requests may not be their successes
+  table: |
+    threads,requests,count,tps
+    4,100000,3,100
+  answers: [ ignore=count ]
+  runs:
+    - line-2 workers=4 | request throughput_per_s=100
+
+- name: a fraction may be written as a percentage
+  table: |
+    threads,tps,error_ratio
+    4,900,10%
+  runs:
+    - line-2 workers=4 | request throughput_per_s=900 failed_per_s=100
+
+- name: a percentage is no count of errors
+  table: |
+    threads,seconds,tps,errors
+    4,60,900,10%
+  refusal: "column errors: expected a number"
+
+- name: the file of one run may say that it failed
+  folder:
+    run1.json: "{\"threads\":4,\"tps\":100,\"status\":\"ok\"}"
+    run2.json: "{\"threads\":4,\"tps\":0,\"status\":\"crashed\"}"
+    run3.json: "{\"threads\":4,\"tps\":null,\"status\":\"timeout\"}"
+  options: { fault: none }
+  runs:
+    - run1/line-1 workers=4 | request throughput_per_s=100
+    - run2/line-1 workers=4 failed=true
+    - run3/line-1 workers=4 failed=true
+
+- name: each row may have a quote without a partner
+  table: |
+    disk,threads,tps
+    2.5" ssd,4,100
+  runs:
+    - line-2 workers=4 | request throughput_per_s=100
+
+- name: a series has its percentage of failures
+  table: |
+    t,tps,error_pct
+    0,100,0
+    1,40,60
+    2,100,0
+  runs:
+    - a | request time_s=0,1,2 width_s=1×3 throughput_per_s=100,40,100 failed_per_s=0,60,0
+
+- name: a clock may be at -1
+  table: |
+    t,tps
+    -1,100
+    0,40
+    1,90
+  runs:
+    - a | request time_s=0,1,2 width_s=1×3 throughput_per_s=100,40,90
+
+- name: a clock may have minutes
+  table: |
+    minute,tps
+    0,100
+    1,40
+    2,90
+  runs:
+    - a | request time_s=0,60,120 width_s=60×3 throughput_per_s=100,40,90
+
+- name: a parameter of a series may stand last
+  table: |
+    t,tps,batch
+    0,100,1
+    1,40,1
+    2,90,1
+    0,200,5
+    1,80,5
+    2,190,5
+  runs:
+    - batch-1 settings={"batch":1} | request time_s=0,1,2 width_s=1×3 throughput_per_s=100,40,90
+    - batch-5 settings={"batch":5} | request time_s=0,1,2 width_s=1×3 throughput_per_s=200,80,190
+
+- name: a system may be the baseline of the others
+  table: |
+    system,tps
+    Alpha,1000
+    Beta,500
+  options: { values: baseline=Alpha }
+  runs:
+    - line-2 | request throughput_per_s=1000
+    - line-3 scenario=Beta fault=Beta | request throughput_per_s=500

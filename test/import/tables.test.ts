@@ -42,7 +42,7 @@ for (const { name, table = '', folder, options = {}, answers = [], runs, refusal
   });
 
 test('a table keeps its parameters, further results and trial numbers', async (context) => {
-  const table = 'batch,host,trial,tps,cpu_pct,stddev\n10,a,6,90,"61,5",2\n10,b,7,91,63%,3\n';
+  const table = 'batch,trial,tps,cpu_pct,stddev,host\n10,6,90,"61,5",2,a\n10,7,91,63%,3,b\n';
   const { runs } = await discoverRuns({ paths: [writeFiles(context, { 'a.csv': table })] });
   assert.deepEqual(
     runs.map(({ parameters, told, furtherResults = [] }) => [

@@ -29,10 +29,17 @@ export function gnuplotTable(head: Head, hasHeader: boolean): Table | undefined 
     if (!body) continue;
     const above = head.lines.slice(0, body.start);
     const header = headerAmong(above, body.width) ?? shortHeaderAmong(above, body);
+    if (fitsCommas(head, header, body)) return undefined;
     if (header || (!hasHeader && !above.some(isContent))) return tableOf(head, body, header, hasHeader);
     if (gap === 'tab' && hasUnnamedColumn(above.at(-1) ?? '', body)) return undefined;
   }
   return undefined;
+}
+
+/** A date with a blank, as in `10:00:00 +0000,100`, makes a line of CSV look like two aligned cells. */
+function fitsCommas({ lines }: Head, header: Header | undefined, { rows, width }: Body): boolean {
+  if (!header) return false;
+  return [lines[header.index] ?? '', ...rows].every((line) => line.split(',').length === width);
 }
 
 /** Finds the rows: most lines must have a number, and equally many cells. */

@@ -9,7 +9,7 @@ import { DAY_MS } from '../time-zone.js';
 import { headingNamed } from '../totals/headings.js';
 import { instantSql, shiftedSql } from '../values-sql.js';
 import type { Cells, Column } from './cells.js';
-import { unitOfCells } from './measures.js';
+import { measureOfSeries, unitOfCells } from './measures.js';
 import { Selection } from './select.js';
 
 export interface Clock {
@@ -47,10 +47,16 @@ export function clockName(heading: string): 'clear' | 'vague' | undefined {
   return isAllKnown && words.some((word) => VAGUE_WORD.test(word)) ? 'vague' : undefined;
 }
 
-/** 01/02/2027 may be in January or February, so only the time of day is read of such a date. */
-const LOCAL_TIME = /^(?:\d\d?[./-]\d\d?[./-]\d{2,4},? )?(\d\d?:\d\d:\d\d(?:[.,]\d+)?\s?(?:[AaPp][Mm])?)$/;
+const NUMERIC_DATE = String.raw`\d\d?[./-]\d\d?[./-]\d{2,4},? `;
+const NAMED_DATE = String.raw`[\w ./-]{0,9}(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[\w ,./-]*[ :]`;
+const ZONE_AND_YEAR = String.raw`(?: [A-Z]{3,4}| [-+]\d{4})?(?: \d{4})?`;
+/** 01/02/2027 may be in January or February, so only the time of day is read of a date that does not begin with its year. */
+const LOCAL_TIME = new RegExp(
+  String.raw`^(?:${NUMERIC_DATE}|${NAMED_DATE})?(\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:\s?[AaPp][Mm])?)${ZONE_AND_YEAR}$`,
+);
 
-const firstTime = ({ cells }: Column): string => cells.find((cell) => /^[-+]?\d/.test(cell)) ?? '';
+const firstTime = ({ cells }: Column): string =>
+  cells.find((cell) => /^[-+]?\d/.test(cell) || LOCAL_TIME.test(cell)) ?? '';
 const unixUnitOf = (cell: string) =>
   /^[12]/.test(cell) ? unitOfUnixTime(Number(cell.replace(',', '.')).toFixed(0)) : undefined;
 
@@ -77,8 +83,8 @@ export function clocksAmong({ columns }: Cells, told: Told): Column[] {
 }
 
 export async function readClock(table: Cells, column: Column, told: Told): Promise<Clock> {
-  const selection = new Selection(table);
-  const cell = selection.text(column);
+  const selection = new Selection(table, [column, ...table.columns.filter(measureOfSeries)]);
+  const cell = selection.clock(column);
   const timesOf = async (sql: string) =>
     (await selection.run(`SELECT (${sql})::DOUBLE FROM cells`, Number.NaN)).columns[0] as number[];
   const first = firstTime(column);

@@ -29,13 +29,15 @@ export function csvCells(
   const convert = gnuplot ? rowConverter(path, gnuplot) : String;
   const table = lines.slice(titleLines).map((line) => (isSample ? orEmpty(convert, line) : convert(line)));
   const body = table.slice(Number(hasHeader));
-  const rows = splitLines(path, body, separator, titleLines + Number(hasHeader)).filter(({ line, cells }) => {
-    const isComment = cells[0]?.startsWith('#') && cells.length !== header.length;
-    // a file with a header may lie among files whose columns are told by their numbers
-    const isHeader = !hasHeader && line === 1 && cells.some(isResult) && !cells.some(Number);
-    const isFiller = cells.every((cell, i) => /^[-=+:]*$/.test(cell) || (hasHeader && cell === header[i]));
-    return !isComment && !isHeader && !isFiller;
-  });
+  const rows = splitLines(path, body, separator, titleLines + Number(hasHeader), isSample).filter(
+    ({ line, cells }) => {
+      const isComment = cells[0]?.startsWith('#') && cells.length !== header.length;
+      // a file with a header may lie among files whose columns are told by their numbers
+      const isHeader = !hasHeader && line === 1 && cells.some(isResult) && !cells.some(Number);
+      const isFiller = cells.every((cell, i) => /^[-=+:]*$/.test(cell) || (hasHeader && cell === header[i]));
+      return !isComment && !isHeader && !isFiller;
+    },
+  );
   // R's write.table has no heading above its row names
   const hasRowNames = body[0]?.startsWith('"') || (separator !== ',' && rows[0]?.cells[0] === '1');
   if (hasRowNames && rows.every(({ cells }) => cells.length === header.length + 1 && cells.at(-1)))
@@ -67,13 +69,25 @@ function orEmpty(convert: (line: string) => string, line: string): string {
 }
 
 /** The parser is many times slower than a split, and is only needed for quotes around more than a word. */
-function splitLines(path: string, lines: readonly string[], delimiter: string, linesAbove: number): Line[] {
+function splitLines(
+  path: string,
+  lines: readonly string[],
+  delimiter: string,
+  linesAbove: number,
+  isSample: boolean,
+): Line[] {
   const plain = lines.map((line) =>
     line.includes('"') ? line.replace(/(?<!")"([\w.:+-]+)"(?!")/g, '$1') : line,
   );
   if (!plain.some((line) => line.includes('"')))
     return plain.map((line, i) => ({ line: linesAbove + i + 1, cells: line.split(delimiter).map(cleaned) }));
-  const options = { delimiter, info: true, relax_column_count: true, relax_quotes: true };
+  const options = {
+    delimiter,
+    info: true,
+    relax_column_count: true,
+    relax_quotes: true,
+    skip_records_with_error: isSample,
+  };
   try {
     const records = parse(lines.join('\n'), { ...options, trim: delimiter.trim() !== '' });
     return (records as unknown as { record: string[]; info: { lines: number } }[]).map(

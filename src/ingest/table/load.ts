@@ -27,13 +27,8 @@ export async function loadCells(head: Head, told: Told, extent: Extent): Promise
   if (isJson(head)) return jsonCells(head, told, extent);
   const table = textTableIn(head, told);
   if (!table) return undefined;
-  // the end of the head may cut a quoted cell
-  const firstLines = head.lines
-    .slice(0, 10 * EXAMPLE_ROWS)
-    .filter((line) => line.split('"').length % 2 === 1);
-  return pivoted(
-    csvCells(table, extent === 'head' ? firstLines : readText(head.path).split('\n'), extent === 'head'),
-  );
+  const lines = extent === 'head' ? head.lines.slice(0, 10 * EXAMPLE_ROWS) : readText(head.path).split('\n');
+  return pivoted(csvCells(table, lines, extent === 'head'));
 }
 
 async function parquetRecords(path: string, extent: Extent): Promise<FlatRecord[]> {

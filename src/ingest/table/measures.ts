@@ -28,6 +28,8 @@ const OTHER_ROLES = [...FURTHER_ROLES, 'cumulative', 'max', 'failed', ...Object.
 
 export const isLatency = ({ role }: Measure): boolean => /^(mean|max|p\d+)$/.test(role);
 
+export const isFailedShare = ({ role }: Measure): boolean => /^failed_(percent|fraction)$/.test(role);
+
 export function measureOfOption(word: string): Measure | undefined {
   const [, kind = ANY_REQUEST, role = ''] = /^(?:(read|write)_)?(.*)$/.exec(word) ?? [];
   if (OTHER_ROLES.includes(role)) return { role, kind: kind as TotalKind };
@@ -38,13 +40,19 @@ export function measureOfOption(word: string): Measure | undefined {
 const FAILED_SHARE = /^(error|err|failed|fail|failure)s?(_(requests|ops))?_(percent|pct|ratio|fraction)$/;
 const ALL_REQUESTS = /^((total|attempted|num|n)_)?(requests|attempts|transactions)(_total)?$/;
 
+function failedShareIn(heading: string): Measure | undefined {
+  const name = plainName(heading.replace('%', ' percent')).replace(/^(percent|pct)_(.*)/, '$2_$1');
+  if (!FAILED_SHARE.test(name)) return undefined;
+  return { role: /percent|pct/.test(name) ? 'failed_percent' : 'failed_fraction', kind: ANY_REQUEST };
+}
+
 export function measureOfRuns(column: Column): Measure | undefined {
   const { heading } = column;
-  const name = plainName(heading.replace('%', ' percent')).replace(/^(percent|pct)_(.*)/, '$2_$1');
+  const name = plainName(heading.replace('%', ' percent'));
   const [outage] = Object.entries(OUTAGE_HEADINGS).find(([, names]) => names.includes(name)) ?? [];
   if (outage) return { role: outage, kind: ANY_REQUEST, unit: 's' };
-  if (FAILED_SHARE.test(name))
-    return { role: /percent|pct/.test(name) ? 'failed_percent' : 'failed_fraction', kind: ANY_REQUEST };
+  const share = failedShareIn(heading);
+  if (share) return share;
   if (ALL_REQUESTS.test(name)) return { role: 'attempted', kind: ANY_REQUEST };
   const measure = descriptionIn(heading) ? undefined : measureIn(heading);
   if (!measure) return countsSuccesses(heading) ? { role: 'count', kind: ANY_REQUEST } : undefined;
@@ -61,6 +69,8 @@ const SERIES_ROLES: Readonly<Record<string, string>> = {
 };
 
 export function measureOfSeries(column: Column): Measure | undefined {
+  const share = failedShareIn(column.heading);
+  if (share && isNumeric(column)) return share;
   const meaning = meaningOf(column.heading);
   const description = descriptionIn(column.heading)?.role;
   if (!meaning || !isNumeric(column) || (description && plainName(column.heading) !== 'rate'))

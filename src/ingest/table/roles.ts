@@ -84,7 +84,8 @@ function toldRolesOf(table: Cells, told: Told, measureOf: MeasureOf): Roles {
     roles.toldRoles.push(measure ? optionOf(measure) : (role ?? word));
     if (measure)
       roles.measures.push(...columns.map((column) => toldMeasure(column, measure, unit, measureOf)));
-    else if (word === 'parameters' && !(name === 'folder' && columns.length === 0)) roles.parameters = columns;
+    else if (word === 'parameters' && !(name === 'folder' && columns.length === 0))
+      roles.parameters = columns;
     else if (!role) roles.ignored.push(...columns);
     else if (columns[0]) roles.described[role] = columns[0];
   }
@@ -131,7 +132,7 @@ const COMPANIONS: Partial<Record<Description, Description>> = {
   block_id: 'baseline',
 };
 
-const STATUS = /^((run|trial|exit)_)?(status|success|outcome)$/;
+export const STATUS = /^((run|trial|exit)_)?(status|success|outcome)$/;
 /** With numbers, these are results. */
 const STATUS_IN_WORDS = /^(succeeded|ok|result|completed|valid)$/;
 
@@ -143,6 +144,8 @@ function descriptionOf(column: Column, { columns }: Cells): Description | 'statu
   return !companion || columns.some(({ heading }) => isSameName(heading, companion)) ? role : undefined;
 }
 
+/** One system or release may be the baseline of the others. */
+const NAMING = ['database', 'release', 'workload', 'variant'] as const;
 const EXPERIMENT = /scenario|experiment|condition|case|test|label|name|setting/i;
 
 /** The faults are in the column that has the value of `--values baseline`, or else in one such as `scenario` that has a baseline. */
@@ -153,8 +156,10 @@ function withFaults(roles: Roles, { values: { baseline } }: Told): Roles {
     if (baseline) return !described.severity && names.some((name) => baseline.includes(name));
     return EXPERIMENT.test(heading) && names.some(meansNoFault);
   };
-  const faults = extras.find((column) => !parameters.includes(column) && hasBaseline(column));
+  const named = baseline ? NAMING.flatMap((role) => described[role] ?? []) : [];
+  const faults = [...extras, ...named].find((column) => !parameters.includes(column) && hasBaseline(column));
   if (!faults) return roles;
+  for (const role of NAMING) if (described[role] === faults) delete described[role];
   described[baseline && isNumeric(faults) ? 'severity' : 'fault'] = faults;
   return { ...roles, extras: extras.filter((column) => column !== faults) };
 }

@@ -1,10 +1,12 @@
 // The roles of the columns in a table of runs.
 
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { plainName } from '../logs/column-names.js';
 import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
 import type { Told } from '../logs/options.js';
 import { meaningOf } from '../series/headings.js';
 import { isPlainLatency, isResult, isStatisticOrTime } from '../totals/headings.js';
+import { repeatsEachValue } from '../totals/parameters.js';
 import { type Cells, type Column, hasNoNumber, isNumeric } from './cells.js';
 import { clockName, hasInstants } from './clock.js';
 import { isLatency, measureOfRuns } from './measures.js';
@@ -27,18 +29,13 @@ export function runColumnsOf(table: Cells, told: Told): RunColumns {
   const isFree = (column: Column) => !roles.parameters?.includes(column);
   const isOwnLabel = ({ heading }: Column) =>
     roles.described.block_id && /^(label|source|origin)$/.test(heading);
-  const isTimeOrIndex = (column: Column) =>
-    clockName(column.heading) === 'clear' ||
-    /^(unnamed.*|index|.*(date|timestamp|started|finished).*)$/i.test(column.heading) ||
-    (hasInstants(column) && !/version|release/i.test(column.heading));
   const ignored = roles.extras.filter(
     (column) => isFree(column) && (isTimeOrIndex(column) || isOwnLabel(column)),
   );
   const all = [...roles.extras.filter((column) => !ignored.includes(column)), ...replaced];
   const statistics = all.filter(
     (column) =>
-      isFree(column) &&
-      (isStatisticOrTime(column.heading) || replaced.includes(column) || isResult(column.heading)),
+      isFree(column) && (isStatistic(column) || replaced.includes(column) || isResult(column.heading)),
   );
   const extras = all.filter((column) => !statistics.includes(column));
   const results = measures.filter(({ role }) => isResult(role) || /count|_s$/.test(role));
@@ -60,6 +57,21 @@ export function runColumnsOf(table: Cells, told: Told): RunColumns {
   };
   requireNoStage(table, columns);
   return columns;
+}
+
+/** A `time` or an `index` may also be a parameter, and so may a number that only looks like a Unix time. */
+function isTimeOrIndex(column: Column): boolean {
+  const name = plainName(column.heading);
+  if (/^unnamed|(^|_)(date(time)?|timestamp|started|finished)(_|$)/.test(name)) return true;
+  if (!hasInstants(column)) return name === 'index' && isNumeric(column) && !repeatsEachValue(column.cells);
+  return isNumeric(column) ? clockName(name) !== undefined : !/version|release/.test(name);
+}
+
+/** A `start` may be cold or warm. */
+function isStatistic(column: Column): boolean {
+  const name = plainName(column.heading);
+  const mayBeParameter = /^(time|index)$/.test(name) || (/^(start|end)$/.test(name) && !isNumeric(column));
+  return isStatisticOrTime(column.heading) && !mayBeParameter;
 }
 
 /** `ops` is a number of requests beside a duration or a throughput, and a rate if it has decimals. */

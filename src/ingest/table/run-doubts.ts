@@ -104,6 +104,12 @@ export function requireClearColumns(table: Cells, columns: RunColumns, told: Tol
         'it is none of these': option('ignore', heading),
       });
   }
+  const [all, count] = ['attempted', 'count'].map((own) => measures.find(({ role }) => role === own));
+  if (all && count && !count.isTold && !/ok|succ|commit|complet/i.test(count.column.heading))
+    throw question(path, `${count.column.heading} may be the part of ${all.column.heading} that succeeded`, {
+      'it is': option(optionOf(count), count.column.heading),
+      'it is something else': option('ignore', count.column.heading),
+    });
   for (const measure of measures.filter(({ isTold }) => !isTold)) requireMeasured(table, columns, measure);
 }
 
@@ -117,7 +123,7 @@ function requireMeasured(table: Cells, columns: RunColumns, measure: MeasureColu
   const isLatency = isPlainLatency(heading);
   const mayBeChosen =
     isLatency ||
-    /^(outage_s|failover_s|attempted|seconds)$/.test(role) ||
+    /^(outage_s|failover_s|attempted|seconds|failed_percent|failed_fraction)$/.test(role) ||
     /^(failures|failed|errors|request_count)$/.test(plainName(heading));
   const result = columns.measures.find((other) => other !== measure && isResult(other.role));
   if (!mayBeChosen || !result) return;
@@ -145,9 +151,11 @@ function requireMeasured(table: Cells, columns: RunColumns, measure: MeasureColu
     const [least = 0, most = 0] = [sorted[0], sorted.at(-1)];
     return most > least && most >= spread * least;
   });
-  const looksChosen = isLeading ? isRepeated || isWhole : isLatency && isRepeated;
+  const looksChosen = isLeading ? isRepeated || isWhole : (isLatency || role === 'attempted') && isRepeated;
   const numbersTrials =
     trial &&
+    // numbers that go through the whole table say nothing about its configurations
+    !(isRepeated && new Set(trial.cells).size === trial.cells.length) &&
     [...trials.values()].every((rows) => new Set(rows.map((row) => trial.cells[row])).size === rows.length);
   if (!isSwept || !looksChosen || numbersTrials) return;
   throw question(table.path, `${heading} may be a result, or a parameter that was swept`, {

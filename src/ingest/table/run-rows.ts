@@ -10,6 +10,7 @@ import { kindNamed } from '../totals/run.js';
 import { meansFailed, meansSucceeded } from '../totals/status.js';
 import { type Cells, type Column, keepRows, placeOf, rowsOf, textAt } from './cells.js';
 import { option } from './questions.js';
+import { STATUS } from './roles.js';
 import type { RunColumns } from './run-columns.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
@@ -39,6 +40,12 @@ export function isRun(
   return textAt(workers, row) ? /^[1-9]\d*$/.test(textAt(workers, row)) : filledCells > 1;
 }
 
+/** Whether a status, or a word in place of a result, says that a run failed. */
+export function reportsFailure({ columns }: Cells): boolean {
+  const mayReport = ({ heading }: Column) => STATUS.test(plainName(heading)) || isResult(heading);
+  return columns.filter(mayReport).some(({ cells }) => cells.some(meansFailed));
+}
+
 /** Returns `ok`, `failed`, or the row's own word for its failure. @throws UserError if the word is not known */
 export function statusAt(table: Cells, status: Column, row: number, { values }: Told): string {
   const word = textAt(status, row).toLowerCase();
@@ -48,7 +55,12 @@ export function statusAt(table: Cells, status: Column, row: number, { values }: 
   if (word === '' || (succeeded && !values.fail?.includes(word))) return 'ok';
   if (meansFailed(word)) return word;
   if (values.ok ?? values.fail?.includes(word) ?? (isFlag && FALSE_WORDS.includes(word))) return 'failed';
+  const success = status.cells.find(meansSucceeded)?.toLowerCase() ?? word;
+  const advice =
+    isFlag && Number(word) > 1
+      ? `If it counts the successful requests, add ${option('count', status.heading)}`
+      : `Name all values that mean success, as in --values ${shellWord(`ok=${success}`)}`;
   throw new UserError(
-    `${placeOf(table, row, status.heading)}: expected a status such as ok or failed, received ${JSON.stringify(word)}. Name all values that mean success, as in --values ${shellWord(`ok=${word}`)}. If the column is no status, add ${option('ignore', status.heading)}`,
+    `${placeOf(table, row, status.heading)}: expected a status such as ok or failed, received ${JSON.stringify(word)}. ${advice}. If the column is no status, add ${option('ignore', status.heading)}`,
   );
 }

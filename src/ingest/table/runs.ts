@@ -34,7 +34,7 @@ import { fillMergedCells } from './merged-cells.js';
 import { columnUseOf } from './roles.js';
 import { type RunColumns, runColumnsOf } from './run-columns.js';
 import { requireClearColumns, requirePossibleNumbers } from './run-doubts.js';
-import { isRun, removeSumRows, statusAt } from './run-rows.js';
+import { isRun, removeSumRows, reportsFailure, statusAt } from './run-rows.js';
 import { selectRuns } from './run-select.js';
 import { Selection } from './select.js';
 
@@ -49,7 +49,8 @@ export async function readRuns(table: Cells, told: Told): Promise<TableContent> 
   requireBaseline(table, columns, told);
 
   const runs = table.lines.length > 0 ? await runsOf(table, columns, told) : [];
-  if (runs.every(({ totals, outage }) => totals.length === 0 && !outage))
+  // a file may have only one run, which failed
+  if (runs.every(({ totals, outage }) => totals.length === 0 && !outage) && !reportsFailure(table))
     throw new UserError(`${table.path} has no row with a throughput or a latency`);
   const isSumTold = columns.measures.some(
     ({ kind, role, isTold }) => isTold && kind === ANY_REQUEST && isResult(role),
@@ -75,7 +76,10 @@ function hasRedundantSum({ totals }: TotalsRun): boolean {
 
 async function runsOf(table: Cells, columns: RunColumns, told: Told): Promise<TotalsRun[]> {
   const { described, extras, leading, statistics, parameters, toldRoles } = columns;
-  const selection = new Selection(table);
+  const selection = new Selection(
+    table,
+    columns.measures.map(({ column }) => column),
+  );
   const further = [...extras, ...statistics].filter(isNumeric);
   const select = selectRuns(table, selection, columns.measures, further, told);
   const byRow = groupBy(toRows<QueryRow>(await selection.run(select, null)), (part) => part['row_no']);

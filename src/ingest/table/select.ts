@@ -10,7 +10,7 @@ import { INFINITE } from '../totals/status.js';
 import { UnclearFile } from '../unclear-file.js';
 import { plainNumberSql } from '../values-sql.js';
 import { type Cells, type Column, hasNoNumber, isNumber, placeOf } from './cells.js';
-import { isLatency } from './measures.js';
+import { isFailedShare, isLatency } from './measures.js';
 import { option } from './questions.js';
 import { type MeasureColumn, optionOf } from './roles.js';
 
@@ -35,21 +35,27 @@ async function openWithMacros(): Promise<Duck> {
   return duck;
 }
 
-const RATE_SUFFIX = '(?i) ?((ops?|req|tx)?/s(ec)?|[tqr]ps|%)$';
+const RATE_SUFFIX = '(?i) ?((ops?|req|tx)?/s(ec)?|[tqr]ps)$';
 const UNCLEAR_NUMBER = /^[1-9]\d{0,2}[.,]\d{3}(?!\d|[.,])/;
 const COUNTS = /^(count|errors|attempted|cumulative(_errors)?)$/;
 
 /** Builds the expressions of one `select` over the table `cells`, which has `row_no` and the columns that they use. */
 export class Selection {
   private readonly columns: Column[] = [];
+  private clockColumn: Column | undefined;
   private readonly checks: ((row: number) => Error)[] = [];
   readonly hasDecimalComma: boolean | undefined;
 
-  constructor(private readonly table: Cells) {
-    const marked = table.columns.flatMap(
-      ({ cells }) =>
-        cells.find((cell) => /[.,]/.test(cell) && isNumber(cell) && !UNCLEAR_NUMBER.test(cell)) ?? [],
-    );
+  /** @param measured the columns that have numbers for certain. Others may have versions, addresses or lists */
+  constructor(
+    private readonly table: Cells,
+    measured: readonly Column[],
+  ) {
+    const isClear = (cell: string) => /[.,]/.test(cell) && isNumber(cell) && !UNCLEAR_NUMBER.test(cell);
+    const marked = measured.flatMap(({ cells }) => cells.find(isClear) ?? []);
+    // a spreadsheet writes semicolons because of its decimal commas, so there any column may show these
+    for (const { cells } of table.separator === ';' ? table.columns : [])
+      marked.push(cells.find((cell) => /^\d+,\d+\D*$/.test(cell) && isClear(cell)) ?? '');
     this.hasDecimalComma = isDecimalComma(marked.map((cell) => cell.replace(/[^\d]+$/, '')));
   }
 
@@ -57,6 +63,12 @@ export class Selection {
   text(column: Column): string {
     if (!this.columns.includes(column)) this.columns.push(column);
     return `cell_${this.columns.indexOf(column)}`;
+  }
+
+  /** As a time, -1 is a number. As a measure, it means that there is none. */
+  clock(column: Column): string {
+    this.clockColumn = column;
+    return this.text(column);
   }
 
   /** Stops the query with an error about the current row. */
@@ -80,13 +92,14 @@ export class Selection {
     const cell = this.text(column);
     const amount = isTime
       ? `if(unit_ns(${cell}) IS NULL, ${cell}, regexp_replace(${cell}, ' ?\\pL+$', ''))`
-      : `regexp_replace(${cell}, '${RATE_SUFFIX}', '')`;
+      : `regexp_replace(${cell}, '${isFailedShare(measure) ? ' ?%$' : RATE_SUFFIX}', '')`;
     if (!COUNTS.test(role)) this.requireClearMark(column);
     const number = this.number(amount, COUNTS.test(role));
     const wrong = this.refuse((row) => this.wrongCell(column, row));
     // an infinite outage did not recover
     const infinite = role.endsWith('_s') ? "'inf'::DOUBLE" : 'NULL';
-    const scaled = `scaled(${number}, ${isTime ? this.unitFactor(measure) : factor})`;
+    const ownFactor = role === 'failed_fraction' ? `if(ends_with(${cell}, '%'), 0.01, 1)` : factor;
+    const scaled = `scaled(${number}, ${isTime ? this.unitFactor(measure) : ownFactor})`;
     return `CASE WHEN ${cell} IS NULL THEN NULL WHEN ${cell} = 'inf' THEN ${infinite} WHEN ${number} >= 0 THEN ${scaled} ELSE ${wrong} END`;
   }
 
@@ -131,7 +144,9 @@ export class Selection {
       (_, i) => `, nullif(unnest(string_split($${i + 1}, chr(0))), '') AS cell_${i}`,
     );
     const cells = `SELECT unnest(range(${this.table.lines.length}))::INTEGER AS row_no ${lists.join('')}`;
-    const texts = this.columns.map((column) => column.cells.map(asWritten).join('\0'));
+    const texts = this.columns.map((column) =>
+      column.cells.map(column === this.clockColumn ? asTime : asWritten).join('\0'),
+    );
     const result = await connection
       .run(`WITH cells AS MATERIALIZED (${cells}) ${select}`, texts)
       .catch((cause: Error) => {
@@ -141,6 +156,8 @@ export class Selection {
     return await readColumns(result, Infinity, ifNull);
   }
 }
+
+const asTime = (cell: string): string => (cell.startsWith('-1') ? cell : asWritten(cell));
 
 function asWritten(cell: string): string {
   if (!hasNoNumber(cell)) return cell;

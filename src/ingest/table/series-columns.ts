@@ -21,7 +21,9 @@ export type SeriesColumns = Map<string, MeasureColumn>;
 export function seriesColumnsOf(found: readonly MeasureColumn[]): SeriesColumns[] {
   const toldNames = found.filter(({ isTold }) => isTold).map(standardName);
   const measures = withLabels(found).filter(
-    (measure) => measure.role !== 'seconds' && (measure.isTold || !toldNames.includes(standardName(measure))),
+    (measure) =>
+      !/^(seconds|outage_s|failover_s)$/.test(measure.role) &&
+      (measure.isTold || !toldNames.includes(standardName(measure))),
   );
   const all = measures.filter(isThroughput);
   const hasOverall = all.some(({ label, isTold }) => !label && !isTold);

@@ -12,6 +12,7 @@ import type { TotalsRun } from '../totals/run.js';
 import { UnclearFile } from '../unclear-file.js';
 import { type Cells, type Column, placeOf } from './cells.js';
 import type { Clock } from './clock.js';
+import { isFailedShare } from './measures.js';
 import { option, question } from './questions.js';
 import { firstPosition, type MeasureColumn, optionOf, type Roles } from './roles.js';
 import { type Rows, stepsIn } from './series-groups.js';
@@ -27,6 +28,7 @@ export interface SeriesTable extends Cells {
 
 // These limits are chosen. No run is as short as a tick.
 const TICK_S = 1.5;
+const MIN_UNITLESS_STEP = 0.001;
 const MAX_UNITLESS_STEP = 16;
 const MAX_UNITLESS_SPAN = 7200;
 
@@ -60,6 +62,11 @@ export function requireClearClock(table: SeriesTable, told: Told): void {
       seconds: `${option('time', heading)}:s`,
       milliseconds: `${option('time', heading)}:ms`,
     });
+  if (!clock.hasUnit && step < MIN_UNITLESS_STEP)
+    throw new UnclearFile(
+      path,
+      `${path}: ${heading} rises in steps below ${MIN_UNITLESS_STEP}. If it counts days, as a spreadsheet does, save it as dates with seconds. If it has seconds, add ${option('time', heading)}:s`,
+    );
   requireNoPauseBetweenRuns(table);
 }
 
@@ -150,7 +157,7 @@ export function requireClearRates(table: SeriesTable, throughput: ReadColumn, fa
       'the requests of each interval': optionFor('count', throughput),
       'a running total': optionFor('cumulative', throughput),
     });
-  if (failed) requireClearFailures(table, throughput, failed);
+  if (failed && !isFailedShare(failed)) requireClearFailures(table, throughput, failed);
 }
 
 function requireClearFailures(table: SeriesTable, throughput: ReadColumn, failed: ReadColumn): void {

@@ -18,7 +18,7 @@ import { UnclearFile } from '../unclear-file.js';
 import { type Cells, type Column, isNumeric, keepRows, requireRegularRows, textAt } from './cells.js';
 import { type Clock, clockName, hasInstants, readClock } from './clock.js';
 import { describer, factName, operationsOf } from './description.js';
-import { isLatency, measureOfSeries } from './measures.js';
+import { isFailedShare, isLatency, measureOfSeries } from './measures.js';
 import { option } from './questions.js';
 import { columnUseOf, firstPosition, type Roles, rolesOf } from './roles.js';
 import { requireNoHiddenRole } from './run-doubts.js';
@@ -31,6 +31,7 @@ import {
   requireClearRates,
   type SeriesTable,
 } from './series-doubts.js';
+import { failuresOf } from './series-failures.js';
 import { groupRows, type Rows, stepsIn } from './series-groups.js';
 
 /** The columns of one series and operation type, by their standard names. */
@@ -59,7 +60,7 @@ export async function readSeries(
   const table = { ...cells, roles, clock, series, step };
   requireClearClock(table, told);
 
-  const selection = new Selection(table);
+  const selection = new Selection(table, [clock.column, ...roles.measures.map((measure) => measure.column)]);
   const all = await selectSeries(table, selection);
   const stamp = stampOf(table, all, told);
   const describing = describingColumns(table, keys);
@@ -137,6 +138,7 @@ async function selectSeries(table: SeriesTable, selection: Selection): Promise<R
     if (failed?.role === 'errors' && throughput.role === 'cumulative' && !failed.isTold)
       failed.role = 'cumulative_errors';
     requireClearRates(table, throughput, failed);
+    if (failed && isFailedShare(failed)) read.set('failed_per_s', failuresOf(table, throughput, failed));
     return read;
   });
 }
@@ -155,15 +157,17 @@ function stampOf({ clock, series, step }: SeriesTable, all: readonly ReadColumns
   return stated ?? (Math.round(first / step) === 1 ? 'end' : 'start');
 }
 
-/** The columns that are constant within each series. A number that differs for each of them is a result, unless it stands before the measures. */
+/** The columns that are constant within each series. A number after the measures that differs for each named trial is a result. */
 function describingColumns(table: SeriesTable, keys: readonly Column[]): Column[] {
   const { columns, roles, series } = table;
   const isConstant = ({ cells }: Column) =>
     series.every((rows) => rows.every((row) => cells[row] === cells[at(rows, 0)]));
   const firstMeasure = firstPosition(table, roles.measures);
+  const hasTrials = Boolean(roles.described.trial ?? roles.described.run_id);
   const isParameter = (column: Column) => {
     const values = new Set(series.map((rows) => column.cells[at(rows, 0)])).size;
-    const isResult = values === series.length && isNumeric(column) && columns.indexOf(column) > firstMeasure;
+    const isResult =
+      hasTrials && values === series.length && isNumeric(column) && columns.indexOf(column) > firstMeasure;
     return values > 1 && (!isResult || column.heading === DATA_BLOCK) && !roles.parameters;
   };
   const candidates = [...Object.values(roles.described), ...roles.extras.filter(isParameter)];

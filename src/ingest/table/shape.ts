@@ -10,6 +10,7 @@ import { type Cells, type Column, rowsOf } from './cells.js';
 import { type Clock, clocksAmong, readClock } from './clock.js';
 import { measureOfOption, measureOfSeries } from './measures.js';
 import { option, question } from './questions.js';
+import { reportsFailure } from './run-rows.js';
 
 /** `clock` is the heading of its column. A list of numbers has a stated step instead. */
 export type TableShape = { shape: 'runs' } | { shape: 'series'; clock?: string };
@@ -24,7 +25,9 @@ export async function shapeOfTable(sample: Cells, told: Told): Promise<TableShap
   if (!isToldTable && hasRequests(sample, told)) return undefined;
 
   const withNumbers = sample.columns.filter(({ cells }) => cells.some((cell) => /\d/.test(cell)));
-  const results = withNumbers.filter(({ heading }) => isResult(heading));
+  const results = (reportsFailure(sample) ? sample.columns : withNumbers).filter(({ heading }) =>
+    isResult(heading),
+  );
   const hasTotals = isToldTable || results.some(({ heading }) => !isPlainLatency(heading));
   const hasSigns = hasTotals || withNumbers.some(countsRequests);
   for (const column of clocks)
@@ -122,5 +125,6 @@ function mayBeSampled(sample: Cells, { times, isAbsolute }: Clock): boolean {
   const rises = fractionOf(steps, (step) => step >= 0) > 0.75 || evenness(differencesOf(distinct)) > 0.8;
   // a clock starts near 0, unless it is that of a machine
   const span = at(distinct, distinct.length - 1) - at(distinct, 0);
-  return rises && (at(distinct, 0) <= span || (distinct.length >= MANY_ROWS && span >= 1));
+  const isMachineClock = distinct.length >= MANY_ROWS && (span >= 1 || steps.every((step) => step > 0));
+  return rises && (at(distinct, 0) <= span || isMachineClock);
 }

@@ -38,17 +38,29 @@ const differIn = (runs: readonly TotalsRun[], name: string): boolean =>
 function areNumbered(configurations: readonly TotalsRun[][]): boolean {
   const areUnique = (runs: readonly TotalsRun[]) =>
     new Set(runs.map(({ trialName }) => trialName)).size === runs.length;
-  const all = configurations.flat();
-  const hasTrials = all.every(({ trial }) => trial !== undefined);
-  return configurations.every(areUnique) && (hasTrials || !areUnique(all));
+  return configurations.every(areUnique) && !areUnique(configurations.flat());
+}
+
+const isLeadingIn = (runs: readonly TotalsRun[], name: string): boolean =>
+  runs.some(({ extras }) => extras && name in extras.leading);
+
+const hasOneNumbering = (runs: readonly TotalsRun[]): boolean =>
+  new Set(runs.flatMap(({ trial }) => trial ?? [])).size === runs.length;
+
+/** Where one numbering goes through all runs, a column after the results in which a value is alone was measured. */
+function isResultOfTrials(runs: readonly TotalsRun[], name: string): boolean {
+  return (
+    hasOneNumbering(runs) &&
+    !isLeadingIn(runs, name) &&
+    !repeatsEachValue(runs.map((run) => extraOf(run, name)))
+  );
 }
 
 /** Adds the parameters to the facts of each run. */
 export function addParameters(runs: readonly TotalsRun[]): void {
-  const isLeading = (name: string) => runs.some(({ extras }) => extras && name in extras.leading);
   const valuesOf = (name: string) => runs.map((run) => extraOf(run, name));
   const countOf = (name: string) => new Set(valuesOf(name)).size;
-  const chosen = extraNamesOf(runs).filter((name) => isChosen(valuesOf(name), isLeading(name)));
+  const chosen = extraNamesOf(runs).filter((name) => isChosen(valuesOf(name), isLeadingIn(runs, name)));
   const parameters: string[] = [];
   // a coarse parameter goes first, because the trials may be numbered within it
   for (const name of chosen.toSorted((a, b) => countOf(a) - countOf(b))) {
@@ -59,7 +71,8 @@ export function addParameters(runs: readonly TotalsRun[]): void {
     ];
     const splitsTrials =
       areNumbered(configurations) && configurations.some((trials) => differIn(trials, name));
-    if (!splitsTrials) parameters.push(name);
+    const mayNameTrials = runs.length > 1 && countOf(name) === runs.length && hasOneNumbering(runs);
+    if (!splitsTrials && !mayNameTrials) parameters.push(name);
   }
   for (const run of runs) {
     const own = chosen.filter((name) => parameters.includes(name)).map((name) => [name, extraOf(run, name)]);
@@ -97,7 +110,7 @@ export function requireTrials(tableRuns: ReadonlyMap<RunToIngest, TotalsRun>): v
     [...tableRuns.values()].every(
       (run) => DATE_OR_HASH.test(extraOf(run, name)) && !isNumber(extraOf(run, name)),
     );
-  const open = separating.filter((name) => !isTime(name));
+  const open = separating.filter((name) => !isTime(name) && !isResultOfTrials(configurations.flat(), name));
   if (open.length > 0 && !areNumbered(configurations)) {
     const clock = open.find(clockName);
     throw question(first.folder, `some runs differ only in ${open.join(', ')}`, {
