@@ -10,7 +10,6 @@ import type { QueryRow } from '../query/settings.js';
 import { hasResult, totalsOf } from '../query/totals.js';
 import { trialNumberIn } from '../totals/fault-words.js';
 import { isResult } from '../totals/headings.js';
-import { isChosen } from '../totals/parameters.js';
 import {
   isSumRedundant,
   type TableContent,
@@ -29,6 +28,7 @@ import {
   rowsOf,
   textAt,
 } from './cells.js';
+import { isChosen } from './chosen.js';
 import { describer, factName, operationsOf, requireBaseline } from './description.js';
 import { fillMergedCells } from './merged-cells.js';
 import { columnUseOf } from './roles.js';

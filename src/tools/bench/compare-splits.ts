@@ -4,10 +4,10 @@ import { groupBy } from '../../common/group.js';
 import { packagePath } from '../../common/paths.js';
 import { createRandom, shuffled } from '../../common/random.js';
 import { withDataset } from '../../open/dataset.js';
+import { LATENCY_MEASURES } from '../../results/performance/latency-measures.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { judgeSides } from '../../workflows/compare/compare.js';
 import { type ComparedRun, comparedRuns } from '../../workflows/compare/compared-runs.js';
-import { LATENCY_MEASURES } from '../../workflows/compare/latency-measures.js';
 import { ofDataset, type Side } from '../../workflows/compare/sides.js';
 
 export type Run = ComparedRun & { trial: number };

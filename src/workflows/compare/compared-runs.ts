@@ -3,15 +3,15 @@
 import { groupBy } from '../../common/group.js';
 import type { Queryable } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
+import { latencyMeasure } from '../../results/performance/latency-measures.js';
 import { type MeasuredRow, measuredByRun, withMeasurements } from '../../results/performance/measured.js';
 import { hasOutage } from '../../results/performance/notes.js';
+import { type Latency, outsideLatencies } from '../../results/performance/outside-latencies.js';
 import { inWindowOf, type MeasuredValues, runMetrics } from '../../results/performance/run-measures.js';
 import { type ConfigurationSummary, countUnbounded } from '../../results/performance/summaries.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { FURTHER_COLUMNS } from '../../vocabulary/percentiles.js';
-import { latencyMeasure } from './latency-measures.js';
 import type { Point } from './measures.js';
-import { type Latency, outsideLatencies } from './outside-latencies.js';
 
 export type ComparedRun = Omit<MeasuredValues, 'censored'> &
   Omit<Point, 'side' | 'condition'> &

@@ -2,12 +2,12 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { isTail } from '../../results/performance/latency-measures.js';
 import { isFurtherPercentile } from '../../vocabulary/percentiles.js';
 import { formatUnmatchedLosses } from './coverage.js';
 import { contradicts, type Effect, MAX_SIZE_FACTOR, mayBeNew } from './effects.js';
 import type { FailureJudgement } from './failures.js';
 import type { JudgedRatio, Judgement } from './judge.js';
-import { isTail } from './latency-measures.js';
 import { type ComparedMetric, MEASURES, type Question } from './measures.js';
 
 export interface Replication {

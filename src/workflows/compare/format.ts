@@ -3,9 +3,9 @@ import { NOT_MEASURED } from '../../format/measures.js';
 import { isUnclear, number, round } from '../../format/phrases.js';
 import { formatRatio, formatRatioValue, ratioUnitOf } from '../../format/ratio.js';
 import { TABLE_FORMATS } from '../../format/tables/formats.js';
+import { OUTSIDE_PREFIXES } from '../../results/performance/latency-measures.js';
 import type { FailureJudgement, SideFailures } from './failures.js';
 import type { JudgedRatio, Judgement, Verdict } from './judge.js';
-import { OUTSIDE_PREFIXES } from './latency-measures.js';
 import {
   type ComparedMetric,
   MEASURES,

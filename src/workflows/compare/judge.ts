@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import { type Estimate, meanOf } from '../../results/core/interval.js';
+import { isTail } from '../../results/performance/latency-measures.js';
 import {
   type BlockValue,
   quotient,
@@ -7,7 +8,6 @@ import {
   ratioOfMeans,
   withLogInterval,
 } from '../../results/performance/ratio.js';
-import { isTail } from './latency-measures.js';
 import {
   type ComparedMetric,
   floorOf,

@@ -8,6 +8,7 @@ import { faultsOf } from '../../figures/parts/faults/choice.js';
 import { leftOutLines } from '../../format/tables/performance-text.js';
 import type { IngestReport } from '../../ingest/ingest.js';
 import { defineDataset } from '../../open/dataset.js';
+import { type Origin, originsOf } from '../../results/core/origins.js';
 import { orEmpty } from '../../results/core/query.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { attemptedOutages } from '../../results/performance/excluded-trials.js';
@@ -17,7 +18,7 @@ import { allRuns } from '../../results/runs/run.js';
 import { type ComparedRun, comparedRuns } from './compared-runs.js';
 import type { FigureData } from './figures.js';
 import { type Setup, setupOf } from './setups.js';
-import { findSharedRuns, type Origin, originsOf } from './shared-runs.js';
+import { findSharedRuns } from './shared-runs.js';
 import { ofDataset, ofRelease, type Side } from './sides.js';
 
 export type Pair<T> = readonly [a: T, b: T];

@@ -1,5 +1,3 @@
-import type { MeasuredValues } from '../../results/performance/run-measures.js';
-import { PERCENTILE_COLUMNS, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import {
   isTail,
   LATENCY_MEASURES,
@@ -7,7 +5,9 @@ import {
   latenciesOf,
   latencyHeading,
   OUTSIDE_PREFIXES,
-} from './latency-measures.js';
+} from '../../results/performance/latency-measures.js';
+import type { MeasuredValues } from '../../results/performance/run-measures.js';
+import { PERCENTILE_COLUMNS, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 
 const LATENCIES = Object.fromEntries(
   LATENCY_MEASURES.map((name) => [name, { column: latencyHeading(name), worseIf: 'more', floor: 0.001 }]),

@@ -1,21 +1,10 @@
 // Recognizes the runs that both sides contain. An ID alone does not tell: `merge` adds prefixes, and other runs may have the same ID.
 
 import { groupBy } from '../../common/group.js';
-import type { Queryable } from '../../results/core/query.js';
+import type { Origin } from '../../results/core/origins.js';
 import { configurationKey } from '../../results/derived/configurations.js';
+import { latenciesOf } from '../../results/performance/latency-measures.js';
 import type { ComparedRun } from './compared-runs.js';
-import { latenciesOf } from './latency-measures.js';
-
-/** Where a run was measured or read. */
-export interface Origin {
-  run_id: string;
-  /** Its start and the checksums of its files; empty if it has neither. */
-  source: string;
-  /** These stand for its machines, whose names `pack` changes. */
-  cpus: string;
-  /** For a row of a table, in which other trials may have equal values: its line or trial, and its configuration. */
-  row: string | null;
-}
 
 interface Runs {
   runs: readonly ComparedRun[];
@@ -35,20 +24,6 @@ const MIN_DISTINCT_ROWS = 3;
 /** Only values that every release stores alike, because one side may have been upgraded. */
 const RUN_VALUES = ['served', 'median_ms'] as const;
 const ROW_VALUES = ['served', ...latenciesOf(''), 'failed_fraction', 'disruption_s', 'failover_s'] as const;
-
-/** A run that is named after its file may be renamed with it. Runs that were split from one file are named `FILE, run NAME`. */
-const ORIGINS_SQL = `
-  WITH named AS (SELECT *, string_split(run_id, '/')[-1] AS name FROM runs), files AS (
-    SELECT run_id, list_sort(list(sha256 || regexp_extract(file, ', run .*')))::VARCHAR AS checksums,
-      bool_and(lines = 0 AND NOT contains(file, name)) AS is_row
-    FROM sources JOIN named USING (run_id) GROUP BY run_id
-  )
-  SELECT run_id, concat(started_at, checksums) AS source,
-    concat(host_cpu_model, regexp_extract_all(machines, '"host_cpu_model": ?"[^"]*"')::VARCHAR) AS cpus,
-    if(is_row, concat_ws(chr(10), name, database, fault, target_role, severity, workers, client_settings), NULL) AS row
-  FROM named LEFT JOIN files USING (run_id)`;
-
-export const originsOf = (data: Queryable): Promise<Origin[]> => data.query<Origin>(ORIGINS_SQL);
 
 /** Shared runs count for A, the reference. They count for B if it has no others, and A has enough others in each configuration. */
 export function findSharedRuns(a: Runs, b: Runs): SharedRuns {

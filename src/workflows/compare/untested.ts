@@ -3,8 +3,8 @@
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { configurationLabel } from '../../format/labels.js';
+import { LATENCY_MEASURES } from '../../results/performance/latency-measures.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
-import { LATENCY_MEASURES } from './latency-measures.js';
 import {
   type ComparedMetric,
   isCensored,

@@ -1,7 +1,7 @@
 // The names of the latencies that are compared.
 
-import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
 import { isPercentile, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
+import { LATENCY_STATISTICS, type LatencyStatistic } from './table.js';
 
 /** Programs look up the median in comparison.csv as `median_ms`. */
 type OfWindow = Exclude<LatencyStatistic, 'p50_ms'> | 'median_ms';

@@ -1,10 +1,10 @@
 // The latencies that the table `performance` lacks: those outside an outage, and the percentiles of a time series.
 // They come from stored results, because a dataset need not have its requests.
 
-import type { Queryable } from '../../results/core/query.js';
-import { PHASED_SERIES_SQL } from '../../results/series/phases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { PERCENTILE_COLUMNS, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
+import type { Queryable } from '../core/query.js';
+import { PHASED_SERIES_SQL } from '../series/phases.js';
 import { type LatencyMeasure, latencyMeasure, type Prefix } from './latency-measures.js';
 
 export interface Latency {
