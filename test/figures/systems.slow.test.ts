@@ -139,7 +139,7 @@ test('columns and tables follow the file too, and the dataset is not stale', asy
 test('levels in a column of their own are labelled in its words, and sorted as numbers', async (context) => {
   const rows = [10, 0.5, 5, 0.25].map((level) => `packet loss,leader,${level},${1000 - level}`);
   const table = ['fault,role,loss_pct,ops_per_sec', 'none,,,1100', ...rows].join('\n');
-  const folder = await ingestLogs(context, { 'runs.csv': table });
+  const folder = await ingestLogs(context, { 'runs.csv': table }, { columns: 'parameters=loss_pct' });
   assert.deepEqual(
     (await barsOf(folder, {})).slice(1).map(({ label }) => label),
     [0.25, 0.5, 5, 10].map((level) => `Packet loss, loss_pct ${level}`),

@@ -17,6 +17,7 @@ import { upgrade } from '../../src/sharing/rewrite/upgrade.js';
 import { runsWhere } from '../../src/sharing/rewrite/where.js';
 import { unpack } from '../../src/sharing/unpack.js';
 import { requireValidAndCurrent } from '../../src/sharing/verify/verify.js';
+import { hostAlias } from '../../src/vocabulary/machines.js';
 import { writeFiles } from '../helpers/data/logs.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { assertUserError } from '../helpers/rejects.js';
@@ -237,7 +238,7 @@ test('a merge does not pool runs that differ in a parameter that is constant in 
 });
 
 test('a package has the columns, without formulas or passwords', async (context) => {
-  const lines = ['@mode,dsn,ops_per_sec', '=fast,pg://me:hunter2@db,100', '=slow,pg://me:hunter2@db,50'];
+  const lines = ['@mode,dsn,ops_per_sec', '=fast,pg://me:hunter2@db,100', '=slow,pg://me:hunter2@other,50'];
   const data = await imported(context, lines, { columns: 'parameters=@mode+dsn' });
   const sent = `${data}-sent`;
   await pack(data, `${data}.tar`, async () => '# A dataset\n');
@@ -246,9 +247,10 @@ test('a package has the columns, without formulas or passwords', async (context)
   const [row] = parse<Record<string, string>>(textOf('performance.csv'), { columns: true });
   assert.equal(row?.["'@mode"], "'=fast");
   assert.deepEqual(await valuesIn(sent, 'SELECT "@mode", dsn FROM performance LIMIT 1'), [
-    ['=fast', 'pg://me:[redacted]@db'],
+    ['=fast', `pg://me:[redacted]@${hostAlias('db')}`],
   ]);
-  assert.doesNotMatch(textOf('run_values.csv'), /hunter2/);
+  for (const file of ['run_values.csv', 'runs.csv', 'performance.csv'])
+    assert.doesNotMatch(textOf(file), /hunter2/);
   assert.match(textOf('DICTIONARY.md'), /\| `@mode` \| VARCHAR\? \|/);
   assert.match(textOf('croissant.json'), /"performance\/dsn"/);
   await assertSound(sent);

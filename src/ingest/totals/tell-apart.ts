@@ -1,5 +1,6 @@
 // Keeps runs that differ in a further column, or in an option of their load tool, from becoming trials of one configuration.
 
+import { withoutPasswords } from '../../../collect/stacks/parts/redact.js';
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { NOT_KNOWN } from '../../dataset/schema.js';
@@ -11,7 +12,14 @@ import { meansNoFault } from './fault-words.js';
 
 type Use = 'setting' | 'fault' | 'name';
 
-const factOf = (run: RunToIngest, name: string): string => run.told?.facts?.[name] ?? '';
+const CONNECTION_STRING = /:\/\/.*@|\b(password|pwd)=/i;
+
+/** A parameter becomes part of labels, so a connection string loses its password. */
+function factOf(run: RunToIngest, name: string): string {
+  const text = run.told?.facts?.[name] ?? '';
+  return CONNECTION_STRING.test(text) ? withoutPasswords(text) : text;
+}
+
 const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
 
 /**
