@@ -114,7 +114,7 @@ test.for([
 );
 
 test('a latency that a trial lacks has another key', async (context) => {
-  const runs = 'fault,target_role,throughput,mean_ms\nnone,,100,1\nflood,leader,98,2\nflood,leader,3,';
+  const runs = 'fault,target_role,throughput,mean_ms\nnone,,100,1\nflood,leader,98,2\nflood,leader,60,';
   const { values } = await numbersOf(context, runs, {}, 'leader-latency');
   assert.deepEqual(keysOf(values, 'leader/flood/mean-latency'), ['-in-some-trials', '-in-some-trials/ratio']);
 });

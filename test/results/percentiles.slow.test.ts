@@ -9,6 +9,7 @@ import { PERCENTILE_FACTS } from '../../src/vocabulary/percentiles.js';
 import { ingestLogs } from '../helpers/data/logs.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { writeStudyTrial } from '../helpers/data/made-up-study.js';
+import { assertUserError } from '../helpers/rejects.js';
 
 const FACTS = Object.entries(PERCENTILE_FACTS);
 const COLUMNS = FACTS.map(([column]) => column).join(', ');
@@ -70,20 +71,19 @@ test.for(FACTS)(
 );
 
 test.for([
-  'tps,p95\n5,7\n',
-  'tps,p95_ms\n5,-2\n',
-  'tps,p95_ms,latency_p95_ms\n5,7,9\n',
-  'read_tps,write_tps,p95_ms\n5,5,7\n',
-])('an unclear p95 is reported as not used, and the rest is read: %j', async (table, context) => {
-  const folder = temporaryFolder(context);
-  writeFileSync(join(folder, 'a.csv'), table);
-  const { reading } = await ingest({ paths: [join(folder, 'a.csv')], out: join(folder, 'data') });
-  assert.match(reading ?? '', /Not used: .*p95/);
-  const data = await open(context, join(folder, 'data'));
-  assert.deepEqual(await data.sql('select distinct throughput_per_s, p95_ms from performance'), [
-    { throughput_per_s: 5, p95_ms: null },
-  ]);
+  ['tps,p95\n5,7\n', 'p95 = 7 and p95_ms is null'],
+  ['read_tps,write_tps,p95_ms\n5,5,7\n', "kind = 'request' and p95_ms = 7"],
+])('a p95 without a unit, or of all requests, is kept: %j', async ([table = '', condition], context) => {
+  const data = await open(context, await ingestLogs(context, { 'a.csv': table }));
+  assert.equal((await data.sql(`from performance where ${condition}`)).length, 1);
 });
+
+test.for([
+  ['tps,p95_ms\n5,-2\n', /at least 0.*ignore=p95_ms/],
+  ['tps,p95_ms,latency_p95_ms\n5,7,9\n', /may each be the p95/],
+] as const)('an unclear p95 stops the import: %j', ([table, message], context) =>
+  assertUserError(ingestLogs(context, { 'a.csv': table }), message),
+);
 
 test('a study without the columns gets them from its quantiles, except where requests failed', async (context) => {
   const folder = temporaryFolder(context);

@@ -4,6 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { toRows } from '../../dataset/columns.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { DATA_BLOCK } from '../logs/gnuplot-rows.js';
 import type { Told } from '../logs/options.js';
 import type { QueryRow } from '../query/settings.js';
@@ -71,7 +72,8 @@ function hasRedundantSum({ totals }: TotalsRun): boolean {
     totals.find(({ kind }) => kind === ANY_REQUEST),
     totals.find(({ kind }) => kind !== ANY_REQUEST),
   ];
-  return isSumRedundant(totals) && !(sum?.failed_per_s && part?.failed_per_s === null);
+  const hasOwnPercentile = PERCENTILE_COLUMNS.some((name) => sum?.[name] != null && part?.[name] == null);
+  return isSumRedundant(totals) && !hasOwnPercentile && !(sum?.failed_per_s && part?.failed_per_s === null);
 }
 
 async function runsOf(table: Cells, columns: RunColumns, told: Told): Promise<TotalsRun[]> {
