@@ -4881,3 +4881,13 @@
   runs:
     - line-2 | request throughput_per_s=1000
     - line-3 scenario=Beta fault=Beta | request throughput_per_s=500
+
+- name: an outage that repeats beside one baseline may have been injected
+  table: |
+    fault,outage_s,tps
+    none,,1000
+    pause,0.2,842
+    pause,0.2,848
+    pause,1.2,744
+    pause,1.2,755
+  refusal: "it was chosen: --columns parameters=outage_s"

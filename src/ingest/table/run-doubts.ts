@@ -143,21 +143,21 @@ function requireMeasured(table: Cells, columns: RunColumns, measure: MeasureColu
     });
   }
   const isLeading = table.columns.indexOf(column) < table.columns.indexOf(result.column);
-  const isRepeated = repeatsEachValue(column.cells);
-  const isWhole = sweeps.flat().every(Number.isInteger);
   const spread = isLatency ? 2 : 1;
-  const isSwept = sweeps.some((numbers) => {
+  const swept = sweeps.filter((numbers) => {
     const sorted = Float64Array.from(numbers).sort();
     const [least = 0, most = 0] = [sorted[0], sorted.at(-1)];
     return most > least && most >= spread * least;
   });
-  const looksChosen = isLeading ? isRepeated || isWhole : (isLatency || role === 'attempted') && isRepeated;
+  const isRepeated = repeatsEachValue(swept.flat().map(String));
+  const isRound = swept.flat().every((number) => Number.isInteger(2 * number));
+  const looksChosen = isLeading ? isRepeated || isRound : (isLatency || role === 'attempted') && isRepeated;
   const numbersTrials =
     trial &&
     // numbers that go through the whole table say nothing about its configurations
     !(isRepeated && new Set(trial.cells).size === trial.cells.length) &&
     [...trials.values()].every((rows) => new Set(rows.map((row) => trial.cells[row])).size === rows.length);
-  if (!isSwept || !looksChosen || numbersTrials) return;
+  if (swept.length === 0 || !looksChosen || numbersTrials) return;
   throw question(table.path, `${heading} may be a result, or a parameter that was swept`, {
     'it was measured': asResult,
     'it was chosen': asParameter(columns, column),
