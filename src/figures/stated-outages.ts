@@ -183,7 +183,8 @@ function cellOf(
   maxPoints: number,
 ): TrialCell {
   const stated = configuration.times[measure];
-  const scaled = stated && scaleEstimate({ ...stated, singles: thinned(stated.values, maxPoints) }, perSecond);
+  const scaled =
+    stated && scaleEstimate({ ...stated, singles: thinned(stated.values, maxPoints) }, perSecond);
   const time = statedMean(configuration, measure) && scaled;
   const withoutMean = stated ? NO_MEAN : '';
   const remark = remarkOn(configuration, measure);

@@ -16,8 +16,8 @@ import { DATA_BLOCK, isNumeric, rowConverter } from '../logs/gnuplot-rows.js';
 import { EXAMPLE_ROWS, type Head, isParquet, readHead } from '../logs/head.js';
 import type { Table } from '../logs/table.js';
 import { cellsIn, headerlessTable } from '../logs/tables.js';
-import { parseJson } from '../totals/json-records.js';
 import { headerIn } from '../table/header.js';
+import { parseJson } from '../totals/json-records.js';
 import { columnsOf, type FileColumn } from './file-columns.js';
 
 /** Rewrites the lines of a file that DuckDB cannot read as it is. */
