@@ -121,15 +121,12 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     const readPaths = [...foundLogs, ...foundTotals].map((file) => file.path);
     if (readPaths.length === 0) throw noRunError(path, others, inputs);
     logs.push(...foundLogs.map((file) => ({ file, root })));
-    for (const run of foundTotals) totals.push(run); // too many for the arguments of one call
+    totals.push(...foundTotals);
     notes.push(...leftOutNotes(inputs, readPaths));
   }
   const measured = withoutLoadPhases(totals);
-  locations.push(
-    ...(await runsOfLogs(logs, options)),
-    ...runsOfHistories(histories),
-    ...runsOfTotals(measured),
-  );
+  locations.push(...(await runsOfLogs(logs, options)), ...runsOfHistories(histories));
+  for (const run of runsOfTotals(measured)) locations.push(run); // too many for the arguments of one call
   notes.push(...measured.flatMap((file) => file.notes.map((note) => ({ about: file.path, note }))));
   const logPaths = new Set(
     [...logs.map(({ file }) => file), ...histories, ...totals].map(({ path }) => path),
