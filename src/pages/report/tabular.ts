@@ -58,6 +58,8 @@ export function findRunRows(queryResult: unknown): object[] {
 
 function innermostWithRun(value: unknown): { run_id: unknown }[] {
   if (typeof value !== 'object' || value === null) return [];
-  const inner = Object.values(value).flatMap(innermostWithRun);
+  // the rates that `withMeasured` adds to trials are not drawn, and would list each run again
+  const parts = 'trials' in value ? { ...value, measured: undefined } : value;
+  const inner = Object.values(parts).flatMap(innermostWithRun);
   return inner.length === 0 && 'run_id' in value ? [value] : inner;
 }
