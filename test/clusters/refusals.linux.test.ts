@@ -101,7 +101,7 @@ test('the command for folders with several endings reads all tables of both', as
 
 test('compare reads versions as text when its advice is followed', async (context) => {
   const text = 'version,tps\n1.1,100\n1.1,102\n1.10,200\n1.10,202\n';
-  const cwd = writeFiles(context, { 'a.csv': text, 'b.csv': text });
+  const cwd = writeFiles(context, { 'a.csv': text, 'b.csv': text.replaceAll('02', '01') });
   const select = 'select version, tps as throughput_per_s from';
   const compare = (table: string) =>
     runCli(['compare', 'a.csv', 'b.csv', '--query', `${select} ${table}`], { cwd });
