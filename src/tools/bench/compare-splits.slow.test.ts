@@ -12,7 +12,6 @@ test.for([
   { dataset: 'shipped/study', trials: 3, change: 'one row', factor: 2, least: 60, most: 100 },
   { dataset: 'shipped/study', trials: 3, change: 'one row', factor: 3, least: 95, most: 100 },
   { dataset: 'shipped/study', trials: 3, change: 'all rows', factor: 1.25, least: 90, most: 100 },
-  { dataset: 'shipped/study', trials: 5, change: 'one row', factor: 2, least: 95, most: 100 },
 ] as const)(
   'halves of $dataset with $trials trials and $change × $factor fail the gate in $least to $most%',
   async ({ dataset, least, most, ...experiment }) => {
@@ -20,3 +19,9 @@ test.for([
     assert.ok(percent >= least && percent <= most, `${percent}%`);
   },
 );
+
+test('five trials find a row that is twice as slow in 95% of the manual’s 200 splits', async () => {
+  const experiment = { trials: 5, change: 'one row', factor: 2 } as const;
+  const percent = percentFailing(await readCampaign('data/shipped/study'), experiment, 200, 1);
+  assert.ok(percent >= 95, `${percent}%`);
+});

@@ -76,7 +76,8 @@ const folder = writeFiles(afterFile, {
   'slower.csv': openLoop((s) => ({ ms: during(s, 20, 30) ? 400 : 2 })),
 });
 const data = join(folder, '../data');
-await ingest({ paths: [folder], out: data, fault: 'crash', injectAt: 20, duration: 50 });
+// two workers of a kind write equal rows, and the workers follow each other in the file
+await ingest({ paths: [folder], out: data, columns: 'run=none', fault: 'crash', injectAt: 20, duration: 50 });
 
 const opened = new Map<string, Dataset>();
 
