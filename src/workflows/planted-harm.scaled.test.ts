@@ -5,10 +5,10 @@ import { type TestContext, test } from 'vitest';
 import { ingestLogs } from '../../test/helpers/data/logs.js';
 import { randomExperiment, type TrueConfiguration } from '../../test/helpers/data/made-up-experiment.js';
 import { pick } from '../../test/helpers/data/made-up-trials.js';
-import { type DrawnFigure, drawScene, isNear } from '../../test/helpers/figures/scene.js';
+import { mainFigure } from '../../test/helpers/figures/main-figure.js';
+import { type DrawnFigure, isNear } from '../../test/helpers/figures/scene.js';
 import { seeds } from '../../test/helpers/scaled.js';
 import { createRandom } from '../common/random.js';
-import { mainFigureNames } from '../figures/output/main-figure.js';
 import { openingOf } from '../format/findings/opening.js';
 import { openDataset } from '../open/dataset.js';
 
@@ -72,14 +72,6 @@ async function open(
   const data = await openDataset(await ingestLogs(t, { 'runs.csv': `${[HEADER, ...rows].join('\n')}\n` }));
   t.onTestFinished(() => data.close());
   return data;
-}
-
-async function mainFigure(data: Parameters<typeof drawScene>[0]): Promise<DrawnFigure> {
-  for (const name of await mainFigureNames(data)) {
-    const figure = await drawScene(data, name);
-    if (figure) return figure;
-  }
-  return assert.fail('no main figure');
 }
 
 function shapeOf(seed: number): TrueConfiguration[] {

@@ -14,6 +14,7 @@ import {
   emptyNames,
   hiddenHarm,
   isMeasured,
+  type ListedMean,
   leftOut,
   listedMeans,
   missingMark,
@@ -49,16 +50,18 @@ test.for(seeds({ small: 24, full: 700 }))(
 
     const problems: string[] = [];
     const withoutFault: DrawnFigure[] = [];
+    let inLoadCurve: ListedMean[] = [];
     for (const name of ['overview', 'baseline', 'load-curve', ...roles, 'severity-levels', ...sweeps]) {
       const figure = await drawScene(data, name);
       if (!figure) continue;
       const listed = await listedMeans(figure, data, experiment);
+      if (name === 'load-curve') inLoadCurve = listed;
       const found = [
         ...listed.flatMap((mean) => wrongValues(mean, experiment)),
         ...listed.flatMap((mean) => missingMark(mean, figure)),
         ...listed.flatMap((mean) => wrongErrorBar(mean, figure)),
         ...skippedPoints(figure),
-        ...leftOut(figure, listed, experiment),
+        ...leftOut(figure, listed, experiment, inLoadCurve),
         ...wrongNames(listed, figure),
         ...wrongStyles(figure),
         ...emptyNames(figure),

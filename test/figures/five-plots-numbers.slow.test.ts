@@ -180,17 +180,26 @@ const TWO_LOADS = `fault,role,workers,throughput,mean_ms
   Backup,follower,1,50,2
   Scan,follower,8,100,2`;
 
-test('a fault at several loads is a curve beside its baseline', async (t) => {
+test('a fault at several loads is a bar at one load, and a curve beside its baseline in load-curve', async (t) => {
   const data = await openTotals(t, TWO_LOADS);
-  const pointsOf = async (name: string) =>
-    curvesIn(await specOf(data, name))[0]?.points.map(({ label, x, y }) => `${label} ${x} ${y}`);
-  assert.deepEqual(await pointsOf('leader-throughput'), [
-    'No fault 1 100',
-    'No fault 8 400',
-    'Crash 1 90',
-    'Crash 8 50',
-  ]);
-  assert.equal((await pointsOf('leader-latency'))?.at(-1), 'Crash 50 9');
+  const bars = await specOf(data, 'leader-throughput');
+  assert.deepEqual(cellTextsIn(bars), [['No fault: 400/s', 'Crash: 13%']]);
+  assert.match(JSON.stringify(bars), /At 8\sworkers\. The figure load-curve has the other loads/);
+  const panel = curvesIn(await specOf(data, 'load-curve')).find(({ texts }) => /Crash/.test(texts.join()));
+  assert.deepEqual(
+    panel?.points.map(({ label, x, y }) => `${label} ${x} ${y}`),
+    ['No fault 1 100', 'No fault 8 400', 'With the fault 1 90', 'With the fault 8 50'],
+  );
+});
+
+test('a load at which a fault does far more harm keeps its bar', async (t) => {
+  const data = await openTotals(t, TWO_LOADS.replace('leader,1,90', 'leader,1,2'));
+  assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /Crash: 2.0%.*Crash: 13%/);
+});
+
+test('the load that the opening names keeps its bar, if that is clearly the worst', async (t) => {
+  const data = await openTotals(t, TWO_LOADS.replace('leader,1,90', 'leader,1,8'));
+  assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /Crash: 8.0%.*Crash: 13%/);
 });
 
 test('a fault at one load is listed below the baseline of that load', async (t) => {

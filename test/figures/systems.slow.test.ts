@@ -63,7 +63,7 @@ test('the option database orders the systems, which keep their colours', async (
   );
 });
 
-test('at several loads, each fault has a panel in which a colour is a system, and grouped still draws bars', async (context) => {
+test('at several loads, each fault has a panel of load-curve in which a colour is a system, and grouped still draws bars', async (context) => {
   const rows = ['Ours', 'Raft', 'EPaxos'].flatMap((system, index) =>
     ['none,', 'cpu limit,leader', 'disk delay,leader'].flatMap((fault, rank) =>
       [1, 8].map((clients) => `${system},${fault},${clients},${clients * (100 - 10 * rank * index)}`),
@@ -72,12 +72,12 @@ test('at several loads, each fault has a panel in which a colour is a system, an
   const folder = await ingestLogs(context, {
     'runs.csv': ['system,fault,role,clients,ops_per_sec', ...rows].join('\n'),
   });
-  const panels = await withDataset(folder, async (data) => curvesIn(await specOf(data, 'leader-throughput')));
+  const spec = await withDataset(folder, (data) => specOf(data, 'load-curve'));
+  const panels = curvesIn(spec).filter(({ points }) => points.length > 0);
   assert.deepEqual(
     panels.map(({ points }) => [...new Set(points.map(({ label }) => String(label).split(',')[0]))].join()),
     Array(3).fill('Ours,Raft,EPaxos'),
   );
-  const spec = await withDataset(folder, (data) => specOf(data, 'leader-throughput'));
   assert.doesNotMatch(JSON.stringify(spec), /\$unknown|\$second/);
   assert.equal((await barsOf(folder, GROUPED)).length, 18);
 });

@@ -18,9 +18,10 @@ const ROLE_FIGURES = ['throughput', 'latency'].flatMap((quantity) =>
   ROLES.map((role) => `${role}-${quantity}`),
 );
 
-/** The figures that show the first finding, and then the usual ones. The main figure is the first that can be drawn. */
+/** The figures that show the first finding that is not of the baseline alone, and then the usual ones. The main figure is the first that can be drawn. */
 export async function mainFigureNames(data: Queryable): Promise<string[]> {
-  const [first] = await findingsOf(data);
+  const findings = await findingsOf(data);
+  const first = findings.find(({ figures }) => figures[0] !== 'baseline') ?? findings[0];
   const names = [...(first?.figures ?? []), ...(await usualFigures(data))];
   const isOfMeans = !first || first.type === 'slowdown' || first.type === 'failed-requests';
   if (isOfMeans && (await isToldOverTime(data))) names.unshift('timeline');

@@ -46,7 +46,10 @@ function oneForEachLoad(all: readonly ConfigurationSummary[]): ConfigurationSumm
 }
 
 /** Groups the summaries that differ only in their load. */
-export function groupByCurve(summaries: readonly ConfigurationSummary[]): ConfigurationSummary[][] {
+export function groupByCurve(
+  summaries: readonly ConfigurationSummary[],
+  splitsKinds = true,
+): ConfigurationSummary[][] {
   const groups = groupBy(summaries, (summary) =>
     [
       systemKey(summary),
@@ -55,7 +58,7 @@ export function groupByCurve(summaries: readonly ConfigurationSummary[]): Config
       formatFaultVariant(summary),
       summary.target_role,
       levelKey(summary),
-      summary.kind,
+      splitsKinds && summary.kind,
     ].join(),
   );
   return [...groups.values()];

@@ -183,17 +183,19 @@ export const isMeasured = ({ trials }: TrueConfiguration): boolean => trials.len
 const throughputOf = ({ trials }: TrueConfiguration) =>
   average(trials.map(({ throughput_per_s }) => throughput_per_s));
 
-/** The five plots show every configuration of their role, or say that its runs failed. */
+/** The five plots show every configuration of their role, say that its runs failed, or refer to `load-curve` for it. */
 export function leftOut(
   figure: DrawnFigure,
   listed: readonly ListedMean[],
   experiment: readonly TrueConfiguration[],
+  inLoadCurve: readonly ListedMean[],
 ): string[] {
   const [role] = /^(leader|follower)(?=-)/.exec(figure.name) ?? [];
   const isWanted = (truth: TrueConfiguration) =>
     role ? truth.role === role : figure.name === 'baseline' && !truth.role;
   const wanted = experiment.filter(isWanted);
-  const missing = wanted.filter((truth) => isMeasured(truth) && !listed.some((mean) => mean.truth === truth));
+  const drawn = /load-curve has the other loads/.test(figure.text) ? [...listed, ...inLoadCurve] : listed;
+  const missing = wanted.filter((truth) => isMeasured(truth) && !drawn.some((mean) => mean.truth === truth));
   const hidesFailures = wanted.some(({ failedRuns }) => failedRuns) && !/failed/.test(figure.text);
   return [
     ...missing.map((truth) => `${nameOf(truth)} is left out`),

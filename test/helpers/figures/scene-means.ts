@@ -47,7 +47,7 @@ function drawnMean(panel: ScenePanel, item: SceneItem, direction: Direction): Dr
     .filter((rule) => isSamePx(rule[across], place[across]) && isSamePx(rule[`${across}2`], place[across]))
     .map((rule) => [rule[direction], rule[`${direction}2`] ?? 0].sort((a, b) => a - b));
   const label = plainSpaces(String(item.datum['label']));
-  const headings = form === 'level curve' ? panel.items.flatMap(({ text }) => text ?? []) : [panel.title];
+  const headings = form === 'bar' ? [panel.title] : panel.items.flatMap(({ text }) => text ?? []);
   return {
     form,
     panel,

@@ -43,8 +43,7 @@ import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
-import { faultCurves } from './load-curves.js';
-import { peaksSentence } from './peak-curves.js';
+import { faultCurves, peaksSentence } from './peak-curves.js';
 
 /** The picture shows this at its mark, so the short caption does not repeat it. */
 const BELOW_LIMIT = capitalize(formatCaveat(NOTES.belowLimit));

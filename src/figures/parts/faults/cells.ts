@@ -56,7 +56,7 @@ function cellOf(row: FaultRow, column: ColumnContent): BarCell {
   if (!mean) return { text: absenceText(item, column.statistic) };
 
   const drawn = drawnEstimate(item, column.statistic) ?? mean;
-  const cell = row.isBaseline ? baselineCell(drawn, column) : faultCell(item, drawn, column);
+  const cell = row.isBaseline ? baselineCell(drawn, column) : faultCell(item, drawn, column, row);
   const colour = BAR_COLOURS[row.isBaseline ? 'control' : roleOf(item)];
   return { ...cell, colour, warning: formatWarning(item, mean) };
 }
@@ -79,10 +79,13 @@ function faultCell(
   summary: ConfigurationSummary,
   mean: Interval,
   { statistic, isRelative }: BarMetric,
+  { isUnderNoBaseline }: FaultRow,
 ): BarCell {
   const ratio = summary.ratios[statistic];
-  if (!ratio)
-    return { text: `${amountText(statistic, mean.value)}, no baseline`, bar: isRelative ? undefined : mean };
+  if (!ratio) {
+    const amount = joinWithCommas(amountText(statistic, mean.value), !isUnderNoBaseline && 'no baseline');
+    return { text: amount, bar: isRelative ? undefined : mean };
+  }
 
   const text = formatRatioValue(ratio, ratioUnitOf(statistic));
   if (!isRelative) return { text, bar: mean, reference: summary.baselineMeans[statistic] ?? undefined };

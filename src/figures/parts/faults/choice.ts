@@ -44,6 +44,8 @@ export interface ChosenFaults extends Faults {
 
 export interface FaultPlot extends ChosenFaults {
   statistic: DrawnStatistic;
+  /** The summaries that are left out, because their faults are drawn at another load. */
+  otherLoads?: readonly ConfigurationSummary[];
 }
 
 /** A configuration that is shown as a text instead of a bar. */

@@ -81,7 +81,7 @@ function besideFaults(
   return beside.length > 0 ? beside : controls;
 }
 
-function sharedLoadKey(summary: ConfigurationSummary): string {
+export function sharedLoadKey(summary: ConfigurationSummary): string {
   return [summary.workload, summary.rate ?? summary.workers, variantOf(summary)].join();
 }
 
@@ -140,7 +140,7 @@ function levelsByPreference(
   return levels.map((level) => level.filter(({ setting }) => setting === level[0]?.setting));
 }
 
-function hasFailedRuns(summary: ConfigurationSummary): boolean {
+export function hasFailedRuns(summary: ConfigurationSummary): boolean {
   return !isMeasured(summary) || countExcluded(summary, 'system') > 0;
 }
 

@@ -7,21 +7,46 @@ import { bySystem } from '../../../results/derived/systems.js';
 import type { PeakComparison } from '../../../results/performance/peaks.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { asksForBars, relabel } from '../choices.js';
+import type { Curve, CurvePanel } from '../curve-panel.js';
 import { chunks } from '../layout/layout.js';
-import { type LoadSeries, variantOf } from '../load/panels.js';
+import { type LoadSeries, loadPanels, variantOf, withDistinctLabels } from '../load/panels.js';
 import { amountText, THROUGHPUT } from '../statistic.js';
 import { MAX_CURVES } from '../styles.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import type { FaultPlot } from './choice.js';
 import { finalLabel } from './labels.js';
 
-export interface PeakPanel {
+interface PeakPanel {
   heading: string;
   /** The baseline comes first. A fault has the same style in every panel. */
   series: (LoadSeries & { style: number })[];
 }
 
-export function peakPanels(plot: FaultPlot): PeakPanel[] {
+export const faultCurves = (plot: FaultPlot): LoadSeries[] =>
+  peakPanels(plot).flatMap(({ series }) => series);
+
+/** Latency is plotted against throughput if every point has one. Otherwise, the x axis is the load. */
+export function loadCurvePanels(plot: FaultPlot): CurvePanel[] {
+  const { statistic, choices } = plot;
+  return peakPanels(plot).flatMap(({ heading, series }) => {
+    const styleOf = (label: string) => series.find((curve) => curve.label === label)?.style ?? 0;
+    const hasThroughput = series.every(({ points }) => points.every(({ means }) => means.throughput_per_s));
+    const xAxis = statistic !== THROUGHPUT && hasThroughput ? THROUGHPUT : 'load';
+    return loadPanels(series, xAxis, statistic, choices, styleOf).map((panel) => ({
+      ...panel,
+      heading,
+      hasLegend: true,
+      curves: panel.curves.map(withoutLoads),
+    }));
+  });
+}
+
+/** A load beside a point would be taken for its peak. */
+function withoutLoads(curve: Curve): Curve {
+  return { ...curve, points: curve.points.map((point) => ({ ...point, text: '' })) };
+}
+
+function peakPanels(plot: FaultPlot): PeakPanel[] {
   const { means, statistic, choices } = plot;
   if (asksForBars(choices)) return [];
   const drawable = (points: readonly ConfigurationSummary[]) =>
@@ -54,7 +79,10 @@ export function peakPanels(plot: FaultPlot): PeakPanel[] {
       }));
       return {
         heading,
-        series: [{ label: baselineLabel, points: drawable(baselinePoints), style: 0 }, ...faults],
+        series: [
+          { label: baselineLabel, points: drawable(baselinePoints), style: 0 },
+          ...withDistinctLabels(faults),
+        ],
       };
     });
 }

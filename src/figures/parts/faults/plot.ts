@@ -19,7 +19,7 @@ import { barAxis, barRow } from './cells.js';
 import { everyFault, type FaultItem, type FaultPlot } from './choice.js';
 import { barColour, groupedRows, systemLegend, withRoomForText } from './grouped.js';
 import { rowLabels } from './labels.js';
-import { faultCurves, loadCurvePanels } from './load-curves.js';
+import { faultCurves, loadCurvePanels } from './peak-curves.js';
 import { faultRows, type Labeller } from './rows.js';
 
 export function faultStrips(plot: FaultPlot, width: number): Strip[] {

@@ -7,7 +7,7 @@ import { failoverRuns } from '../../../results/derived/failover-runs.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import { type Role, roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
-import { type Choices, choicesIn, UnmetChoice } from '../choices.js';
+import { asksForBars, type Choices, choicesIn, UnmetChoice } from '../choices.js';
 import { type FigureOptions, MissingData, type Queryable } from '../figure.js';
 import { type RolePlot, roleCurves } from '../severity/role-curves.js';
 import { type Quantity, requireMeasured } from '../statistic.js';
@@ -21,6 +21,7 @@ import {
   filterFaults,
   requireFewRows,
 } from './choice.js';
+import { atOneLoad } from './one-load.js';
 
 export interface FaultSelection {
   role: Role;
@@ -47,8 +48,11 @@ export async function queryFaults(
   if (!selection.quantities.includes('latency')) delete choices.statistic;
   requireMeasured(defaultPlot.available.means, choices);
 
-  const plot = plotOf(faults, selection, choices);
-  if (!plot) throw noBarError(defaultPlot, choices);
+  const atAllLoads = plotOf(faults, selection, choices);
+  if (!atAllLoads) throw noBarError(defaultPlot, choices);
+  // a plot of levels has a curve for each load
+  const keepsLoads = asksForBars(choices) || (selection.levelsOf && roleCurves(atAllLoads));
+  const plot = keepsLoads ? atAllLoads : atOneLoad(atAllLoads);
   if (choices.shares && !plot.means.some(({ baseline }) => baseline))
     throw new UnmetChoice('ratios need runs without a fault, which the data lacks');
 

@@ -31,15 +31,17 @@ export function roleTable(
   return barTable(columns, rows, width);
 }
 
-const BLANK_ROW: BarRow = { label: ' ' };
-
 function rowsOf(faults: ChosenFaults, metrics: readonly BarMetric[]): BarRow[] {
   const [system = ''] = everyFault(faults).map(systemKey);
-  return faultRows(faults, rowLabels(faults), true).flatMap((row, index) => {
-    const bars = barsOrRemark(row, metrics, system);
-    // The gap shows that a baseline does not belong to the heading above it.
-    return row.isBaseline && index > 0 ? [BLANK_ROW, bars] : bars;
-  });
+  const rows = withGapsBeforeBaselines(faultRows(faults, rowLabels(faults), true));
+  return rows.map((row) => barsOrRemark(row, metrics, system));
+}
+
+/** The gap shows that a baseline belongs to the bars below it, and not to those above. */
+export function withGapsBeforeBaselines(rows: readonly FaultRow[]): FaultRow[] {
+  return rows.flatMap((row, index) =>
+    row.isBaseline && rows[index - 1]?.items.length ? [{ label: ' ', items: [] }, row] : row,
+  );
 }
 
 export function barsOrRemark(row: FaultRow, metrics: readonly BarMetric[], system: string): BarRow {

@@ -18,6 +18,8 @@ export interface FaultRow {
   /** At most one for each system and operation type. A row without items is a heading. */
   items: FaultItem[];
   isBaseline?: boolean;
+  /** Whether a heading says that it has no baseline. */
+  isUnderNoBaseline?: boolean;
   /** The same fault, level and operation type, in any system, at loads other than the row's. */
   atOtherLoads?: ConfigurationSummary[];
 }
@@ -30,7 +32,12 @@ export function faultRows(faults: ChosenFaults, labelOf: Labeller, withRoleHeadi
   const allRows = groups.flatMap(({ hasBaseline, summaries }, index) => {
     const items = index === 0 ? [...summaries, ...faults.outages] : summaries;
     const rows = rowsByRole(sortItems(items, faults), labelOf, withRoleHeadings);
-    return hasBaseline ? [...baselineRows(summaries, labelOf), ...rows] : rows;
+    if (hasBaseline) return [...baselineRows(summaries, labelOf), ...rows];
+    if (new Set(summaries.filter(isMeasured).map(labelOf)).size < 2) return rows;
+    return [
+      { label: 'Without a baseline', items: [] },
+      ...rows.map((row) => ({ ...row, isUnderNoBaseline: true })),
+    ];
   });
   return allRows.map((row) => ({
     ...row,

@@ -12,7 +12,7 @@ import { ownLoadWords } from './caption.js';
 import { barAxis, barRow } from './cells.js';
 import { type ChosenFaults, everyFault } from './choice.js';
 import { rowLabels } from './labels.js';
-import { cellsWithStatistic } from './role-table.js';
+import { cellsWithStatistic, withGapsBeforeBaselines } from './role-table.js';
 import { type FaultRow, faultRows } from './rows.js';
 
 /** More columns of several statistics would be too narrow for their titles. */
@@ -33,7 +33,8 @@ export function systemTable(
   const sections = kinds.map((kind) => {
     const means = faults.means.filter((summary) => summary.kind === kind);
     const rows = faultRows({ ...faults, means, outages: [] }, labelOf, true);
-    return { kind, rows: kind === 'request' && !secondKind ? rows : withSection(`${kind}s`, rows) };
+    const named = kind === 'request' && !secondKind ? rows : withSection(`${kind}s`, rows);
+    return { kind, rows: withGapsBeforeBaselines(named) };
   });
   const outageRows = withSection(
     `all requests${ownLoadWords(faults.outages, faults.means)}`,

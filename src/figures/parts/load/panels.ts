@@ -21,8 +21,6 @@ import { kindsIn } from '../text/operation-types.js';
 
 /** A system, a variant or a fault at each of its loads. */
 export interface LoadSeries {
-  /** If set, only curves with the same value share a panel. */
-  panel?: string | undefined;
   label: string;
   points: readonly ConfigurationSummary[];
 }
@@ -39,12 +37,25 @@ export const loadTitle = (summary: ConfigurationSummary | undefined): string =>
 export const variantOf = ({ variant }: ConfigurationSummary): string =>
   variant?.replace(/(^|, )(campaign|machine)=[^,]*|^variant=/g, '').replace(/^, /, '') ?? '';
 
+/** Curves with one label would share their style, and one line would join them. Their scenarios tell them apart, or else numbers. */
+export function withDistinctLabels<Series extends LoadSeries>(all: readonly Series[]): Series[] {
+  const byLabel = groupBy(all, ({ label }) => label);
+  return all.map((series) => {
+    const tied = byLabel.get(series.label) ?? [];
+    if (tied.length === 1) return series;
+    const scenarios = tied.map(({ points }) => points[0]?.scenario);
+    const index = tied.indexOf(series);
+    const detail = new Set(scenarios).size === tied.length ? scenarios[index] : `sweep ${index + 1}`;
+    return { ...series, label: joinWithCommas(series.label, detail) };
+  });
+}
+
 /** Returns a function that gives the number of a label's style. */
 export function seriesNumbers(all: readonly LoadSeries[]): (label: string) => number {
   const byLabel = groupBy(all, ({ label }) => label);
   const labels = [...byLabel.keys()];
   const systems = [...byLabel.values()].map(([series]) => series?.points[0]?.systemNumber ?? 0);
-  const numbers = all.some(({ panel }) => panel) ? systems : styleNumbers(systems);
+  const numbers = styleNumbers(systems);
   return (label) => numbers[labels.indexOf(label)] ?? 0;
 }
 
@@ -72,9 +83,9 @@ export function loadPanels(
     `${kind} ${x === 'load' && arrivals === 'open'}`;
   return [...groupBy(means, panelKey)].flatMap(([key, [first]]) => {
     const curves = all
-      .map(({ label, panel, points }) => {
+      .map(({ label, points }) => {
         const own = points.filter((mean) => panelKey(mean) === key);
-        return { label, panel, trials: trialPoints(own, x, y), points: curvePoints(own, x, y) };
+        return { label, trials: trialPoints(own, x, y), points: curvePoints(own, x, y) };
       })
       .filter(({ points }) => points.length > 0);
     const points = curves.flatMap((curve) => [...curve.points, ...curve.trials]);
@@ -99,10 +110,7 @@ export function loadPanels(
       },
     };
     const highestLoad = Math.max(...points.map(({ load = 0 }) => load));
-    const groups = [...groupBy(curves, ({ panel }) => panel).values()].flatMap((own) =>
-      chunks(own, MAX_CURVES),
-    );
-    return groups.map((group) => ({
+    return chunks(curves, MAX_CURVES).map((group) => ({
       ...axes,
       heading: kindsIn(means).length > 1 ? `${capitalize(first.kind)}s` : '',
       curves: group.map(({ label, points, trials }) => ({

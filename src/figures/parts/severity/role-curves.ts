@@ -12,7 +12,7 @@ import { CONTROL_FAULT } from '../../../vocabulary/faults.js';
 import { asksForBars, labelFor, type Names, relabel } from '../choices.js';
 import { everyFault, type FaultPlot, withBaselines } from '../faults/choice.js';
 import { finalLabel } from '../faults/labels.js';
-import { faultCurves } from '../faults/load-curves.js';
+import { faultCurves } from '../faults/peak-curves.js';
 import { faultStrips } from '../faults/plot.js';
 import type { Strip } from '../layout/layout.js';
 import { warningLines } from '../layout/warning-lines.js';
