@@ -1,5 +1,6 @@
 import { Command, type Option } from 'commander';
 import { GIVEN_AGAIN } from '../ingest/stated-time.js';
+import { FINAL_ZEROS } from '../vocabulary/recovery.js';
 import { choice, positiveInteger, seconds } from './options.js';
 
 /** An option that is given again states a further fault. */
@@ -50,6 +51,13 @@ export function logOptions(): readonly Option[] {
       '--duration <time>',
       'the planned duration of the load, such as 60s; default: until its last request',
       seconds,
+    )
+    .addOption(
+      choice(
+        '--final-zeros <meaning>',
+        'why a time series ends with zeros: its load had ended, or its system did not respond',
+        FINAL_ZEROS,
+      ),
     )
     .option('--workers <n>', 'the number of clients; default: as many as the log names', positiveInteger)
     .options;

@@ -1,4 +1,5 @@
 import { counted } from '../common/counted.js';
+import { formatDrop } from '../format/drops.js';
 import { formatSystemFailures } from '../format/failed-runs.js';
 import { formatMeanTrials } from '../format/impact.js';
 import { faultLabels } from '../format/labels.js';
@@ -136,7 +137,7 @@ function spec(plot: TimelinePlot, widthPx = COLUMN_PX): Spec {
   const namesFault = !fault || (!title && !choices.withoutTitle);
   const headingOf = (row: TimelineRow): RowHeading => {
     const name = labelOf(row, plot, namesFault);
-    const outcome = joinWithCommas(trialOutcome(row), failures[rows.indexOf(row)]);
+    const outcome = joinWithCommas(dropWords(row), trialOutcome(row), failures[rows.indexOf(row)]);
     return { name, outcome: name ? outcome : capitalize(outcome) };
   };
   const strips = timelineStrips(plot, headingOf, choices, contentWidth(widthPx));
@@ -182,7 +183,7 @@ function caption(plot: TimelinePlot): CaptionParts {
     .map((row) => {
       const { configuration } = row;
       const ofTrials = configuration.runs.length > 1 ? formatMeanTrials([configuration]) : '';
-      return `${rowName(configuration, plot, true)}: ${meanOutcome(row)}${ofTrials}.`;
+      return `${rowName(configuration, plot, true)}: ${joinWithCommas(configuration.runs.length === 1 && dropWords(row), meanOutcome(row))}${ofTrials}.`;
     });
   return {
     subject: fault ? `${fault}: ${panels} over time.` : `${capitalize(panels)} over time.`,
@@ -206,6 +207,9 @@ function caption(plot: TimelinePlot): CaptionParts {
     choices,
   };
 }
+
+/** The heading of a series has its rates instead. */
+const dropWords = ({ drop, series }: TimelineRow): string => (drop && !series ? formatDrop(drop) : '');
 
 /** The longest time at zero comes first. */
 function seriesFindings(plot: TimelinePlot): string[] {

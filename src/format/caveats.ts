@@ -11,6 +11,7 @@ import { whyNotShownBack } from './recovery.js';
 import { SHORT_SECONDS, withUnit } from './units.js';
 
 export const CANNOT_TELL = 'inconclusive';
+export const cannotTell = (why: string): string => `${CANNOT_TELL}, because ${why}`;
 
 /** Returns what a run lacks for a pass, or nothing. Each text follows “because”. */
 type Condition = (run: LimitedRun) => string | false;

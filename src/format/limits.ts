@@ -3,15 +3,17 @@ import type { Queryable } from '../results/core/query.js';
 import { type FaultWindow, faultWindows } from '../results/derived/fault-windows.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
 import { type OutageInterval, outageIntervals } from '../results/derived/outage-intervals.js';
-import { type SeriesSummary, seriesByRun } from '../results/runs/series-summary.js';
+import { dropsByRun, type RunDrop } from '../results/runs/run-drops.js';
+import { type Course, coursesByRun } from '../results/series/courses.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
-import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './caveats.js';
+import { cannotTell, doubtOfLength, doubtOfWrites, doubtsOf } from './caveats.js';
 import { formatInterval, formatShortBaseline } from './interval.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { formatOutageOfRun, formatStatedOutage, formatWindow } from './outage.js';
 import { labelledText, type Reading, runReading } from './readings.js';
 import { formatReturn, formatStillWorse } from './recovery.js';
-import { formatGap } from './series.js';
+import { ENDED_EARLY } from './series.js';
+import { problemsOfSeries } from './series-limits.js';
 import { withUnit } from './units.js';
 
 export interface Limits {
@@ -60,7 +62,8 @@ export interface LimitsVerdict {
 export async function judgeLimits(data: Queryable, limits: Limits, run?: string): Promise<LimitsVerdict> {
   if (!hasLimits(limits)) return { passed: true, problems: [], text: '' };
   const windows = await faultWindows(data);
-  const series = await seriesByRun(data);
+  const courses = await coursesByRun(data);
+  const drops = courses.size > 0 ? await dropsByRun(data) : new Map<string, RunDrop[]>();
   const problems: string[] = [];
   const lines: string[] = [];
   for (const judged of await limitedRuns(data, run)) {
@@ -68,10 +71,15 @@ export async function judgeLimits(data: Queryable, limits: Limits, run?: string)
     const mayFail =
       Math.max(disruption_s ?? 0, downtime_s ?? 0) > shortestLimitS(limits) || ending === 'worse';
     const intervals = (mayFail && (await outageIntervals(data)).get(run_id)) || [];
-    const summary = series.get(run_id);
-    const ofRun = summary
-      ? problemsOfSeries(summary, limits)
-      : problemsOf(judged, limits, windows.get(run_id), intervals);
+    const dropOf = ({ kind }: Course) => drops.get(run_id)?.find((drop) => drop.kind === kind);
+    const ofSeries = courses
+      .get(run_id)
+      ?.flatMap((course) =>
+        problemsOfSeries(course, dropOf(course), shortestLimitS(limits), limits.lateAfterS),
+      );
+    if (judged.status === 'failed') ofSeries?.push(cannotTell(ENDED_EARLY));
+    if (limits.maxLost !== undefined) ofSeries?.push(cannotTell('a time series does not show lost writes'));
+    const ofRun = ofSeries ? new Set(ofSeries) : problemsOf(judged, limits, windows.get(run_id), intervals);
     const found = [...ofRun].map((problem) => `${run_id}: ${problem}`);
     problems.push(...found);
     lines.push(
@@ -145,15 +153,6 @@ function* problemsOfTotals(run: LimitedRun, limits: Limits): Generator<string> {
     yield cannotTell(`only this is known: ${stated}`);
 }
 
-/** A time at zero proves an outage. Throughput above zero does not disprove one, so a series never passes. */
-function* problemsOfSeries({ worst }: SeriesSummary, limits: Limits): Generator<string> {
-  const limitS = shortestLimitS(limits);
-  if ((worst.longest_gap_s ?? 0) > limitS) yield `${formatGap(worst, limitS)}; expected at most ${limitS} s`;
-  else if (Number.isFinite(limitS))
-    yield cannotTell(`a time series does not show which requests failed or were slow; ${formatGap(worst)}`);
-  if (limits.maxLost !== undefined) yield cannotTell('a time series does not show lost writes');
-}
-
 /** The return of a node has each limit of time to itself, and service must be back after it. */
 function* problemsOfReturn(run: LimitedRun, limits: Limits): Generator<string> {
   if (run.return_ending == null) return;
@@ -176,8 +175,6 @@ function downtimeOf(run: LimitedRun): Reading | undefined {
 }
 
 const listOf = (doubt: string | undefined): string[] => (doubt ? [doubt] : []);
-
-const cannotTell = (why: string): string => `${CANNOT_TELL}, because ${why}`;
 
 const whyMissing = (name: MeasureName, run: LimitedRun): string => MEASURES[name].missing(run).why;
 

@@ -59,15 +59,13 @@ export function formatTimeAtZero(row: SeriesSummaryRow): string {
   return `${number(row.gaps ?? 0)} times, for ${gapText(asOneGap(row))} in all (longest ${gapText(row)})`;
 }
 
-/** @param limitS a gap above it gets as many decimals as it takes to show that */
-export function formatGap(row: SeriesSummaryRow, limitS?: number): string {
+function formatGap(row: SeriesSummaryRow): string {
   if (row.longest_gap_s === null) return 'the series ends before the fault';
   const precision = `(in steps of ${stepText(row)})`;
   const since = row.fault_s === null ? '' : ' from the fault on';
-  if (row.gap_start_s === null)
-    return `no reported interval${since} has zero ${throughputOf(row)} ${precision}`;
+  if (row.gap_start_s === null) return `no outage${since} shows in the ${throughputOf(row)} ${precision}`;
   return joinWithCommas(
-    `longest time at zero ${throughputOf(row)}: ${gapText(row, limitS)} ${precision}`,
+    `longest time at zero ${throughputOf(row)}: ${gapText(row)} ${precision}`,
     `from ${seriesTime(row.gap_start_s, row)}`,
     row.ends_at_zero && 'and the series ends at zero',
   );
@@ -79,17 +77,17 @@ export function gapText(row: SeriesSummaryRow, limitS?: number): string {
   if (value === null || (value === 0 && isBound)) return 'unknown';
   // without the nanosecond, a bound of 0.29 would be rounded down to 0.28
   const amount = { value: isBound ? value + 1e-9 : value, isBound };
-  return `${numberText(unitOfStep(row), amount, limitS ?? (value > 0 ? 0 : undefined))} s`;
+  return `${numberText(unitOfStep(row.step_s), amount, limitS ?? (value > 0 ? 0 : undefined))} s`;
 }
 
 export const stepText = ({ step_s }: SeriesSummaryRow): string => `${number(step_s)} s`;
 
 export function seriesTime(seconds: number, row: SeriesSummaryRow): string {
-  return `${numberText(unitOfStep(row), { value: seconds, isBound: false })} s`;
+  return `${numberText(unitOfStep(row.step_s), { value: seconds, isBound: false })} s`;
 }
 
 /** Times have as many decimals as the step. */
-function unitOfStep({ step_s }: SeriesSummaryRow): Unit {
-  const [, fraction = ''] = String(Number(step_s.toPrecision(2))).split('.');
+export function unitOfStep(stepS: number): Unit {
+  const [, fraction = ''] = String(Number(stepS.toPrecision(2))).split('.');
   return { symbol: 's', decimals: () => fraction.length };
 }

@@ -4,6 +4,7 @@ import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { DATABASES } from '../vocabulary/databases.js';
 import { kindLabelledToday } from '../vocabulary/fault-labels.js';
 import { FAULT_KINDS, NO_FAULT } from '../vocabulary/faults.js';
+import type { FinalZeros } from '../vocabulary/recovery.js';
 import { asOneTime, type StatedTimes, statedTimes } from './stated-time.js';
 
 /** What a user tells about runs that have no capture. A row of the mapping takes its place, but for `database`, `duration` and `workers`. */
@@ -22,6 +23,8 @@ export interface RunOptions {
   liftAt?: RunOptions['injectAt'];
   /** The planned duration of the load, in seconds. Default: until its last request. */
   duration?: number;
+  /** What the zeros mean with which a time series ends, unless they begin with its fault. Default: the import asks. */
+  finalZeros?: FinalZeros;
   /** The number of clients. Default: as many as the log names. */
   workers?: number;
 }

@@ -26,6 +26,11 @@ const OPTION_SCOPES: readonly OptionScope[] = [
   { names: ['oneRun', 'split'], description: 'logs of requests', appliesTo: ({ kind }) => kind === 'log' },
   { names: ['timeZone'], description: 'logs of requests', appliesTo: hasTimestamps },
   {
+    names: ['finalZeros'],
+    description: 'time series',
+    appliesTo: (location) => location.kind === 'totals' && 'series' in location.run,
+  },
+  {
     names: ['database', 'duration', 'workers'],
     description: 'runs without a capture',
     appliesTo: ({ kind }) => kind !== 'capture',

@@ -7,7 +7,7 @@ import { ONLY_TOTALS } from '../results/core/run-filters.js';
 import { RESULTS } from '../results/index.js';
 import { withSilentSeconds } from '../results/seconds.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
-import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
+import { completedImpactSql, declareDisruptionOfSeconds, OUTDATED_OWN_LOADS } from './impact-1.js';
 import { declareCorrectedWindows, withCorrectedWindows } from './overrun-windows.js';
 import { defineResultsOfFormat1 } from './results-1.js';
 import { SUPERSEDED_RESULTS } from './superseded-results.js';
@@ -51,7 +51,8 @@ export function declareResults(
     // Runs with requests get freshly computed rows, and the other runs keep their stored rows.
     if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
-    if (result === RESULTS.impact && !isCurrent) return completedImpactSql(computed);
+    if (result === RESULTS.impact && (!isCurrent || (await hasRows(catalog, OUTDATED_OWN_LOADS))))
+      return completedImpactSql(computed);
     if (isCurrent || (isStored(result) && from === 'requests' && (await lacksRequests()))) return stored;
     if (from === 'samples' || !(await lacksRequests())) return computed;
     // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed

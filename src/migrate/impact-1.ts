@@ -18,6 +18,10 @@ const COMPLETE_VERSION = 4;
 const OF_LENGTH = ['disruption_s', 'reads_hit', 'writes_hit', 'requests_hit', 'longest_down_s'];
 const OF_END = ['recovered', 'back_s', 'until_lift'];
 
+/** Version 5 missed the silences of slow probes, and took zeros of a sparse series for outages. Stated outages have not changed. */
+export const OUTDATED_OWN_LOADS = `stored_impact JOIN memory.main.runs USING (run_id) ANTI JOIN stated_outages USING (run_id)
+  WHERE definition = 5 AND workload = '${OWN_WORKLOAD}'`;
+
 /** SQL for the runs in which the writers of the 2022 benchmark met each other's locks. Version 2 took that for a disruption. */
 const MET_LOCKS = `run_id IN (SELECT run_id FROM errors WHERE reason = 'busy' AND error_class <> 'none')`;
 

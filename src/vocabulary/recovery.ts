@@ -13,3 +13,7 @@ export const ENDINGS = {
 } as const;
 
 export type Ending = keyof typeof ENDINGS;
+
+/** What the zeros at the end of a time series can mean. */
+export const FINAL_ZEROS = ['load-ended', 'outage'] as const;
+export type FinalZeros = (typeof FINAL_ZEROS)[number];

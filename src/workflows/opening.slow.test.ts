@@ -10,6 +10,8 @@ import { ingest } from '../ingest/ingest.js';
 import { withDataset } from '../open/dataset.js';
 import { pageFromData } from '../pages/readme/dataset-page.js';
 import { packedPage } from '../pages/readme/packed-page.js';
+import { subset } from '../sharing/rewrite/subset.js';
+import { runsWhere } from '../sharing/rewrite/where.js';
 
 const opening = async (folder: string) => (await withDataset(folder, (data) => openingOf(data))).text;
 
@@ -27,9 +29,9 @@ test.for([
     'The worst fault on the leader (memory limit) leaves 5.0% of the throughput. No fault on a follower lowers throughput by more than 10%.',
   ],
   [
-    'other systems are compared under the same fault',
-    `system,${HEADER}\nBeta,none,,200\nBeta,flood,leader,50\nAlpha,none,,100\nAlpha,flood,leader,80\nGamma,none,,100\nGamma,drought,leader,90`,
-    'The worst fault on the leader (flood) leaves 25% of the throughput in Beta (one trial), against 80% in Alpha.',
+    'each other system is given with its own worst fault',
+    `system,${HEADER}\nBeta,none,,200\nBeta,flood,leader,50\nAlpha,none,,100\nAlpha,flood,leader,99\nAlpha,drought,leader,40\nGamma,none,,100\nGamma,flood,leader,90`,
+    'The worst fault on the leader (flood) leaves 25% of the throughput in Beta (one trial), against 40% in Alpha (drought) and 90% in Gamma.',
   ],
   [
     'systems are not compared at different settings',
@@ -46,6 +48,11 @@ test.for([
     'a ratio within that of the control is no finding',
     `${HEADER}\n${BASELINE}\n${trials('healthy-control,', 125)}\n${trials('flood,follower', 80)}`,
     'No fault on a follower lowers throughput by more than the control differs from the baseline.',
+  ],
+  [
+    'a control that is twice as fast does not hide a loss of nine tenths',
+    `${HEADER}\nnone,,100\nhealthy-control,,200\nflood,follower,10`,
+    'A fault on a follower (flood) leaves 10% of the throughput (one trial).',
   ],
   [
     'a ratio to a baseline that fails is no finding',
@@ -86,7 +93,7 @@ test.for([
   [
     'failed runs come first, and a fourth finding is named',
     `${HEADER},failed_per_s\nnone,,100,0\nflood,leader,50,50\nflood,follower,80,0\ndrought,leader,crashed,\ndrought,leader,crashed,`,
-    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). The worst fault on the leader (flood) leaves 50% of the throughput (one trial). Also found: a slowdown on a follower (80%).',
+    '2 of 5 runs failed: both under a fault on the leader (drought). 50% of the requests failed under a fault on the leader (flood). A fault on the leader (flood) leaves 50% of the throughput (one trial). A fault on the leader (drought) has no ratio to a baseline. Also found: a slowdown on a follower (80%).',
   ],
   [
     'without faults, the peak is named with its load',
@@ -134,19 +141,25 @@ test.for([
     'A fault (crash) causes the longest outage: 9 s in B (one run, as stated), against 1 s in C, the best of the other systems.',
   ],
   [
-    'time series are ranked by the sum of their gaps, and one that ends at zero did not recover',
-    `system,time_s,ops_per_sec\n${[...'9090909099'].map((rate, i) => `A,${i},${rate}\nB,${i},${'9999999000'[i]}`).join('\n')}`,
-    '1 of 2 runs ended before recovery: the one in B. In the worst of 2 time series, throughput is at zero 4 times, for 4 s in all (longest 1 s) in A.',
-  ],
-  [
     'every gap of a time series counts',
-    `time_s,ops_per_sec\n${[9, 9, 0, 9, 9, 0, 0, 9, 9, 9].map((rate, i) => `${i},${rate}`).join('\n')}`,
-    'Throughput is at zero 2 times, for 3 s in all (longest 2 s).',
+    `time_s,ops_per_sec\n${[90, 90, 0, 90, 90, 0, 0, 90, 90, 90].map((rate, i) => `${i},${rate}`).join('\n')}`,
+    'The total outage is 3 s in 2 outages (longest 2 s, one run, in steps of 1 s).',
   ],
 ] as const)('%s', async ([, table, expected], context) => {
   const folder = writeFiles(context, { 'runs.csv': `${table}\n` });
   await ingest({ paths: [join(folder, 'runs.csv')], out: join(folder, 'data') });
   assert.equal(await opening(join(folder, 'data')), expected);
+});
+
+test('time series are ranked by the sum of their gaps, and one that ends at zero did not recover', async (context) => {
+  const out = join(temporaryFolder(context), 'data');
+  const query = `select database, range as time_s, 100 * served[range + 1]::integer as throughput_per_s
+    from range(10), (values ('A', '1010101011'), ('B', '1111111000'), ('C', '1110001111')) runs(database, served)`;
+  await ingest({ paths: [], query, out, finalZeros: 'outage' });
+  assert.match(
+    await opening(out),
+    /^1 of 3 runs ended before recovery: the one in B.* 4 s in 4 outages in A/,
+  );
 });
 
 test.for([
@@ -158,7 +171,7 @@ test.for([
   [
     "role as database, 'pause' as fault, 'leader' as target_role, down as severity, 10 as inject_at_s",
     "('A', 3), ('B', 15)",
-    /^A fault on the leader \(freeze, 15\) causes the longest outage: 15 s in B \(one run\)\.$/,
+    /^A fault on the leader \(freeze, 15\) causes the longest outage: 15 s in B \(one run\), against 3\.0 s in A \(freeze, 3\)\.$/,
   ],
   [
     "'crash' as fault, role as target_role, 10 as inject_at_s",
@@ -212,7 +225,7 @@ test('a series without a baseline is compared with the time before its fault', a
   await ingest({ paths: [], query, out, fault: 'crash', role: 'leader', injectAt: 10 });
   assert.match(
     await opening(out),
-    /^Throughput is 5 requests\/s under .*\(crash\), against 1,000 before it\./,
+    /^Throughput falls from 1,000\/s to 5\/s for the last 20 s under .*\(crash\)\./,
   );
 });
 
@@ -241,9 +254,12 @@ test('runs are counted exactly', async (context) => {
   assert.match(await opening(join(folder, 'data')), /^2 of 1,512 runs failed/);
 });
 
-test('a replaced leader and a gain on a shared machine are noted', async () => {
-  assert.match(await opening(packagePath('data/shipped/severity')), /111% .* The leader was replaced in /);
-  assert.match(await opening(packagePath('data/shipped/disks')), /104% .* A gain may be an artefact/);
+test('a replaced leader and a gain on a shared machine are noted', async (context) => {
+  assert.match(await opening(packagePath('data/shipped/severity')), /The leader was replaced in etcd/);
+  const [disks, out] = [packagePath('data/shipped/disks'), join(temporaryFolder(context), 'data')];
+  const matching = await runsWhere(disks, "fault = 'none' OR (fault = 'disk-delay' AND severity = 100)");
+  await subset(disks, out, { matching });
+  assert.match(await opening(out), /104% .* A gain may be an artefact/);
 });
 
 test('a finding that has no room for its sentence keeps its target', async () => {

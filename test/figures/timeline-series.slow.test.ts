@@ -41,7 +41,7 @@ test('the picture, caption, CSV and LaTeX values of a series agree on its outage
   ]);
   assert.deepEqual(areas.map(silenceIn), [[0, 6]]);
   assertTells(caption, '1,000/s before, 850/s during, 6 s at zero', 'in steps of 1 s');
-  assert.doesNotMatch(caption, /requests|latency|outage/i);
+  assert.doesNotMatch(caption, /requests|latency/i);
   assert.equal(values['leader/crash/throughput-during'], '850');
   assert.equal(values['leader/crash/time-at-zero'], '6');
   assert.match(

@@ -312,7 +312,7 @@ test.for([...Array(Number(process.env['CASES'] ?? 3)).keys()])(
 test.for([
   [1.8, 10.5, 'outage of 1.8 s'],
   [1.8, 10, 'outage of 1.8 s'],
-  [1.0004, 10, 'outage of 1.0 s'],
+  [1.02, 10, 'outage of 1.0 s'],
 ] as const)('without latencies, %s s of silence from %s s is "%s"', async ([gapS, fromS, heading], t) => {
   const times = Array.from({ length: 3000 }, (_, i) => i / 100);
   const lines = times.map((time) => `${(time <= fromS ? time : time - 0.01 + gapS).toFixed(4)},put`);

@@ -151,7 +151,7 @@ function closedLoopLog(latencyMsAt: (ms: number) => number, thinkMs = 0, untilMs
 }
 
 const slowedByFault = (ms: number) => (ms >= 10_000 && ms < 25_000 ? 2700 : 100);
-/** No request is sent from 20 to 30 s. The last one before that is slow, but in time. */
+/** No request is sent between 19.95 and 30 s. The last one before that is slow, but in time. */
 const pausedLog = (column: string) =>
   requestLog((second) => (second === 19.95 ? 2900 : 5))
     .replace(/^2\d[.,].*\n/gm, '')
@@ -162,8 +162,8 @@ test.for([
   ['workers that wait together', closedLoopLog(() => 2800), {}, 0],
   ['workers that think between requests', closedLoopLog(() => 2000, 300), {}, 0],
   ['workers that a fault slows', closedLoopLog(slowedByFault, 200), CRASH, 0],
-  ['a closed loop that pauses beyond its last response', pausedLog('sent_s'), {}, 10],
-  ['an open loop that pauses', pausedLog('due_s'), {}, 10],
+  ['a closed loop that pauses beyond its last response', pausedLog('sent_s'), {}, 10.05],
+  ['an open loop that pauses', pausedLog('due_s'), {}, 10.05],
 ] as const)('under a threshold of 3 s, the outage of %s', async (row, context) => {
   const [, log, options, outageS] = row;
   const data = await importLog(context, log, options, { afterS: 3 });
@@ -174,7 +174,7 @@ test.for([
 
 test('an open loop does not wait for a response, however high the threshold', async (context) => {
   const data = await importLog(context, pausedLog('due_s').replace(',2900,', ',12000,'), {}, { afterS: 15 });
-  assert.deepEqual(await data.query('SELECT disruption_s FROM impact'), [{ disruption_s: 10 }]);
+  assert.deepEqual(await data.query('SELECT disruption_s FROM impact'), [{ disruption_s: 10.05 }]);
 });
 
 test('a load that dies at the fault fails a limit, whatever the threshold', async (context) => {

@@ -62,8 +62,7 @@ test('the time until pgbench is started again is downtime, although it has no ro
 
 test('so is the time until its first row, if the fault came while it was connecting', async (t) => {
   const { table } = await measured(t, { 'log.31': pgbenchLog(8.5, 20) });
-  // only whole seconds tell when a silence began
-  assert.match(table, /^crash +down for (6\.[5-9]|7\.0) s +6\.5 s/m);
+  assert.match(table, /^crash +down for 6\.5 s +6\.5 s/m);
 });
 
 test('a log that never goes on gives a lower bound', async (t) => {

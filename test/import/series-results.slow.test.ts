@@ -97,9 +97,26 @@ test('zeros do not join across a missing row, and give a lower bound', async (co
 });
 
 test('a series that ends at zero gives a lower bound', async (context) => {
-  const data = await importMinute(context, zeroBetween(50, 60));
+  const data = await importMinute(context, zeroBetween(50, 60), { finalZeros: 'outage' });
   assert.match(await formatRunResults(data), /≥ 10 s .* the series ends at zero/);
   assert.deepEqual(await data.query('SELECT recovered FROM impact'), [{ recovered: false }]);
+});
+
+test('final zeros get a question, unless they begin with the fault', async (context) => {
+  await assert.rejects(
+    importMinute(context, zeroBetween(50, 60)),
+    /serves requests until 50 s, and then has only zeros\. .* --final-zeros load-ended\. .* --final-zeros outage/,
+  );
+  const data = await importMinute(context, zeroBetween(21, 60));
+  assert.deepEqual(await data.query('SELECT recovered FROM impact'), [{ recovered: false }]);
+});
+
+test('the zeros after a load has ended count for nothing', async (context) => {
+  const data = await importMinute(context, zeroBetween(50, 60), { finalZeros: 'load-ended' });
+  assert.deepEqual(await data.query('SELECT seconds, throughput_per_s FROM performance'), [
+    { seconds: 30, throughput_per_s: 1000 },
+  ]);
+  assert.deepEqual(await data.query('SELECT longest_gap_s FROM impact'), [{ longest_gap_s: 0 }]);
 });
 
 test('the time before and between two faults is not counted for them', async (context) => {
@@ -134,17 +151,26 @@ test('reads that continue do not hide that writes stopped', async (context) => {
   const cellsAt = (second: number) => [zeroBetween(20, 23)(second), zeroBetween(21, 29)(second)];
   const data = await importMinute(context, cellsAt, { header: 'reads_per_s,writes_per_s' });
   const { text } = await judgeLimits(data, { maxDisruptionS: 5 });
-  assert.match(text, /at zero write throughput: 8 s .* expected at most 5 s/);
+  assert.match(text, /write throughput is at zero for 8 s, expected at most 5 s/);
   assert.deepEqual(await data.query('SELECT longest_gap_s FROM impact'), [{ longest_gap_s: 2 }]);
 });
 
-test('a series without a zero passes no limit', async (context) => {
+test('a steady series passes a limit on its outage, unless its steps could hide a longer one', async (context) => {
   const data = await importMinute(context, () => 1000);
-  for (const limits of [{ maxDisruptionS: 5 }, { maxDowntimeS: 5 }, { maxLost: 0 }]) {
-    const { passed, text } = await judgeLimits(data, limits);
-    assert.equal(passed, false);
-    assert.match(text, /inconclusive, because a time series does not show/);
-  }
+  assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, true);
+  assert.match(
+    (await judgeLimits(data, { maxDisruptionS: 1.5 })).problems.join(),
+    /inconclusive, because its steps of 1 s may hide an outage of 2 s/,
+  );
+  assert.match((await judgeLimits(data, { maxLost: 0 })).problems.join(), /inconclusive/);
+});
+
+test('a series whose throughput stays low passes no limit', async (context) => {
+  const data = await importMinute(context, (second) => (second < 20 ? 1000 : 100));
+  assert.match(
+    (await judgeLimits(data, { maxDisruptionS: 100 })).problems.join(),
+    /inconclusive, because service was worse .*throughput 10% for the last 40 s/,
+  );
 });
 
 test('the page of a run says what its series shows', async (context) => {

@@ -135,7 +135,7 @@ test('verify notices a stale summary', async (context) => {
 test.for([
   ['label,block_id,threads,ops_per_sec\nbaseline,1,8,1000\nslow-disk,1,8,200\n', /fault=label/],
   [
-    `second,ops_per_sec,label\n${[...Array(12).keys()].map((s) => (s > 8 ? `${s},0,down` : `${s},100${s},ok`)).join('\n')}`,
+    `second,ops_per_sec,label\n${[...Array(12).keys()].map((s) => (s > 5 && s < 9 ? `${s},0,down` : `${s},100${s},ok`)).join('\n')}`,
     /Read a time series/,
   ],
 ] as const)(

@@ -66,7 +66,9 @@ async function whyNoOthers(
   findings: readonly Finding[],
   words: SubjectWords,
 ): Promise<string[]> {
-  const ofRoles = (await roleResults(data)).flatMap((result) => remarksOnRole(result, words));
+  // beside a drop, a mean that hides it must not call the fault harmless
+  const hasDrop = findings.some(({ type }) => type === 'drop');
+  const ofRoles = hasDrop ? [] : (await roleResults(data)).flatMap((result) => remarksOnRole(result, words));
   const hasNothing = findings.length + ofRoles.length === 0;
   const hasOutage = findings.some(({ type }) => type === 'outage' || type === 'no-recovery');
   return [

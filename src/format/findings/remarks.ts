@@ -1,17 +1,18 @@
 // What follows the findings: their caveats, and why there are no others.
 
+import { counted } from '../../common/counted.js';
 import { orEmpty, type Queryable } from '../../results/core/query.js';
 import { hasOutage, impacts, worstFirst } from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { isRate, MAX_HARMLESS_CHANGE, showsHarm } from '../../results/findings/effects.js';
 import type { Finding } from '../../results/findings/finding.js';
 import type { RoleResult } from '../../results/findings/slowdowns.js';
-import { seriesMeans } from '../../results/performance/series-means.js';
 import {
   type ConfigurationSummary,
   isMeasured,
   measuredSummaries,
 } from '../../results/performance/summaries.js';
+import { outageByRun, type RunOutage } from '../../results/runs/run-outages.js';
 import { isFault, NO_FAULT } from '../../vocabulary/faults.js';
 import { ADVICE_ON_GAIN, NOTES } from '../../vocabulary/notes.js';
 import { formatFailedPercent } from '../failed-runs.js';
@@ -29,10 +30,27 @@ export function caveatsOn(finding: Finding, words: SubjectWords): string[] {
   const hasGain = shown.some(({ notes }) => notes.some((note) => ADVICE_ON_GAIN.has(note)));
   const systems = replaced.map(words.inSystem).join(' and');
   return [
+    ...remarksOnUnrated(finding.unrated, words),
     ...(replaced.length > 0 ? [`The leader was replaced${systems}.`] : []),
     ...(hasGain ? ['A gain may be an artefact, because the nodes share one machine.'] : []),
   ];
 }
+
+function remarksOnUnrated(
+  [first, ...others]: readonly ConfigurationSummary[],
+  words: SubjectWords,
+): string[] {
+  if (!first) return [];
+  const more =
+    others.length > 0
+      ? `, and neither ${others.length > 1 ? 'have' : 'has'} ${counted(others.length, 'other')}`
+      : '';
+  const lack = isMeasured(first) && !first.baseline && !more ? 'baseline' : 'ratio to a baseline';
+  return [`A ${nameOf(first, words)} has no ${lack}${more}.`];
+}
+
+const nameOf = (summary: ConfigurationSummary, words: SubjectWords): string =>
+  words.target(summary) + words.details(summary) + words.inSystem(summary);
 
 /** The ratios to a baseline that fails are no findings, but their harm must not go unmentioned. */
 export function remarksOnUnhealthy({ unreliable }: RoleResult, words: SubjectWords): string[] {
@@ -49,15 +67,13 @@ export function remarksOnUnhealthy({ unreliable }: RoleResult, words: SubjectWor
 export function remarksOnRole(result: RoleResult, words: SubjectWords): string[] {
   const { finding, effects, objections } = result;
   if (finding || objections.has('unhealthy baseline')) return [];
-  const nameOf = (summary: ConfigurationSummary) =>
-    words.target(summary) + words.details(summary) + words.inSystem(summary);
   if (effects.length > 0) {
     const alone = objections.get(undefined)?.find((summary) => isMeasured(summary) && !summary.baseline);
-    return [...(alone ? [`A ${nameOf(alone)} has no baseline.`] : []), harmlessSentence(result)];
+    return [...remarksOnUnrated(alone ? [alone] : [], words), harmlessSentence(result)];
   }
   const [missed] = objections.get('no effect') ?? [];
   return missed && objections.size === 1
-    ? [`The ${nameOf(missed)} shows nothing, because ${whyMissed(missed)}.`]
+    ? [`The ${nameOf(missed, words)} shows nothing, because ${whyMissed(missed)}.`]
     : [];
 }
 
@@ -89,6 +105,8 @@ export async function remarksOnOutage(
   isOnlyResult: boolean,
 ): Promise<string[]> {
   const observed = (await orEmpty(impacts(data))).filter(hasOutage);
+  const series = [...(await outageByRun(data)).values()].filter(({ source }) => source === 'series');
+  if (isOnlyResult && observed.length === 0 && series.length > 0) return remarksOnSeries(series);
   const expected = observed.filter(
     (impact) => losesLeaderOrPeer(impact) || (isOnlyResult && isFault(impact.fault)),
   );
@@ -98,11 +116,16 @@ export async function remarksOnOutage(
   return [`${capitalize(outcome)}${expected.length > 1 ? ', at worst,' : ''}${words.where(worst)}.`];
 }
 
+function remarksOnSeries(series: readonly RunOutage[]): string[] {
+  const isKnown = series.every(({ seconds, isBound }) => seconds !== null && !isBound);
+  const stepS = series.reduce((longest, run) => Math.max(longest, run.stepS ?? 0), 0);
+  return isKnown ? [`No outage shows in steps of ${number(stepS)} s.`] : [];
+}
+
 /** For a dataset that has no other result. */
 export async function remarksOnThroughput(data: Queryable, words: SubjectWords): Promise<string[]> {
   const all = await measuredSummaries(data);
-  if (all.some(({ fault }) => isFault(fault)))
-    return [...(await largestDrop(data, words)), 'No fault has a ratio to runs without a fault.'];
+  if (all.some(({ fault }) => isFault(fault))) return ['No fault has a ratio to runs without a fault.'];
   // the throughput of an open loop only repeats its rate
   const closedLoops = all.filter(({ arrivals, fault }) => arrivals !== 'open' && fault === NO_FAULT);
   const rateOf = ({ means }: ConfigurationSummary): number => means.throughput_per_s?.value ?? 0;
@@ -110,15 +133,4 @@ export async function remarksOnThroughput(data: Queryable, words: SubjectWords):
   if (!peak || rateOf(peak) === 0) return [];
   const rate = `${number(rateOf(peak))} ${peak.kind}s/s${words.inSystem(peak)} (${formatTrials(peak.rows.length)})`;
   return [`Without a fault${words.details(peak)}, throughput reaches ${rate}.`];
-}
-
-/** A time series has the time before its fault to compare with. */
-async function largestDrop(data: Queryable, words: SubjectWords): Promise<string[]> {
-  const timed = (await seriesMeans(data)).flatMap(({ configuration, before, during }) =>
-    before?.value && during ? { configuration, before: before.value, during: during.value } : [],
-  );
-  const [worst] = timed.sort((a, b) => a.during / a.before - b.during / b.before);
-  if (!worst) return [];
-  const rate = `${number(worst.during)} ${worst.configuration.kind}s/s${words.where(worst.configuration)}`;
-  return [`Throughput is ${rate}, against ${number(worst.before)} before it.`];
 }

@@ -15,7 +15,7 @@ export function slowdownStatement(finding: Slowdown, words: SubjectWords): State
   const { worst, peers, further, among, role } = finding;
   const subject = subjectOf(worst);
   const [target, details] = [words.target(subject), words.details(subject)];
-  const outcome = words.inSystem(subject) + doubtAbout(worst) + againstPeers(peers, peerValue, words);
+  const outcome = words.inSystem(subject) + doubtAbout(worst) + againstPeers(worst, peers, peerValue, words);
   const rest = outcome + (further ? furtherWords(further, worst, words) : '');
   return {
     label: capitalize(among > 1 ? `worst ${target}` : target),

@@ -2,13 +2,13 @@
 
 import { counted } from '../../common/counted.js';
 import type { FailedRequests, Finding, HarmedRuns, Subject, Tally } from '../../results/findings/finding.js';
+import { formatDrop } from '../drops.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatSomeLost } from '../impact.js';
-import { formatDepth } from '../outage.js';
 import { capitalize, onRole, targetOf } from '../phrases.js';
-import { outageMeasureOf, runReading, valueText } from '../readings.js';
 import { countText } from '../units.js';
-import { outageStatement } from './outage.js';
+import { dropStatement } from './drop.js';
+import { formatRunOutage, outageStatement } from './outage.js';
 import { slowdownStatement } from './slowdown.js';
 import type { SubjectWords } from './subjects.js';
 import type { Statement, Tile } from './tile.js';
@@ -21,9 +21,18 @@ const LABELS = {
   'failed-requests': 'failed requests',
 };
 
+/** Which runs are counted, if others could not show the harm. */
+const SCOPES = {
+  inconsistent: 'with a consistency check ',
+  'lost-writes': 'with checked writes ',
+  'failed-runs': '',
+  'no-recovery': 'with outage data ',
+};
+
 export function statementOf(finding: Finding, words: SubjectWords): Statement {
   if (finding.type === 'slowdown') return slowdownStatement(finding, words);
   if (finding.type === 'outage') return outageStatement(finding, words);
+  if (finding.type === 'drop') return dropStatement(finding, words);
   const { value, detail } =
     finding.type === 'failed-requests' ? failedRequests(finding, words) : harmedRuns(finding, words);
   return { label: capitalize(LABELS[finding.type]), value, detail, sentence: `${value} ${detail}.` };
@@ -33,6 +42,7 @@ export function statementOf(finding: Finding, words: SubjectWords): Statement {
 export function briefly(finding: Finding, words: SubjectWords): string {
   const { value } = statementOf(finding, words);
   if (finding.type === 'outage') return `an outage of ${value}`;
+  if (finding.type === 'drop') return `a drop (${formatDrop(finding.drop)})`;
   if (finding.type === 'slowdown') return `a slowdown ${onRole(targetOf(finding.configuration))} (${value})`;
   return `${LABELS[finding.type]} (${value})`;
 }
@@ -54,10 +64,10 @@ function harmedRuns(
   const where = words.where(configuration);
   const link = worst.hit < total.hit ? ', including' : ':';
   const ofWorst = where && worst.runs < total.runs ? `${link} ${runsText(worst)}` : '';
-  const length = type === 'no-recovery' && longest && runReading(longest, outageMeasureOf([longest]));
-  const outage = length && length.value > 0 && `${formatDepth([longest])} for ${valueText(length)}`;
-  const ending = outage ? `; ${worst.hit > 1 ? 'in one of these, ' : ''}${outage}` : '';
-  return { value, detail: outcomeOf(finding) + ofWorst + where + ending };
+  const outage = type === 'no-recovery' && longest && formatRunOutage(longest);
+  const ending = outage ? `; ${worst.hit > 1 ? 'at worst, ' : ''}${outage}` : '';
+  const scope = finding.omitsRuns && total.runs > 1 ? SCOPES[type] : '';
+  return { value, detail: scope + outcomeOf(finding) + ofWorst + where + ending };
 }
 
 function runsText({ hit, runs }: Tally): string {

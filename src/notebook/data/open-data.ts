@@ -34,6 +34,7 @@ const OPTION_NAMES: readonly (keyof ResultsOptions)[] = [
   'injectAt',
   'liftAt',
   'duration',
+  'finalZeros',
   'workers',
 ];
 

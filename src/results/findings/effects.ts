@@ -85,12 +85,13 @@ export function factorOf(effect: Effect): number {
   return isRate(effect) ? 1 / effect.ratio.value : effect.ratio.value;
 }
 
-/** Whether a ratio is worse than 1, and further from it than 10% and than its control among `controls`. */
+/** Whether a ratio is over 10% worse than 1, and by a larger factor than its control among `controls` differs. */
 export function showsHarm(effect: Effect, controls: readonly Effect[]): boolean {
   const { baseline } = effect.configuration;
   const control = controls.find(
     (other) => other.configuration.baseline === baseline && other.metric === effect.metric,
   );
-  const noise = Math.max(MAX_HARMLESS_CHANGE, Math.abs((control?.ratio.value ?? 1) - 1));
-  return factorOf(effect) > 1 && Math.abs(effect.ratio.value - 1) > noise;
+  const controlFactor = control ? factorOf(control) : 1;
+  const isLarge = Math.abs(effect.ratio.value - 1) > MAX_HARMLESS_CHANGE;
+  return isLarge && factorOf(effect) > Math.max(controlFactor, 1 / controlFactor);
 }

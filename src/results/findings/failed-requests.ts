@@ -4,7 +4,7 @@ import { impactByRun } from '../derived/impacts.js';
 import { takesNodeAway } from '../derived/leader-losses.js';
 import { failedFraction, hasRatios, MAX_UNREPORTED_FAILURES } from '../performance/harm.js';
 import { type ConfigurationSummary, measuredSummaries } from '../performance/summaries.js';
-import { seriesByRun } from '../runs/series-summary.js';
+import { outageByRun } from '../runs/run-outages.js';
 import { outageFigures, performanceFigures } from './figures.js';
 import type { Finding } from './finding.js';
 
@@ -25,9 +25,9 @@ function withAllRequests(
 /** Finds the configuration with the largest fraction of failed requests, with or without a fault. */
 export async function failedRequests(data: Queryable): Promise<Finding[]> {
   const impacts = await impactByRun(data);
-  const series = await seriesByRun(data);
+  const outages = await outageByRun(data);
   const wasDown = ({ trials }: ConfigurationSummary) =>
-    trials.some(({ run_id }) => impacts.get(run_id)?.disruption_s || series.get(run_id)?.worst.longest_gap_s);
+    trials.some(({ run_id }) => outages.get(run_id)?.seconds && outages.get(run_id)?.source !== 'stated');
   const beganHealthy = ({ trials }: ConfigurationSummary) =>
     trials.every(({ run_id }) => impacts.get(run_id)?.healthy_before);
   // the failures after the loss of a node are reported as its outage: their fraction depends on the length of the run

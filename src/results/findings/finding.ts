@@ -1,20 +1,21 @@
 // What a dataset shows, as data. `src/format/findings/` words it.
 
 import type { Configuration } from '../derived/configurations.js';
-import type { Impact, RunImpact } from '../derived/impacts.js';
+import type { RunImpact } from '../derived/impacts.js';
 import type { NamedConfiguration } from '../performance/attempted.js';
 import type { Role } from '../performance/order.js';
 import type { PeakComparison } from '../performance/peaks.js';
 import type { RatioEstimate } from '../performance/ratio.js';
-import type { StatedMeasure, StatedOutages } from '../performance/stated-outages.js';
+import type { StatedMeasure } from '../performance/stated-outages.js';
 import type { ConfigurationSummary } from '../performance/summaries.js';
 import type { Metric } from '../performance/table.js';
-import type { SeriesSummaryRow } from '../series/summary-table.js';
+import type { RunDrop } from '../runs/run-drops.js';
+import type { RunOutage } from '../runs/run-outages.js';
 
 /** A system, its load, and a fault with its level and role. A run that no table counts has no names. */
 export type Subject = Configuration & Partial<Omit<NamedConfiguration, 'rows'>>;
 
-export type Finding = (HarmedRuns | FailedRequests | Slowdown | LongestOutage) & {
+export type Finding = (HarmedRuns | FailedRequests | Slowdown | LongestOutage | WorstDrop) & {
   /** Where the harm was worst. */
   configuration: Subject;
   /** The figures that can show it, the best first. */
@@ -34,8 +35,10 @@ export interface HarmedRuns {
   worst: Tally;
   /** Of the runs that were hit, and have requests. */
   impacts: RunImpact[];
-  /** The one of these with the longest outage, in the finding's configuration. */
-  longest: RunImpact | undefined;
+  /** Of the runs that were hit in the finding's configuration. */
+  longest: RunOutage | undefined;
+  /** Whether other runs could not show this harm. */
+  omitsRuns: boolean;
 }
 
 export interface FailedRequests {
@@ -59,27 +62,43 @@ export interface Slowdown {
   type: 'slowdown';
   role: Role;
   worst: Effect;
-  /** The same fault and load in the other systems, the worst first. */
+  /** The worst ratio of each other system, the worst first. */
   peers: Effect[];
   /** A rise in latency that is far worse than the loss of throughput. */
   further?: Effect;
-  /** How many faults and levels were tried on the role. */
+  /** How many faults and levels on the role have a ratio. */
   among: number;
+  /** Those that have none, and so may be worse. */
+  unrated: ConfigurationSummary[];
 }
 
-/** Measured from requests, stated as a number, or seen in a time series. */
-export type Outage = { configuration: Subject; seconds: number; unrecovered: number } & (
-  | { impact: Impact }
-  | { stated: StatedOutages; measure: StatedMeasure }
-  | { series: SeriesSummaryRow }
-);
+/** The mean of a configuration's trials that recovered. */
+export interface Outage {
+  configuration: Subject;
+  /** The failover time stands in where no outage is stated. */
+  measure: StatedMeasure;
+  seconds: number;
+  medianS: number | undefined;
+  runs: RunOutage[];
+  unrecovered: number;
+  endsWithLift?: boolean;
+}
 
 export interface LongestOutage {
   type: 'outage';
   worst: Outage;
   peers: Outage[];
-  /** How many configurations, or time series, were compared. */
+  /** How many configurations were compared. */
   among: number;
   /** Whether trials that did not recover may have had a longer one. */
   omitsTrials: boolean;
+}
+
+export interface WorstDrop {
+  type: 'drop';
+  drop: RunDrop;
+  /** How many runs had one. */
+  among: number;
+  /** Of a data rate. */
+  unit: string | null | undefined;
 }

@@ -3,12 +3,12 @@ import { factorOf } from './effects.js';
 import { failedRequests } from './failed-requests.js';
 import type { Finding } from './finding.js';
 import { harmedRuns } from './harmed-runs.js';
-import { longestOutage } from './outages.js';
+import { longestOutage, worstDrop } from './outages.js';
 import { roleResults } from './slowdowns.js';
 
 /**
  * What happened in all runs, including failed ones, in a fixed order: inconsistent data, lost writes, failed runs,
- * no recovery, failed requests, the worst slowdown of each role (the largest first), and the longest outage.
+ * no recovery, failed requests, the worst slowdown of each role (the largest first), the longest outage, and the worst drop.
  */
 export const findingsOf = cached(async (data): Promise<Finding[]> => {
   const slowdowns = (await roleResults(data)).flatMap(({ finding }) => finding ?? []);
@@ -18,5 +18,6 @@ export const findingsOf = cached(async (data): Promise<Finding[]> => {
     ...(await failedRequests(data)),
     ...slowdowns,
     ...(await longestOutage(data)),
+    ...(await worstDrop(data)),
   ];
 });

@@ -3,16 +3,10 @@
 import { groupBy } from '../../common/group.js';
 import { sumOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import {
-  impactByRun,
-  isUnrecovered,
-  outageS,
-  type RunImpact,
-  statedOutageByRun,
-} from '../derived/impacts.js';
+import { impactByRun } from '../derived/impacts.js';
 import { excludedRuns } from '../performance/excluded-runs.js';
 import { allRuns } from '../runs/run.js';
-import { seriesByRun } from '../runs/series-summary.js';
+import { outageByRun, type RunOutage } from '../runs/run-outages.js';
 import { outageFigures, performanceFigures } from './figures.js';
 import type { Finding, HarmedRuns, Subject, Tally } from './finding.js';
 import { subjectByRun } from './subjects.js';
@@ -55,12 +49,11 @@ async function failures(data: Queryable): Promise<Outcome[]> {
 }
 
 async function recoveries(data: Queryable): Promise<Outcome[]> {
-  const stated = [...(await statedOutageByRun(data)).values()];
-  const measured = [...(await impactByRun(data)).values()].filter(({ recovered }) => recovered !== null);
-  const outcomes = [...measured, ...stated].map((run) => ({ runId: run.run_id, isHit: isUnrecovered(run) }));
-  for (const [runId, { kinds }] of await seriesByRun(data))
-    outcomes.push({ runId, isHit: kinds.some(({ ends_at_zero }) => ends_at_zero) });
-
+  const known = [...(await outageByRun(data)).values()].filter(({ isUnrecovered }) => isUnrecovered !== null);
+  const outcomes = known.map(({ run_id, isUnrecovered }) => ({
+    runId: run_id,
+    isHit: Boolean(isUnrecovered),
+  }));
   const subjects = await subjectByRun(data);
   const cutShort = await runsExcludedFor(data, 'toolkit');
   return outcomes.filter(({ runId }) => subjects.get(runId)?.setting !== undefined && !cutShort.has(runId));
@@ -77,16 +70,16 @@ async function countHarm(
   outcomes: readonly Outcome[],
 ): Promise<Finding[]> {
   const subjects = await subjectByRun(data);
-  const byRun = await impactByRun(data);
-  const impactsOf = (some: readonly Outcome[]) =>
+  const ofHitRuns = <T>(some: readonly Outcome[], byRun: ReadonlyMap<string, T>) =>
     some.flatMap(({ runId, isHit }) => (isHit && byRun.get(runId)) || []);
+  const outages = await outageByRun(data);
 
   const bySubject = groupBy(outcomes, ({ runId }) => subjects.get(runId));
   const candidates = [...bySubject].map(([subject, own]) => ({
     subject,
     ...tally(own),
     amount: sumOf(own.map(({ amount }) => amount ?? 0)),
-    longest: impactsOf(own).sort((a, b) => outageS(b) - outageS(a))[0],
+    longest: ofHitRuns(own, outages).sort((a, b) => lengthOf(b) - lengthOf(a))[0],
   }));
   const [first] = candidates.sort(
     (a, b) =>
@@ -98,11 +91,12 @@ async function countHarm(
   if (!first?.subject || first.hit === 0) return [];
   const { subject: configuration, hit, runs, longest } = first;
   const figures = [...ownFigures(type, configuration), ...(await outageFigures(data, configuration))];
-  const [total, impacts] = [tally(outcomes), impactsOf(outcomes)];
-  return [{ type, configuration, figures, total, worst: { hit, runs }, impacts, longest }];
+  const [total, impacts] = [tally(outcomes), ofHitRuns(outcomes, await impactByRun(data))];
+  const omitsRuns = total.runs < (await failures(data)).length;
+  return [{ type, configuration, figures, total, worst: { hit, runs }, impacts, longest, omitsRuns }];
 }
 
-const lengthOf = (run?: RunImpact): number => (run ? outageS(run) : 0);
+const lengthOf = (run?: RunOutage): number => run?.seconds ?? 0;
 
 function tally(outcomes: readonly Outcome[]): Tally {
   return { hit: outcomes.filter(({ isHit }) => isHit).length, runs: outcomes.length };

@@ -71,6 +71,9 @@ function worstSlowdown(
       systemOf(other) === systemOf(configuration) &&
       faultOf(other) === faultOf(configuration),
   );
+  const keyOf = (summary: ConfigurationSummary) => `${systemOf(summary)}\n${faultOf(summary)}`;
+  const rated = new Set(all.map((effect) => keyOf(effect.configuration)));
+  const unrated = faults.filter((summary) => !rated.has(keyOf(summary)) && !objectionTo(summary));
   const plots = performanceFigures(configuration, rate && !peaks ? 'throughput' : 'latency');
   return {
     type: 'slowdown',
@@ -80,7 +83,8 @@ function worstSlowdown(
     worst,
     peers: peersOf(worst, alike),
     further: rate && latency,
-    among: new Set(faults.map(faultOf)).size,
+    among: new Set(all.map((effect) => faultOf(effect.configuration))).size,
+    unrated: [...groupBy(unrated, keyOf).values()].flatMap((same) => same.slice(0, 1)),
   };
 }
 

@@ -32,21 +32,20 @@ export function faultOf(subject: Subject): string {
   return [formatFaultVariant(subject), levelKey(subject), subject.target_role].join('\n');
 }
 
-/** Returns for each other system the first of `ranked` with the fault, the load and the settings of `worst`. */
+export const loadKeyOf = ({ workers, rate }: Subject): string => `${workers} ${rate}`;
+
+/** Returns the first of `ranked` for each other system that was also run with the load and the settings of `worst`. */
 export function peersOf<T extends { configuration: Subject }>(worst: T, ranked: readonly T[]): T[] {
   const own = worst.configuration;
-  const loadOf = (subject: Subject) => [faultOf(subject), subject.workers, subject.rate].join('\n');
   const settingsOf = (subject: Subject) => `${subject.client_settings} ${subject.node_settings}`;
-  const alike = ranked.filter(({ configuration }) => loadOf(configuration) === loadOf(own));
-  const bySystem = groupBy(alike, ({ configuration }) => systemOf(configuration));
+  const alike = ranked.filter(({ configuration }) => loadKeyOf(configuration) === loadKeyOf(own));
 
-  // each built-in database comes with its own settings, which only matter if it was tried with several
-  const hasOneSetup = (subject: Subject) =>
-    subject.source === 'measured' && bySystem.get(systemOf(subject))?.length === 1;
+  // each built-in database comes with its own settings
   const isPeer = ({ configuration: other }: T) =>
     settingsOf(other) === settingsOf(own) ||
-    (other.database !== own.database && hasOneSetup(other) && hasOneSetup(own));
-  return [...bySystem].flatMap(
-    ([system, ofSystem]) => (system !== systemOf(own) && ofSystem.find(isPeer)) || [],
+    (other.database !== own.database && other.source === 'measured' && own.source === 'measured');
+  const systems = new Set(alike.filter(isPeer).map(({ configuration }) => systemOf(configuration)));
+  return [...groupBy(ranked, ({ configuration }) => systemOf(configuration))].flatMap(([system, [first]]) =>
+    first && system !== systemOf(own) && systems.has(system) ? first : [],
   );
 }

@@ -3,6 +3,7 @@ import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { NumberedRows, type RunRequests, spanOf } from '../core/digest.js';
 import { gapsOf } from '../core/gaps.js';
+import { withDroppedInKinds } from './dropped-requests.js';
 
 /** The reads, or the writes, that were due in one second. Times are in s from the start of the load. */
 export interface Cell {
@@ -16,7 +17,10 @@ export interface Cell {
   slow: number;
   /** The sum of the latencies of the requests in time. Missing if the requests are not stored. */
   waitNs?: number;
-  /** When the last response came that was slow, and only in time because the threshold was raised. */
+  /** Only for a tool's log whose requests are stored: when its first and its last request were due. */
+  firstDueS?: number;
+  lastDueS?: number;
+  /** When its last response in time came. Other loads only note one that was in time because the threshold was raised. */
   awaitedS?: number;
   /** When the last of the late requests ended. */
   endedS?: number;
@@ -36,6 +40,8 @@ export interface Wait {
   readonly kind: string | undefined;
   /** The share of the load that is missing. */
   readonly share: number;
+  /** When a silence began, if that is known exactly. */
+  readonly fromS?: number;
   /** When the answer came. Undefined if only the silence of the whole second is known. */
   readonly untilS?: number;
 }
@@ -60,20 +66,12 @@ export interface Load {
   /** The seconds of stalls that also recur before the fault. `cells` leaves out their late requests. */
   readonly routineSeconds?: ReadonlySet<number>;
   longestGapS(): number;
-  /** Missing if the requests are not stored. */
-  gapAfterFault?(): GapAfterFault | undefined;
-}
-
-/** The longest time without a success after the fault, and the length of the longest before it. */
-interface GapAfterFault {
-  readonly fromS: number;
-  readonly toS: number;
-  readonly longestBeforeS: number;
 }
 
 export function loadOf(run: RunRequests, workers: number | null): Load {
   const toS = (ns: number | null) => (ns === null ? null : ns / 1e9);
   const [durationS, lateAfterS] = [run.endNs / 1e9, run.lateAfterNs / 1e9];
+  const kinds = withDroppedInKinds(run.kinds);
   return {
     durationS,
     faultS: toS(run.faultNs),
@@ -83,21 +81,9 @@ export function loadOf(run: RunRequests, workers: number | null): Load {
     isOwn: run.workload === OWN_WORKLOAD,
     fillsStore: run.workload === FILLING_WORKLOAD,
     workers,
-    cells: cellsOf(run, durationS, lateAfterS),
-    requests: run.kinds,
+    cells: cellsOf({ ...run, kinds }, durationS, lateAfterS),
+    requests: kinds,
     longestGapS: () => gapsOf(run).longestNs / 1e9,
-    gapAfterFault: () => gapAfterFault(run),
-  };
-}
-
-function gapAfterFault(run: RunRequests): GapAfterFault | undefined {
-  if (!run.faultNs) return undefined;
-  const { longestNs, longestEndNs } = gapsOf(run);
-  const before = gapsOf({ ...run, faultNs: null, endNs: run.faultNs });
-  return {
-    fromS: (longestEndNs - longestNs) / 1e9,
-    toS: longestEndNs / 1e9,
-    longestBeforeS: before.longestNs / 1e9,
   };
 }
 
@@ -115,25 +101,32 @@ export function slowResponseS({ due, done }: RequestArrays, i: number): number |
 const CANCELLED_WITHIN_S = 0.01;
 
 function cellsOf({ kinds, workload }: RunRequests, durationS: number, lateAfterS: number): Cell[] {
-  const cells = kinds.flatMap((arrays) => {
+  const isOwn = workload === OWN_WORKLOAD;
+  const rowsByKind = new Map<string, NumberedRows<Cell>>();
+  for (const arrays of kinds) {
     const { kind, length, outcome, due, done, cause, causes } = arrays;
-    const rows = new NumberedRows(
-      (second): Cell => ({ second, kind, offered: 0, late: 0, refused: 0, slow: 0 }),
-    );
+    const rows =
+      rowsByKind.get(kind) ??
+      new NumberedRows((second): Cell => ({ second, kind, offered: 0, late: 0, refused: 0, slow: 0 }));
+    rowsByKind.set(kind, rows);
     for (let i = 0; i < length; i++) {
       const cell = rows.get(spanOf(due[i]!, 1e9));
+      const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];
+      if (isOwn) {
+        cell.firstDueS = Math.min(cell.firstDueS ?? dueS, dueS);
+        cell.lastDueS = Math.max(cell.lastDueS ?? dueS, dueS);
+      }
       if (isInTime(arrays, i, lateAfterS)) {
         cell.offered++;
         cell.waitNs = (cell.waitNs ?? 0) + (done[i]! - due[i]!);
-        const awaitedS = slowResponseS(arrays, i);
-        if (awaitedS !== undefined) cell.awaitedS = Math.max(cell.awaitedS ?? 0, awaitedS);
+        const isAwaited = isOwn || slowResponseS(arrays, i) !== undefined;
+        if (isAwaited && doneS > (cell.awaitedS ?? 0)) cell.awaitedS = doneS;
         continue;
       }
-      const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];
       const { reason, error_class } = causes[cause[i]!]!;
       // The writers of the 2022 benchmark meet each other's locks, and try again at once. Only its requests have an error class
       if (reason === 'busy' && error_class !== null) continue;
-      const wasCancelled = workload === OWN_WORKLOAD && Math.abs(doneS - durationS) < CANCELLED_WITHIN_S;
+      const wasCancelled = isOwn && Math.abs(doneS - durationS) < CANCELLED_WITHIN_S;
       // the end of the load came before this request could be late
       if ((reason === 'run_ended' || wasCancelled) && dueS > durationS - lateAfterS) continue;
       cell.offered++;
@@ -150,7 +143,7 @@ function cellsOf({ kinds, workload }: RunRequests, durationS: number, lateAfterS
         cell.queuedUntilS = Math.max(cell.queuedUntilS ?? 0, dueS + lateAfterS);
       rows.get(Math.floor(doneS));
     }
-    return rows.all();
-  });
+  }
+  const cells = [...rowsByKind.values()].flatMap((rows) => rows.all());
   return cells.filter(({ second }) => second >= 0 && second < durationS).sort((a, b) => a.second - b.second);
 }

@@ -8,7 +8,6 @@ import { type Cell, type Load, loadOf } from './load.js';
 import { compareEnd, MAX_STRAYS } from './recovered.js';
 import { withoutRoutineStalls } from './routine.js';
 import { isAroundLift, MAX_LATE_SHARE, shareOf, tallyOf } from './rules.js';
-import { shortSilence } from './short-silence.js';
 import { lengthOf, type Span, spansOf } from './spans.js';
 import { type Stretch, stretchesOf, withLastingErrors } from './stretches.js';
 import { sustainedErrors } from './sustained.js';
@@ -64,8 +63,7 @@ export function outageOf(load: Load, before: Before = beforeFault(load)): Outage
   if (before.wasDown) return { recovered: false, healthy_before: false };
   if (isSlowThroughout(load)) return { healthy_before: false, share_before: lateShareOf(load.cells) };
   const since = load.cells.filter(({ second, kind }) => second >= before.fromSecond && before.tells(kind));
-  const { spans: lateSpans, ending, after } = judge(load, since, before);
-  const spans = lateSpans.length > 0 ? lateSpans : shortSilence(load);
+  const { spans, ending, after } = judge(load, since, before);
   // whole seconds tell that a load was silent. Its longest gap tells exactly for how long
   const gapS = spans.some(({ waits }) => waits.length > 0) ? load.longestGapS() : 0;
   const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > load.lateAfterS ? gapS : 0);

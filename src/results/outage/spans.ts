@@ -40,13 +40,17 @@ export function spansOf(load: Load, stretches: readonly Stretch[], hasErrors: bo
     const { firstSecond, lastSecond, bad, waits } = stretch;
     const count = counts[i];
     const [firstPart, lastPart] = edgeParts(stretch);
-    const fromS = count && count.firstS < firstSecond + 1 ? count.firstS : firstSecond + 1 - firstPart;
+    const starts = [count?.firstS, ...waits.map((wait) => wait.fromS)].map((startS = Infinity) => -startS);
+    const exactS = -maxOf(starts);
+    const fromS = exactS < firstSecond + 1 ? exactS : firstSecond + 1 - firstPart;
+    const roughEndS =
+      waits.at(-1)?.fromS === undefined ? Math.max(lastSecond + lastPart, fromS + firstPart) : 0;
     const isOpenEnded = count?.resumedS === undefined && lastSecond + 1 >= load.durationS;
     const excusedS = latencyS > PRECISION_S && bad.every(({ slow }) => slow === 0) ? latencyS : 0;
     const resumedS =
       count?.resumedS && Math.max(Math.min(count.resumedS, count.lastS + gapS), count.resumedS - excusedS);
     const ends = [
-      count ? (resumedS ?? count.lastS + gapS) : Math.max(lastSecond + lastPart, fromS + firstPart),
+      count ? (resumedS ?? count.lastS + gapS) : roughEndS,
       ...bad.map(({ queuedUntilS = 0 }) => queuedUntilS),
       ...waits.map(({ second, untilS }) => untilS ?? second + 1),
     ];
@@ -93,9 +97,9 @@ function countRequests(
   for (const [i, { firstSecond, lastSecond }] of stretches.entries())
     for (let second = firstSecond; second <= lastSecond + 1; second++) bySecond.set(second, all[i]);
   if (bySecond.size === 0) return;
+  for (const { kind } of requests) for (const counts of all) counts?.byKind.set(kind, { ...NONE });
   for (const arrays of requests) {
     const { kind, length, due, done } = arrays;
-    for (const counts of all) counts?.byKind.set(kind, { ...NONE });
     for (let i = 0; i < length; i++) {
       const counts = bySecond.get(spanOf(due[i]!, 1e9));
       const dueS = due[i]! / 1e9;

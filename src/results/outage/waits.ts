@@ -3,7 +3,8 @@ import { MIN_MISSING } from '../core/late-seconds.js';
 import type { Before } from './before.js';
 import { idleWorkers } from './idle-workers.js';
 import type { Cell, Load, Wait } from './load.js';
-import { MAX_LATE_SHARE, normalPauseS, pausesBetween, tallyOf } from './rules.js';
+import { MAX_LATE_SHARE, normalPauseS, tallyOf } from './rules.js';
+import { silences } from './silences.js';
 
 /** A closed loop also sends less by chance. Only so large a share of its requests counts as missing. */
 const MIN_MISSING_SHARE = 1 / 3;
@@ -79,28 +80,4 @@ function stalledKinds({ durationS }: Load, since: readonly Cell[], normalS: numb
       return secondsIn(second + 1, toS).map((one) => ({ second: one, kind, share: 1 }));
     }),
   );
-}
-
-/** No request was due for so long that the load must have stopped, as pgbench does when it loses its connection. */
-function silences({ cells, durationS, faultS, isOpen }: Load, fromSecond: number): Wait[] {
-  const busy = [...new Set(cells.filter(({ offered }) => offered > 0).map(({ second }) => second))];
-  const perS = tallyOf(cells).offered / ((busy.at(-1) ?? 0) + 1);
-  // a load that is still connecting when the fault comes has no row before its silence
-  const marks = faultS === null ? busy : [-1, ...busy];
-  const normalS = normalPauseS(pausesBetween(busy), faultS);
-  const bySecond = groupBy(cells, ({ second }) => second);
-  let awaitedS = -Infinity;
-  return marks.flatMap((second, i) => {
-    const next = marks[i + 1] ?? Math.floor(durationS);
-    for (const cell of bySecond.get(second) ?? []) awaitedS = Math.max(awaitedS, cell.awaitedS ?? -Infinity);
-    // a load that waits for a response in time has not stopped. An open loop waits only at its end
-    const canWait = !isOpen || i === marks.length - 1;
-    const lastActive = canWait ? Math.max(second, Math.floor(awaitedS)) : second;
-    if (next - lastActive - 1 < Math.max(normalS + 1, MIN_MISSING / perS)) return [];
-    return secondsIn(Math.max(second + 1, fromSecond), next).map((one) => ({
-      second: one,
-      kind: undefined,
-      share: 1,
-    }));
-  });
 }

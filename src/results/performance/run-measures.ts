@@ -10,7 +10,7 @@ import { impactByRun, type RunImpact, statedOutageByRun } from '../derived/impac
 import { leaderLosses, losesLeaderOrPeer, type TrialRecovery } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import { type SeriesSummary, seriesByRun } from '../runs/series-summary.js';
-import { POSSIBLE_GAPS_SQL } from '../series/summary-table.js';
+import { type Course, coursesByRun } from '../series/courses.js';
 import { failedFraction, successRate } from './harm.js';
 import { type Measured, type MeasuredRow, measuredByRun, withMeasurements } from './measured.js';
 import { hasOutage } from './notes.js';
@@ -70,7 +70,7 @@ interface RunResults {
   recoveries: ReadonlyMap<string, TrialRecovery>;
   impacts: ReadonlyMap<string, RunImpact>;
   series: ReadonlyMap<string, SeriesSummary>;
-  possibleGaps: ReadonlyMap<string, number>;
+  courses: ReadonlyMap<string, Course[]>;
 }
 
 /** Returns an entry for each run and operation type, including the runs that failed. */
@@ -107,15 +107,14 @@ async function readRunResults(data: Queryable): Promise<RunResults> {
   const losses = await orEmpty(leaderLosses(data));
   const recoveries = losses.flatMap((loss) => loss.recovered);
   const series = await seriesByRun(data);
-  const possibleGaps =
-    series.size > 0 ? await data.query<{ run_id: string; gap_s: number }>(POSSIBLE_GAPS_SQL) : [];
+  const courses = await coursesByRun(data);
   return {
     measurements: await measuredByRun(data),
     serviceLevelOf,
     recoveries: new Map(recoveries.map((recovery) => [recovery.run, recovery])),
     impacts: await impactByRun(data),
     series,
-    possibleGaps: new Map(possibleGaps.map(({ run_id, gap_s }) => [run_id, gap_s])),
+    courses,
   };
 }
 
@@ -160,7 +159,7 @@ function measureRun(
       row.failed_per_s === null || successRate(row) === null ? null : failedFraction({ rows: [row] }),
     ...eachOf(OUTAGE_METRICS, (metric) => outages[metric]?.time ?? null),
     step_s: results.series.get(run_id)?.worst.step_s,
-    possible_gap_s: results.possibleGaps.get(run_id),
+    possible_gap_s: possibleGapS(run_id, results),
     lost_writes: lostWrites(impactOf(trial, kind, results)),
     censored: [...speed.censored, ...OUTAGE_METRICS.filter((metric) => outages[metric]?.censored)],
   };
@@ -249,6 +248,13 @@ function gapInSeries(series: SeriesSummary | undefined, kind: Kind): Duration | 
   if (!series || series.worst.longest_gap_s === null) return null;
   if (kind === 'read' && series.kinds.at(-1)?.kind !== 'read') return null;
   return { time: series.worst.longest_gap_s, censored: series.kinds.some((row) => row.is_lower_bound) };
+}
+
+/** How long the longest gap could be, where it is a lower bound although the run recovered. */
+function possibleGapS(runId: string, { series, courses }: RunResults): number | undefined {
+  const kinds = series.get(runId)?.kinds ?? [];
+  if (!kinds.some((row) => row.is_lower_bound) || kinds.some((row) => row.ends_at_zero)) return undefined;
+  return Math.max(...(courses.get(runId) ?? []).map(({ gaps }) => gaps.possibleS)) || undefined;
 }
 
 function lostWrites(impact: RunImpact | undefined): number | null {

@@ -6,18 +6,21 @@ import type { Queryable } from '../core/query.js';
 import { faultWindows } from '../derived/fault-windows.js';
 import { type Impact, impactByRun, isUnrecovered, outageS, type RunImpact } from '../derived/impacts.js';
 import { outageIntervals } from '../derived/outage-intervals.js';
+import type { Drop } from '../outage/drops.js';
+import { coursesByRun } from '../series/courses.js';
 import { type Bin, usualWidthS } from './bins.js';
 import { faultPeriods, marksByRun, type Step, stepsOf } from './milestones.js';
 import { newLeadersByRun } from './new-leaders.js';
 import { firstLeader, type NodeLine, nodeLines } from './node-use.js';
 import { type PhaseRates, phaseRatesByRun } from './phase-rates.js';
 import { allRuns } from './run.js';
+import { dropsByRun, factorOfDrop, type RunDrop } from './run-drops.js';
 import { type SentBin, sentRequests } from './sent-requests.js';
 import { silenceOf } from './silences.js';
 import { type AlignedRun, type RunToBin, storedSeries, type TimeRange, timeSeries } from './time-series.js';
 import {
-  gapsOf,
   type SeriesChoice,
+  type SeriesKind,
   type SeriesResult,
   seriesContents,
   seriesCurves,
@@ -46,6 +49,8 @@ export interface TimelineRow {
   outages: (Partial<RunImpact> & { faultS: number })[];
   /** When each outage was: for a series, and for a run without a single fault from which to count. */
   outagePeriods: TimeRange[];
+  /** Its times are those of the run, which begins at `-zeroS` on the axis. */
+  drop?: (Drop & { zeroS: number }) | undefined;
   faultPeriods: TimeRange[];
   steps: Step[];
   newLeaders: { node: string; timeS: number }[];
@@ -78,7 +83,8 @@ export async function timelineOf(
   const imported = await seriesContents(data);
   const spanS = wholeS <= MAX_ZOOM_WITH_SAME_BINS * rangeS ? wholeS : rangeS;
   const stored = await storedSeries(data);
-  const rankings = configurations.map((configuration) => trialsByOutage(configuration, runs));
+  const drops = await dropsByRun(data);
+  const rankings = configurations.map((configuration) => trialsByOutage(configuration, runs, drops));
   const medians = rankings.map((ranked) => {
     const counted = ranked.filter(({ run }) => !imported.has(run.run_id));
     const drawable = counted.filter(({ run }) => stored.has(run.run_id));
@@ -115,8 +121,7 @@ export async function timelineOf(
           bins: trial.bins,
           sent: [],
           series,
-          ...(await resultsOf(data, trial.aligned, configuration)),
-          outagePeriods: await gapsOf(data, trial.aligned, series?.kind),
+          ...(await resultsOf(data, trial.aligned, configuration, series?.kind)),
         });
     }
   }
@@ -182,11 +187,17 @@ async function alignRuns(data: Queryable, configurations: readonly Impact[]): Pr
   return runs.map((run) => ({ run, zeroS: canAlign ? onsetOf(run) || onsetOf(first) : 0 }));
 }
 
-function trialsByOutage({ trials, runs: impacts }: Impact, all: readonly AlignedRun[]): AlignedRun[] {
+function trialsByOutage(
+  { trials, runs: impacts }: Impact,
+  all: readonly AlignedRun[],
+  drops: ReadonlyMap<string, RunDrop[]>,
+): AlignedRun[] {
+  const dropOf = ({ run_id }: RunImpact) => drops.get(run_id)?.map(factorOfDrop)[0] ?? 1;
   const ranked = impacts.toSorted(
     (a, b) =>
       Number(isUnrecovered(a)) - Number(isUnrecovered(b)) ||
       outageS(a) - outageS(b) ||
+      dropOf(a) - dropOf(b) ||
       (a.longest_gap_s ?? 0) - (b.longest_gap_s ?? 0),
   );
   // a failed run has no impact
@@ -198,6 +209,7 @@ async function resultsOf(
   data: Queryable,
   { run, zeroS }: AlignedRun,
   configuration: Impact,
+  kind: SeriesKind = 'request',
 ): Promise<Omit<TimelineRow, 'configuration' | 'bins' | 'sent'>> {
   const marks = (await marksByRun(data)).get(run.run_id) ?? [];
   const windows = run.faults ? (await faultWindows(data)).get(run.run_id) : undefined;
@@ -207,6 +219,10 @@ async function resultsOf(
   const countsFromFault = periods.length === 1 || windows !== undefined;
   const needsIntervals = !countsFromFault && impact?.disruption_s;
   const intervals = needsIntervals ? (await outageIntervals(data)).get(run.run_id) : undefined;
+  const course = (await coursesByRun(data)).get(run.run_id)?.find((series) => series.kind === kind);
+  const parts =
+    course?.gaps.periods ?? intervals?.map(({ from_s, to_s }) => ({ fromS: from_s, toS: to_s })) ?? [];
+  const drop = (await dropsByRun(data)).get(run.run_id)?.find((found) => found.kind === kind);
   const rates = [...(await phaseRatesByRun(data))];
   const newLeaders = (await newLeadersByRun(data)).get(run.run_id) ?? [];
   const shifted = ([fromS, toS]: TimeRange): TimeRange => [fromS - zeroS, toS - zeroS];
@@ -217,7 +233,8 @@ async function resultsOf(
     runId: run.run_id,
     impact,
     outages: outages.map((outage) => ({ ...outage, faultS: outage.inject_at_s - zeroS })),
-    outagePeriods: (intervals ?? []).map(({ from_s, to_s }) => [from_s - zeroS, to_s - zeroS]),
+    outagePeriods: parts.map(({ fromS, toS }) => shifted([fromS, toS])),
+    drop: drop && { ...drop, zeroS },
     faultPeriods: periods.map(shifted),
     steps: stepsOf(run, marks).map(({ faults, period }) => ({ faults, period: shifted(period) })),
     newLeaders: newLeaders.map(({ node, time_s }) => ({ node, timeS: (time_s ?? 0) - zeroS })),

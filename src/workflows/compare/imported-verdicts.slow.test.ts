@@ -98,7 +98,7 @@ test.for(CASES)(
     const folder = await ingestLogs(
       context,
       { 'all.csv': `database,fault,trial,${header}\n${rows.join('')}` },
-      times,
+      form === 'series' ? { ...times, finalZeros: 'outage' } : times,
     );
     const runs = await withDataset(folder, runMetrics);
 

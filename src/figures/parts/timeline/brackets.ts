@@ -1,5 +1,6 @@
 // The bars above a timeline's throughput, which show how long the drawn trial was without service.
 
+import { formatDrop } from '../../../format/drops.js';
 import { round } from '../../../format/phrases.js';
 import { runReading, valueText } from '../../../format/readings.js';
 import { gapText } from '../../../format/series.js';
@@ -27,7 +28,18 @@ const TEXT_GAP_PX = 4;
 /** From top to bottom. */
 export function bracketsOf(row: TimelineRow): Bracket[] {
   const brackets = row.series ? [zeroBracket(row)] : [outageBracket(row), silenceBracket(row)];
-  return brackets.filter((bracket) => bracket !== undefined);
+  return [...dropBrackets(row), ...brackets.filter((bracket) => bracket !== undefined)];
+}
+
+function dropBrackets({ drop }: TimelineRow): Bracket[] {
+  if (!drop) return [];
+  return (drop.deepest ? [drop, drop.deepest] : [drop]).map((dip) => ({
+    spans: (dip === drop ? [drop, ...drop.others] : [dip])
+      .map(({ fromS, toS }) => ({ fromS: fromS - drop.zeroS, toS: toS - drop.zeroS }))
+      .sort((a, b) => a.fromS - b.fromS),
+    text: formatDrop(drop, dip),
+    colour: '$measured',
+  }));
 }
 
 function zeroBracket({ series, runId, outagePeriods }: TimelineRow): Bracket | undefined {

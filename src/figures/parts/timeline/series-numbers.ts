@@ -84,8 +84,8 @@ export function precisionSentence(rows: readonly SeriesRow[]): string {
   if (trials.every(({ failure, longest_gap_s }) => failure && !longest_gap_s))
     return 'Nothing is known of the time after the load tool ended.';
   if (!trials.some(({ longest_gap_s }) => longest_gap_s))
-    return `No reported ${step} interval${since} is at zero.`;
-  return `Time at zero is the sum of all stretches${since}, in steps of ${step}.`;
+    return `No outage${since} shows in steps of ${step}.`;
+  return `Time at zero is the sum of all outages${since}, in steps of ${step}.`;
 }
 
 export function seriesNumbers(
