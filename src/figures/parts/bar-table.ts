@@ -56,7 +56,7 @@ function wrapColumns(columns: readonly BarColumn[], tablePx: number, labelPx: nu
 /** Never splits right after a heading, or within a group. A strip that starts within a section repeats the section's heading. */
 function splitByHeight(rows: RowLayout[]): RowLayout[][] {
   const fitting = rows.filter((_, index) => totalHeight(rows.slice(0, index + 1)) <= MAX_STRIP_PX);
-  const splitIndex = fitting.findLastIndex((row) => !isHeading(row) && row.group?.isLast !== false) + 1;
+  const splitIndex = fitting.findLastIndex((row) => !isHeading(row) && row.group?.gapPx !== 0) + 1;
   if (fitting.length === rows.length || splitIndex < 2) return [rows];
 
   const remaining = rows.slice(splitIndex);

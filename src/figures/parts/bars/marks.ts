@@ -3,7 +3,7 @@
 import { round } from '../../../format/phrases.js';
 import type { Layer } from '../figure.js';
 import { layersWithRows } from '../layout/layers.js';
-import { LINE_PX, linesOf, OWN_COLOUR } from '../layout/layout.js';
+import { FONT_PX, LINE_PX, linesOf, OWN_COLOUR } from '../layout/layout.js';
 import { scaleEstimate } from '../layout/scale-estimate.js';
 import { type Axis, clamp, encodeAxis, horizontalTicks, type Interval, valueAt } from '../layout/ticks.js';
 import type { BarCell } from './types.js';
@@ -66,9 +66,13 @@ export function barLayers(bars: readonly PlacedBar[], axis: Axis, width: number,
   ] as Layer[]);
 }
 
-function baselineShade({ reference, middle }: PlacedBar, axis: Axis): Box[] {
+/** Only grouped bars are dark. */
+const heightOf = ({ isDark }: PlacedBar): number => (isDark ? FONT_PX - 1 : LINE_PX);
+
+function baselineShade(placed: PlacedBar, axis: Axis): Box[] {
+  const { reference, middle } = placed;
   if (!reference) return [];
-  return [boxOn(axis, { from: 0, to: reference, middle, height: LINE_PX }, '$neutral')];
+  return [boxOn(axis, { from: 0, to: reference, middle, height: heightOf(placed) }, '$neutral')];
 }
 
 /** A log axis has no zero for a bar to start at, so a stem leads from the baseline to the dot. */
@@ -85,7 +89,7 @@ function stem(
 /** The bar or the dot. It also carries its label and its unclipped values, for readers of the spec. */
 function valueMark(placed: PlacedBar, axis: Axis): Box & Interval & { label: string } {
   const { label, bar, middle, colour = '$measured' } = placed;
-  const height = axis.isLog ? 0 : LINE_PX;
+  const height = axis.isLog ? 0 : heightOf(placed);
   const box = boxOn(axis, { from: 0, to: bar.value, middle, height }, colour);
   return { label, ...bar, ...box };
 }

@@ -36,7 +36,8 @@ export interface CellLayout extends BarCell {
 }
 
 export const ROW_GAP_PX = 3;
-const GROUP_GAP_PX = 8;
+/** The rows of a group touch, and are only as high as their letters. */
+const GROUPED_SAVING_PX = LINE_PX + ROW_GAP_PX - FONT_PX;
 const TEXT_GAP_PX = 4;
 /** From the start of a bar to a text inside it. */
 const TEXT_INSET_PX = 3;
@@ -49,8 +50,16 @@ export function layOutRow(row: BarRow, layout: ColumnLayout): RowLayout {
   const labelLines =
     group?.labelLines ?? (cells ? linesOf(label, layout.labelPx) : boldLinesOf(label, layout.tablePx));
   const { height, barOffset } = measureRow(labelLines.length, cells ?? []);
-  const gapPx = group?.isLast ? GROUP_GAP_PX : 0;
-  return { label, group, labelLines, cells, height: height + gapPx, barOffset };
+  const gapPx = group?.gapPx ?? 0;
+  const savedPx = group ? GROUPED_SAVING_PX : 0;
+  return {
+    label,
+    group,
+    labelLines,
+    cells,
+    height: height + gapPx - savedPx,
+    barOffset: barOffset - savedPx / 2,
+  };
 }
 
 export function totalHeight(rows: readonly RowLayout[]): number {

@@ -79,6 +79,7 @@ function cellTexts({ bar, lines, barLine, textOffset }: CellLayout, row: PlacedR
 function centredTextTop(row: PlacedRow, lineCount: number): number {
   const textHeight = lineCount * LINE_PX;
   const centredOffset = row.barOffset - textHeight / 2;
+  if (row.group) return row.top + Math.max(centredOffset, -1);
   const minOffset = ROW_GAP_PX / 2;
   const maxOffset = row.height - ROW_GAP_PX / 2 - textHeight;
   return row.top + Math.max(minOffset, Math.min(centredOffset, maxOffset));

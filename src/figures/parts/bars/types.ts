@@ -14,7 +14,7 @@ export interface BarRow {
   /** A text that spans all columns. */
   remark?: string;
   /** For one of several rows that share a label: its part of that label, and whether a gap follows it. */
-  group?: { labelLines: string[]; isLast: boolean };
+  group?: { labelLines: string[]; gapPx: number };
 }
 
 export interface BarCell {

@@ -14,14 +14,14 @@ export interface GroupedSystem {
 }
 
 /** The hues of the systems' curves. Bars have no markers, so the first three also differ in brightness, for a print in grey. */
-const COLOURS = ['$strong', '$worse', '$node', '$unknown', '$muted', '$second'];
+export const SYSTEM_BAR_COLOURS = ['$strong', '$worse', '$node', '$unknown', '$muted', '$second'];
 const TEXT_GAP_PX = 4;
 
 export function barColour(systemNumber: number): string {
-  const colour = COLOURS[systemNumber];
+  const colour = SYSTEM_BAR_COLOURS[systemNumber];
   if (!colour)
     throw new UserError(
-      `the layout grouped has colours for ${COLOURS.length} systems: choose some with --database`,
+      `the layout grouped has colours for ${SYSTEM_BAR_COLOURS.length} systems: choose some with --database`,
     );
   return colour;
 }
@@ -32,6 +32,8 @@ export function groupedRows(
   systems: readonly GroupedSystem[],
   labelPx: number,
 ): BarRow[] {
+  // a warning may take a line within its group, so the gap must be larger than that
+  const groupGapPx = rows.some(({ cells }) => cells?.some(({ warning }) => warning)) ? 10 : 4;
   return rows.flatMap(({ label, cells }) => {
     if (!cells) return { label };
     const lines = linesOf(label, labelPx);
@@ -41,7 +43,11 @@ export function groupedRows(
       const isLast = index === systems.length - 1;
       const labelLines = padded.slice(index, isLast ? undefined : index + 1).filter(Boolean);
       const cell = inColour(cells[index] ?? { text: '' }, system);
-      return { label: joinWithCommas(label, system.name), cells: [cell], group: { labelLines, isLast } };
+      return {
+        label: joinWithCommas(label, system.name),
+        cells: [cell],
+        group: { labelLines, gapPx: isLast ? groupGapPx : 0 },
+      };
     });
   });
 }
