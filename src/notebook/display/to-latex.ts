@@ -21,7 +21,7 @@ export function toLatex(table: TableLike, { bold }: LatexOptions = {}): string {
   const valuesByName = tableColumns(table);
   const columns = [...valuesByName].map(([name, values]) => {
     // in another table than that of `summarize`, p may be anything, such as a rate of packet loss
-    const isPValue = name === 'p' && valuesByName.has('ratio_ci_low');
+    const isPValue = ['p', 'p_holm'].includes(name) && valuesByName.has('ratio_ci_low');
     const numbers = values.filter((value): value is number => Number.isFinite(value));
     const formatNumber = numberFormat(numbers, isPValue ? 3 : decimalsFor(numbers));
     const texts = values.map((value) => {

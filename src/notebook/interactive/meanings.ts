@@ -3,10 +3,12 @@
 import type { DataRow } from '../data/rows.js';
 import type { DrawnRows } from '../plot/drawn-rows.js';
 import { spreadFields, vegaName } from '../plot/encoding.js';
+import { SPREAD_NAMES } from '../plot/group-summaries.js';
 import type { PlotOptions } from '../plot/options.js';
 import type { Meaning, Tooltips } from './tooltips.js';
 
-export function plotTooltips(rows: DrawnRows, { interval, labels, order }: PlotOptions<DataRow>): Tooltips {
+export function plotTooltips(rows: DrawnRows, options: PlotOptions<DataRow>): Tooltips {
+  const { interval, labels, order, spread = 'ci' } = options;
   const meaningOf = (drawn: string, [axis]: string): Meaning | undefined => {
     if (axis !== 'x' && axis !== 'y') return undefined;
     const { aggregate, bins, interval: intervalColumns } = rows[axis];
@@ -14,7 +16,7 @@ export function plotTooltips(rows: DrawnRows, { interval, labels, order }: PlotO
     const { low, high, singles } = spreadFields(field);
     if (drawn === singles) return { fields: [singles], remark: 'single value' };
     if (interval && (aggregate || intervalColumns) && [field, low].includes(drawn))
-      return { fields: [field], interval: { low, high } };
+      return { fields: [field], interval: { low, high, name: SPREAD_NAMES[spread] } };
     const isMovedAside = ['(from)', '(middle)', '(to)'].includes(drawn);
     if (isMovedAside) return { fields: [field], remark: bins && 'middle of the bin' };
     return undefined;

@@ -5,7 +5,7 @@ import { type Group, groupsIn, type Mark, type ValueRef } from './vega-spec.js';
 export interface Meaning {
   /** The field of a value, or those of the two ends of a range. Empty for a field that only serves the layout. */
   fields: readonly string[];
-  interval?: { low: string; high: string };
+  interval?: { low: string; high: string; name?: string };
   /** Follows the title of the axis. */
   remark?: string;
 }
@@ -117,7 +117,7 @@ function intervalOf({ interval }: Meaning, scale: Scale): string {
   // on a logarithmic axis, the lower end may have been raised to the start of the axis
   const cut = scale.type === 'log' ? `(${low} == domain('${scale.name}')[0] ? '≤ ' : '') + ` : '';
   const range = `${cut}${formatted(low, scale)} + ' to ' + ${formatted(datum(interval.high), scale)}`;
-  return ` + (isValid(${low}) ? ' (95% confidence interval: ' + ${range} + ')' : '')`;
+  return ` + (isValid(${low}) ? ' (${interval.name ?? '95% confidence interval'}: ' + ${range} + ')' : '')`;
 }
 
 /** Returns the field that a channel shows, or the two that it spans. */

@@ -9,6 +9,7 @@ import { combinesRows } from './intervals.js';
 import {
   AGGREGATES,
   AXES,
+  CENTERS,
   channelOptions,
   hasIntervalColumns,
   INDEPENDENT,
@@ -18,6 +19,7 @@ import {
   referenceAt,
   SCALES,
   SORTS,
+  SPREADS,
   splitsOf,
 } from './options.js';
 
@@ -55,6 +57,8 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
     expected: "true, 'bars' or 'band'",
     accepts: (value) => typeof value === 'boolean' || value === 'bars' || value === 'band',
   },
+  center: CENTERS,
+  spread: SPREADS,
   points: BOOLEAN,
   legend: LEGENDS,
   withoutNotes: BOOLEAN,
@@ -138,6 +142,8 @@ const MARKS_OF_MEANS = ['bar', 'point', 'line', 'area', 'tick', 'rule'];
 /** The options that only some marks have. */
 const MARKS_WITH = {
   interval: MARKS_OF_MEANS,
+  center: [...MARKS_OF_MEANS, 'rect'],
+  spread: MARKS_OF_MEANS,
   baseline: [...MARKS_OF_MEANS, 'rect'],
   dash: ['line', 'ecdf'],
   points: [...MARKS_OF_MEANS, 'boxplot'],
@@ -168,6 +174,8 @@ export function checkOptions(options: PlotOptions<DataRow>): void {
     if (value !== false && !marks.includes(mark))
       throw new UserError(`the mark ${mark} has no "${name}"\nMarks with this option: ${marks.join(', ')}`);
   }
+  if (options.spread && options.interval === false)
+    throw new UserError('"spread" draws an interval: leave out "interval: false"');
   if (options.shade) checkRules(options.shade, { from: SHADE_END, to: SHADE_END, label: TITLE }, 'shade.');
   if (typeof facet === 'object') checkRules(facet, { row: COLUMN, column: COLUMN }, 'facet.');
   if (stack && mark !== 'bar' && mark !== 'area')
@@ -188,7 +196,7 @@ function checkIntervalColumns(options: PlotOptions<DataRow>): void {
     );
   if (combinesRows(options))
     throw new UserError(
-      'the columns in "interval" describe single rows: leave out "aggregate", "bin", "baseline" and "points"',
+      'the columns in "interval" describe single rows: leave out "aggregate", "bin", "baseline", "center", "spread" and "points"',
     );
 }
 

@@ -35,7 +35,9 @@ export function severityTitle(field: string | undefined, columns: Columns): stri
   return units.size === 1 && !isMissing(unit) ? `Severity (${unit})` : undefined;
 }
 
-/** Undefined for other columns, and for other aggregates than the mean, which is what the figures draw under these titles. */
+/** Undefined for other columns and aggregates. The figures draw means under these titles, so a mean is not named. */
 export function columnTitle(field = '', aggregate = 'mean'): string | undefined {
-  return aggregate === 'mean' ? TITLES.get(field) : undefined;
+  const title = TITLES.get(field);
+  if (aggregate === 'median') return title && `${title}, median`;
+  return aggregate === 'mean' ? title : undefined;
 }

@@ -1,14 +1,19 @@
 // The statistics of groups of rows, for `summarize` and `plot`. They are computed as those of the figures are.
 
-import { type Estimate, meanEstimate, medianEstimate, unclippedMean } from '../../results/core/interval.js';
+import {
+  type Estimate,
+  meanEstimate,
+  medianEstimate,
+  moments,
+  unclippedMean,
+} from '../../results/core/interval.js';
 import { type BlockValue, pValueOfInterval, ratioOfMeans } from '../../results/performance/ratio.js';
 import { countUnbounded, eachStatistic } from '../../results/performance/summaries.js';
 import { isPercentile } from '../../vocabulary/percentiles.js';
 import type { Columns } from '../data/rows.js';
 import { blockKey, requireSameBlocks } from './blocks.js';
 import { numberOf } from './encoding.js';
-
-export const CENTERS = ['mean', 'median'] as const;
+import type { Center, Spread } from './options.js';
 
 /** The numbers of the rows in a group. */
 type Group = readonly number[];
@@ -29,7 +34,7 @@ export interface GroupSummary {
   ratio: (Omit<Estimate, 'trials'> & { p: number | null }) | null;
 }
 
-export function summarizeGroups(grouping: Grouping, center: (typeof CENTERS)[number]): GroupSummary[] {
+export function summarizeGroups(grouping: Grouping, center: Center): GroupSummary[] {
   const { columns, field, groups, baselines } = grouping;
   const samples = groups.map((group) => sampleOf(columns, field, group));
   const hasNegatives = samples.flat().some(({ value }) => value < 0);
@@ -57,6 +62,19 @@ export function summarizeGroups(grouping: Grouping, center: (typeof CENTERS)[num
     return { estimate, ratio: { value, low, high, p: pValueOfInterval(ratio) } };
   });
 }
+
+/** The standard deviation is that of a sample, as in pandas. A single value has none. */
+export function spreadOf(sample: readonly BlockValue[]): Record<'sd' | 'min' | 'max', number> {
+  const values = sample.map(({ value }) => value).sort((a, b) => a - b);
+  const [min = Number.NaN, max = Number.NaN] = [values[0], values.at(-1)];
+  return { sd: values.length > 1 ? Math.sqrt(moments(values).variance) : Number.NaN, min, max };
+}
+
+export const SPREAD_NAMES: Record<Spread, string> = {
+  ci: '95% confidence interval',
+  sd: '± standard deviation',
+  range: 'minimum to maximum',
+};
 
 /** The values that a group has, each with its block. Infinity is one: it stands for a trial that never recovered. */
 export function sampleOf(columns: Columns, field: string, group: Group): BlockValue[] {

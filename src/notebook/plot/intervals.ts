@@ -26,6 +26,7 @@ const SUMMARY_INTERVALS = new Map<string, readonly [string, string]>([
 /** Lets `interval: true` use the intervals of `performance_summary`, if each mark is one of its rows. */
 export function impliedIntervals(columns: Columns, options: Options): Options {
   if (hasIntervalColumns(options)) return { ...options, interval: options.interval || true };
+  if (options.spread) return { ...options, interval: options.interval ?? true };
   if (!options.interval || combinesRows(options)) return options;
   for (const axis of AXES) {
     const channel = channelOptions(options[axis]);
@@ -36,9 +37,9 @@ export function impliedIntervals(columns: Columns, options: Options): Options {
   return options;
 }
 
-export function combinesRows({ x, y, color, baseline, points }: Options): boolean {
+export function combinesRows({ x, y, color, baseline, points, center, spread }: Options): boolean {
   const isGrouped = [x, y, color].map(channelOptions).some(({ aggregate, bin }) => aggregate || bin);
-  return isGrouped || baseline !== undefined || Boolean(points);
+  return isGrouped || baseline !== undefined || Boolean(points || center || spread);
 }
 
 function hasOneRowPerMark(columns: Columns, options: Options, valueAxis: Axis): boolean {

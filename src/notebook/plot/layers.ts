@@ -8,6 +8,7 @@ import { logEnds, numbersOn, spreadFields, vegaName } from './encoding.js';
 import { labelled } from './labels.js';
 import { AXES, type Axis, type PlotOptions, referenceAt } from './options.js';
 import { singleColour } from './palette.js';
+import { hasSystemBars } from './roles.js';
 import { shadeLayers } from './shade.js';
 import { MIDDLE } from './side-by-side.js';
 
@@ -40,6 +41,8 @@ export function withLayers(main: Layer, options: Options, rows: DrawnRows, value
     ...shadeLayers(options, centre['x'] ?? {}),
     // dots hide nothing, but a bar would hide them
     ...(options.mark === 'bar' ? [main, ...dots] : [...dots, main]),
+    // a light outline keeps an error bar visible on a dark bar
+    ...(hasSystemBars(options) ? intervals.map(outlineOf) : []),
     ...intervals,
     ...AXES.flatMap((axis) => referenceLayers(axis, centre, rows)),
     ...(labels ? [labels.layer] : []),
@@ -80,6 +83,11 @@ function intervalLayer(axis: Axis, main: Layer, centre: Encoding, options: Optio
     mark: runsAlongAxis && interval !== 'bars' ? band : bars,
     encoding: { ...centre, [axis]: { ...centre[axis], field: low }, [`${axis}2`]: { field: high } },
   };
+}
+
+function outlineOf(errorBars: Layer): Layer {
+  const encoding = { ...errorBars.encoding, color: { value: '$paper' } };
+  return { ...errorBars, mark: { type: 'rule', strokeWidth: 2.4 }, encoding };
 }
 
 function logStart(axis: Axis, main: Layer, rows: DrawnRows): number {

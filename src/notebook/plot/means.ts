@@ -1,4 +1,4 @@
-/** The options `interval`, `points` and `baseline` of a plot. */
+/** The options `center`, `spread`, `interval`, `points` and `baseline` of a plot. */
 
 import { UserError, unknownName } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
@@ -11,31 +11,46 @@ import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, type PlotChannel, spreadFields } from './encoding.js';
 import {
-  CENTERS,
   type Grouping,
   type GroupSummary,
   hasInfinity,
   isUnbounded,
+  SPREAD_NAMES,
+  sampleOf,
+  spreadOf,
   summarizeGroups,
 } from './group-summaries.js';
 import { mixedNotes, repeatedRunNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
-import { AXES, channelOptions, facetsOf, hasIntervalColumns, type PlotOptions, splitsOf } from './options.js';
+import {
+  AXES,
+  CENTERS,
+  channelOptions,
+  facetsOf,
+  hasIntervalColumns,
+  type PlotOptions,
+  splitsOf,
+} from './options.js';
 import { valueAxisOf } from './panel.js';
 import { gapNotes, pairingNotes } from './summary-notes.js';
 
 type Options = PlotOptions<DataRow>;
 
 const needsMean = (options: Options) =>
-  (Boolean(options.interval) && !hasIntervalColumns(options)) || options.baseline !== undefined;
+  (Boolean(options.interval) && !hasIntervalColumns(options)) ||
+  options.baseline !== undefined ||
+  Boolean(options.center);
 const needsAggregate = (options: Options) =>
   needsMean(options) || (options.points && options.mark !== 'boxplot');
 
-/** Gives the axis of values the aggregate `mean`, if an option needs one and no axis has any. */
+/** Gives the axis of values the aggregate of `center`, if an option needs one and no axis has any. */
 export async function impliedMean(columns: Columns, options: Options): Promise<Options> {
   if (!needsAggregate(options)) return options;
   const aggregates = valueChannels(options).flatMap((name) => channelOptions(options[name]).aggregate ?? []);
   const other = aggregates.find((one) => one !== 'mean' && one !== 'median');
+  const { center = 'mean' } = options;
+  const rival = options.center && aggregates.find((aggregate) => aggregate !== center);
+  if (rival) throw new UserError(`"center" is ${center}, but "aggregate" is ${rival}: leave out one of them`);
   if (other && needsMean(options))
     throw new UserError(
       `"interval" and "baseline" are for a mean or a median, not a ${other}: use aggregate: 'mean'`,
@@ -45,10 +60,10 @@ export async function impliedMean(columns: Columns, options: Options): Promise<O
   if (options.mark === 'rect') {
     if (!options.color)
       throw new UserError('a heat map with "baseline" needs the column of numbers in color');
-    return { ...options, color: { ...channelOptions(options.color), aggregate: 'mean' } };
+    return { ...options, color: { ...channelOptions(options.color), aggregate: center } };
   }
   const axis = valueAxisOf(await drawnRows(columns, options));
-  if (axis) return { ...options, [axis]: { ...channelOptions(options[axis]), aggregate: 'mean' } };
+  if (axis) return { ...options, [axis]: { ...channelOptions(options[axis]), aggregate: center } };
   // a column without values has no type, and gives an empty plot
   const isEmpty = (name: 'x' | 'y') =>
     columns.get(channelOptions(options[name]).field ?? '')?.every(isMissing);
@@ -122,8 +137,17 @@ function cellsOf(
   if (!isKnown) return { ...cells, [drawnField]: null };
   const shown = baseline ? summaries[index]?.ratio : summaries[index]?.estimate;
   if (shown && baseline) cells[drawnField] = shown.value;
-  if (shown && options.interval) Object.assign(cells, { [low]: shown.low, [high]: shown.high });
-  return cells;
+  if (!shown || !options.interval) return cells;
+  const { spread = 'ci' } = options;
+  if (spread === 'ci') return { ...cells, [low]: shown.low, [high]: shown.high };
+  const { sd, min, max } = spreadOf(sampleOf(columns, field, group));
+  const margin = sd / Number(divisor);
+  const ends =
+    spread === 'sd'
+      ? [shown.value - margin, shown.value + margin]
+      : [min, max].map((end) => end / Number(divisor));
+  const [lowEnd, highEnd] = ends.every(Number.isFinite) ? ends : [null, null];
+  return { ...cells, [low]: lowEnd, [high]: highEnd };
 }
 
 function asRatio(channel: PlotChannel, name: 'x' | 'y' | 'color', options: Options): PlotChannel {
@@ -194,12 +218,27 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   const mixed = mixedNotes(needsMean(options) ? 'means' : 'marks', groups, columns, shown);
   const notes = averaged.flatMap(({ aggregate, grouping }) => [
     ...(aggregate === 'mean' ? pairingNotes(grouping) : []),
-    ...(options.interval && needsMean(options) ? noIntervalNotes(grouping, aggregate) : []),
+    ...(options.interval && needsMean(options) ? noIntervalNotes(grouping, aggregate, options) : []),
+    ...statisticNotes(aggregate, options),
   ]);
   return [...gaps, ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)), ...new Set(notes)];
 }
 
-function noIntervalNotes(grouping: Grouping, aggregate: string): string[] {
+function statisticNotes(aggregate: string, { center, spread, interval }: Options): string[] {
+  if (!center && !spread) return [];
+  const centers = aggregate === 'median' ? 'Medians' : 'Means';
+  return [interval ? `${centers}; ${SPREAD_NAMES[spread ?? 'ci']}.` : `${centers}.`];
+}
+
+function noIntervalNotes(grouping: Grouping, aggregate: string, { spread = 'ci' }: Options): string[] {
+  if (spread !== 'ci') {
+    const { columns, field, groups } = grouping;
+    const samples = groups.map((group) => sampleOf(columns, field, group)).filter(({ length }) => length > 0);
+    const count = samples.filter((sample) => !Number.isFinite(spreadOf(sample).sd)).length;
+    return count > 0
+      ? [`No spread: ${count} of ${samples.length} marks have one value, or an infinite one.`]
+      : [];
+  }
   const isMedian = aggregate === 'median';
   if (isMedian && grouping.baselines.length > 0) return ['Ratios of medians have no interval.'];
   const summaries = summarizeGroups({ ...grouping, baselines: [] }, isMedian ? 'median' : 'mean');

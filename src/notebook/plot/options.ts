@@ -4,6 +4,8 @@ import type { DataRow } from '../data/rows.js';
 export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect', 'ecdf'] as const;
 export const SCALES = ['linear', 'log', 'time', 'nominal'] as const;
 export const AGGREGATES = ['count', 'sum', 'mean', 'median', 'min', 'max', 'q1', 'q3', 'stdev'] as const;
+export const CENTERS = ['mean', 'median'] as const;
+export const SPREADS = ['ci', 'sd', 'range'] as const;
 export const LEGENDS = [
   'bottom',
   'top',
@@ -19,6 +21,8 @@ export const SORTS = ['ascending', 'descending', 'x', '-x', 'y', '-y'] as const;
 export const AXES = ['x', 'y'] as const;
 export const INDEPENDENT = [...AXES, 'both', 'none'] as const;
 
+export type Center = (typeof CENTERS)[number];
+export type Spread = (typeof SPREADS)[number];
 export type Axis = (typeof AXES)[number];
 
 /** Editors complete the names of the columns. Any other name compiles too, because `plot` explains it better than the compiler does. */
@@ -78,6 +82,10 @@ export interface PlotOptions<R> {
   readonly withoutNotes?: boolean;
   /** Draws means, or medians, with their 95 % intervals. `true` is a band for a line along an axis, and otherwise error bars. */
   readonly interval?: boolean | 'bars' | 'band';
+  /** Draws the mean or the median of the rows that share a mark. */
+  readonly center?: Center;
+  /** What error bars show: the 95% confidence interval (the default of `interval`), ± one standard deviation, or the minimum and maximum. */
+  readonly spread?: Spread;
   /** Draws each row as a dot over its mean, or over another aggregate. */
   readonly points?: boolean;
   /**

@@ -18,7 +18,7 @@ import { withLayers } from './layers.js';
 import { coveredNote, coveredRows, equalIn } from './notes.js';
 import { type PlotOptions, splitsOf } from './options.js';
 import { singleColour } from './palette.js';
-import { hasLightColours } from './roles.js';
+import { hasLightColours, hasSystemBars } from './roles.js';
 import { type Arrangement, sideBySide } from './side-by-side.js';
 
 type Options = PlotOptions<DataRow>;
@@ -137,6 +137,11 @@ function isStackedOn(
   return stack ?? (beginsAtZero && addsUp && (mark === 'bar' || mark === 'area'));
 }
 
+function coversMarks(options: Options): boolean {
+  if (hasLightColours(options)) return false;
+  return Boolean(options.points || (options.interval && !hasSystemBars(options)));
+}
+
 function styleOf(options: Options, { values, color }: DrawnRows, isStacked: boolean): object {
   const series = () => equalIn(values, [...splitsOf(options), ...(color ? [color.field] : [])]);
   switch (options.mark) {
@@ -152,7 +157,7 @@ function styleOf(options: Options, { values, color }: DrawnRows, isStacked: bool
         binSpacing: 1 + OUTLINE_PX,
         ...(color ? {} : { stroke: singleColour(options) ?? '$strong' }),
         // dots and error bars must be seen on the bar
-        ...((options.interval || options.points) && !hasLightColours(options) ? { fillOpacity: 0.5 } : {}),
+        ...(coversMarks(options) ? { fillOpacity: 0.5 } : {}),
       };
     case 'rule':
       return { strokeWidth: 2, strokeCap: 'square' }; // the cap shows a rule of length 0

@@ -72,21 +72,30 @@ export function plot<T extends TableLike>(
 }
 
 async function drawPlot(table: TableLike | Promise<TableLike>, userOptions: Options): Promise<Drawing> {
-  const columns = columnsByAnyName(await table);
-  checkOptions(userOptions);
+  const built = await buildPlot(await table, userOptions);
   const { title = '' } = userOptions;
-  if (!hasRows(columns)) return emptyPlot(title);
+  if ('missing' in built) return emptyPlot(title, built.missing);
+  const drawing = await render(built.source, built.rows, title);
+  plotSources.set(drawing, built.source);
+  return drawing;
+}
+
+/** All of `plot` but the rendering. `missing` says what the table lacks. */
+export async function buildPlot(
+  table: TableLike,
+  userOptions: Options,
+): Promise<{ source: PlotSource; rows: DrawnRows } | { missing: string }> {
+  const columns = columnsByAnyName(table);
+  checkOptions(userOptions);
+  if (!hasRows(columns)) return { missing: 'no rows for it' };
 
   const input = await prepareInput(columns, userOptions);
   const { emptyField } = checkValues(input);
-  if (emptyField !== undefined) return emptyPlot(title, `no value in ${emptyField}`);
+  if (emptyField !== undefined) return { missing: `no value in ${emptyField}` };
 
   const coloured = withPaletteInOrder(await rowsToDraw(input), input.options);
   const { rows, options } = withRoleColours(coloured.rows, coloured.options);
-  const source = buildSource(rows, { ...input, options });
-  const drawing = await render(source, rows, title);
-  plotSources.set(drawing, source);
-  return drawing;
+  return { source: buildSource(rows, { ...input, options }), rows };
 }
 
 function hasRows(columns: Columns): boolean {
@@ -184,7 +193,7 @@ function render(source: PlotSource, rows: DrawnRows, title: string): Promise<Dra
   );
 }
 
-function specWithNotes({ specFor, notes }: PlotSource, theme?: Theme): Spec {
+export function specWithNotes({ specFor, notes }: PlotSource, theme?: Theme): Spec {
   const spec = specFor(theme);
   if (notes.length === 0) return spec as Spec;
   return { ...spec, title: notesTitle(notes) } as Spec;

@@ -1,3 +1,4 @@
+import { SYSTEM_BAR_COLOURS } from '../../figures/parts/faults/grouped.js';
 import type { DataRow } from '../data/rows.js';
 import type { DrawnRows } from './drawn-rows.js';
 import { distinctValues } from './encoding.js';
@@ -29,6 +30,13 @@ export function withRoleColours(rows: DrawnRows, options: Options): { rows: Draw
 export function hasLightColours({ palette }: Options): boolean {
   const lightColours = [...ROLE_COLOURS.values(), OTHER_COLOURS].map(({ light }) => light);
   return Array.isArray(palette) && palette.every((colour) => lightColours.includes(colour));
+}
+
+/** Whether bars have the colours of systems. They are solid, as grouped bars are in the figures. */
+export function hasSystemBars({ mark, palette }: Options): boolean {
+  return (
+    mark === 'bar' && Array.isArray(palette) && palette.every((colour) => SYSTEM_BAR_COLOURS.includes(colour))
+  );
 }
 
 function roleOf(name: unknown, options: Options): string {

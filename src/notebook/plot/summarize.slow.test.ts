@@ -34,7 +34,7 @@ test.for([RUNS, frame(RUNS)].map((table) => ({ table })))(
     const { rows, notes } = summarized(table, BY_SYSTEM);
     assert.deepEqual(
       Object.keys(rows[0] ?? {}),
-      'system fault trials mean ci_low ci_high ratio ratio_ci_low ratio_ci_high p'.split(' '),
+      'system fault trials mean ci_low ci_high ratio ratio_ci_low ratio_ci_high p p_holm'.split(' '),
     );
     assert.deepEqual(
       rows.map(({ system, fault, trials, mean, ratio }) => [system, fault, trials, mean, ratio]),
@@ -52,6 +52,37 @@ test.for([RUNS, frame(RUNS)].map((table) => ({ table })))(
 test('a median of few values has no interval, and its ratio no p-value', () => {
   const { median, ci_low, ratio, p } = summarized(RUNS, { ...BY_SYSTEM, center: 'median' }).rows[3] ?? {};
   assert.deepEqual([median, ci_low, ratio, p], [20, null, 0.1, null]);
+});
+
+test('a spread replaces the interval, and p is corrected over the rows that have one', () => {
+  const { rows } = summarized(RUNS, { ...BY_SYSTEM, spread: 'sd' });
+  assert.deepEqual([rows[0]?.['sd'], rows[0]?.['ci_low'], rows[0]?.['p_holm']], [10, undefined, null]);
+  assert.equal(rows[3]?.['p_holm'], 2 * Number(rows[3]?.['p']));
+  assert.equal(rows[1]?.['p_holm'], rows[1]?.['p']);
+  const { median, min, max } =
+    summarized(RUNS, { ...BY_SYSTEM, center: 'median', spread: 'range' }).rows[3] ?? {};
+  assert.deepEqual([median, min, max], [20, 10, 60]);
+});
+
+test.for([
+  [{ center: 'median', spread: 'range' }, [100, 90, 110, 20, 10, 60], 'Medians; minimum to maximum.'],
+  [{ spread: 'sd' }, [100, 90, 110, 30, 3.5425, 56.458], 'Means; ± standard deviation.'],
+  [{ center: 'median', spread: 'range', baseline: 'none' }, [1, 0.9, 1.1, 0.2, 0.1, 0.6], 'Medians; minimum'],
+] as const)('a plot with %j draws that, and says so', async ([options, expected, note]) => {
+  const rows = [...trials('Ours', 'none', [90, 100, 110]), ...trials('Ours', 'slow', [10, 20, 60])];
+  const drawing = await plot(rows, { mark: 'bar', x: 'tput', y: 'fault', ...options });
+  assert.ok('spec' in drawing);
+  const drawn = Object(drawing.spec).data.values.flatMap(Object.values).filter(Number.isFinite);
+  assert.deepEqual(
+    drawn.map((value: number) => Number(value.toPrecision(5))),
+    expected,
+  );
+  assert.ok(drawing.svg.includes(note));
+});
+
+test('center and aggregate must agree', async () => {
+  const x = { field: 'tput', aggregate: 'max' } as const;
+  await assert.rejects(plot(RUNS, { mark: 'bar', x, y: 'fault', center: 'median' }), /leave out one of them/);
 });
 
 test('a group without a baseline or without values keeps its row, with a note', () => {

@@ -6,12 +6,14 @@ import { UserError, unknownName } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { frameFromColumns } from '../../frames/danfo.js';
 import { groupEqualRows, isMissing } from '../../frames/values.js';
+import { holmPValues } from '../../results/core/holm.js';
 import type { Frame } from '../data/frame.js';
 import { nearestColumn } from '../data/nearest-column.js';
 import { type Columns, columnsByAnyName, type DataRow, type TableLike } from '../data/rows.js';
-import { CENTERS, type Grouping, type GroupSummary, sampleOf, summarizeGroups } from './group-summaries.js';
+import { type Grouping, type GroupSummary, sampleOf, spreadOf, summarizeGroups } from './group-summaries.js';
 import { mixedNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
+import { CENTERS, type Center, SPREADS, type Spread } from './options.js';
 import { gapNotes, pairingNotes } from './summary-notes.js';
 
 export interface SummarizeOptions {
@@ -22,22 +24,27 @@ export interface SummarizeOptions {
   /** The values that make a group a baseline, such as `{ fault: 'none' }`. It serves the groups that equal it in the other columns of `by`. */
   readonly baseline?: Readonly<Record<string, string | number | boolean | null>>;
   /** Default: `mean`. */
-  readonly center?: (typeof CENTERS)[number];
+  readonly center?: Center;
+  /** Gives the columns `ci_low` and `ci_high`, or `sd`, or `min` and `max`. Default: `ci`. */
+  readonly spread?: Spread;
 }
 
-const OPTION_NAMES = ['value', 'by', 'baseline', 'center'];
+const OPTION_NAMES = ['value', 'by', 'baseline', 'center', 'spread'];
+const SPREAD_COLUMNS = { ci: ['ci_low', 'ci_high'], sd: ['sd'], range: ['min', 'max'] } as const;
+const RATIO_COLUMNS = ['ratio', 'ratio_ci_low', 'ratio_ci_high', 'p', 'p_holm'] as const;
 
 /**
- * Returns a frame with a row for each group: its mean or median, its ratio to a baseline, their 95% confidence intervals, and a p-value.
+ * Returns a frame with a row for each group: its mean or median, its ratio to a baseline, their 95% confidence intervals, and a p-value, also corrected for the number of rows.
  * @throws UserError if a column or an option does not exist, or if a group mixes configurations
  * @example summarize(writes, { value: 'p99_ms', by: ['database', 'fault'], baseline: { fault: 'none' } })
  */
 export function summarize(table: TableLike, options: SummarizeOptions): Frame {
   const columns = columnsByAnyName(table);
-  const { value: field, center = 'mean', baseline } = options ?? {};
+  const { value: field, center = 'mean', spread = 'ci', baseline } = options ?? {};
   const by = [options?.by ?? []].flat();
-  const resultNames = ['trials', center, 'ci_low', 'ci_high', 'ratio', 'ratio_ci_low', 'ratio_ci_high', 'p'];
   checkOptions(options, by, columns);
+  const numberNames = [center, ...SPREAD_COLUMNS[spread], ...RATIO_COLUMNS];
+  const resultNames = ['trials', ...numberNames];
   const clash = by.find((name) => resultNames.includes(name));
   if (clash) throw new UserError(`"by" has ${clash}, which is also a column of the result: rename it first`);
 
@@ -49,22 +56,22 @@ export function summarize(table: TableLike, options: SummarizeOptions): Frame {
   );
   const grouping = { columns, field, groups, baselines: baseline ? baselinesOf(keys, by, baseline) : [] };
   const summaries = summarizeGroups(grouping, center);
+  const corrected = holmPValues(summaries.map(({ ratio }) => ratio?.p ?? null));
   const rows = summaries.map(({ estimate, ratio }, index) => {
-    const trials = sampleOf(columns, field, groups[index] ?? []).length;
-    const numbers = [
-      estimate?.value,
-      estimate?.low,
-      estimate?.high,
-      ratio?.value,
-      ratio?.low,
-      ratio?.high,
-      ratio?.p,
-    ];
-    return [
-      ...by.map((name) => keys[index]?.[name]),
-      trials,
-      ...numbers.map((number) => number ?? Number.NaN),
-    ];
+    const sample = sampleOf(columns, field, groups[index] ?? []);
+    const numbers: Record<string, number | null | undefined> = {
+      [center]: estimate?.value,
+      ci_low: estimate?.low,
+      ci_high: estimate?.high,
+      ...(estimate && spreadOf(sample)),
+      ratio: ratio?.value,
+      ratio_ci_low: ratio?.low,
+      ratio_ci_high: ratio?.high,
+      p: ratio?.p,
+      p_holm: corrected[index],
+    };
+    const key = by.map((name) => keys[index]?.[name]);
+    return [...key, sample.length, ...numberNames.map((name) => numbers[name] ?? Number.NaN)];
   });
 
   for (const note of notesOn(grouping, summaries, by, center)) say(`note: ${note}`);
@@ -78,8 +85,8 @@ function checkOptions(options: SummarizeOptions, by: readonly string[], columns:
   if (unknown) throw unknownName('option', unknown, OPTION_NAMES);
   if (typeof options?.value !== 'string')
     throw new UserError(`value is ${inspect(options?.value)}\nExpected: the name of a column of numbers`);
-  const { value, center = 'mean', baseline } = options;
-  if (!CENTERS.includes(center)) throw unknownName('center', String(center), CENTERS);
+  const { value, baseline } = options;
+  checkStatistics(options);
   if (baseline !== undefined && (typeof baseline !== 'object' || Object.keys(baseline ?? {}).length === 0))
     throw new UserError(
       `baseline is ${inspect(baseline)}\nExpected: columns and values, such as { fault: 'none' }`,
@@ -96,6 +103,11 @@ function checkOptions(options: SummarizeOptions, by: readonly string[], columns:
   if (text !== undefined) throw new UserError(`"value" needs numbers, but ${value} has ${inspect(text)}`);
   const ungrouped = Object.keys(baseline ?? {}).find((name) => !by.includes(name));
   if (ungrouped) throw new UserError(`the baseline has ${ungrouped}, which makes no group: add it to "by"`);
+}
+
+function checkStatistics({ center = 'mean', spread = 'ci' }: SummarizeOptions): void {
+  if (!CENTERS.includes(center)) throw unknownName('center', String(center), CENTERS);
+  if (!SPREADS.includes(spread)) throw unknownName('spread', String(spread), SPREADS);
 }
 
 function baselinesOf(
