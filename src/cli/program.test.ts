@@ -19,9 +19,10 @@ test('the help lists the most used commands and options first', () => {
   assert.deepEqual(firstGroup(helpOf('collect'), 'Options:'), [
     ...['--list', '--databases', '--stack', '--trials', '--out', '--dry-run'],
   ]);
-  assert.deepEqual(firstGroup(helpOf('figures'), 'Options:').slice(0, 6), [
+  assert.deepEqual(firstGroup(helpOf('figures'), 'Options:').slice(0, 7), [
     '--data',
     '--database',
+    '--where',
     '--out',
     '--only',
     '--list',

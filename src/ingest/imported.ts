@@ -67,6 +67,7 @@ export function describeImportedRun(
     // `folder` names the run in messages. If several runs share a folder, the time at which their files were written tells them apart
     folder: sharesFolder ? `${folder}, files of ${location.writtenAtS}` : folder,
     row,
+    fromOptions: Object.keys(told.shared).filter((column) => !(column in { ...given, ...labelled })),
     benchmarkFiles: files,
     log,
     history: location.kind === 'history' ? folder : undefined,

@@ -22,6 +22,8 @@ export interface RunToIngest {
   /** Only for a run without single requests: its totals, and all that its file and the user tell about it. */
   totals?: Total[];
   told?: StatedRun;
+  /** Those of its columns that only an option for all runs states. */
+  fromOptions?: string[];
   /** The user's own parameters, by their headings. Those that are equal in all runs are among them. */
   parameters?: Readonly<Record<string, string>>;
   furtherResults?: FurtherResult[];

@@ -15,6 +15,8 @@ export interface TemporaryDataset {
   folder: string;
   /** The option `database`, if it chooses among the systems that the file names. */
   database: string | undefined;
+  /** Likewise, the option `workers`. */
+  workers: number | undefined;
   /** What the user should know about how the results were read. */
   reading: string;
   notes: string[];
@@ -32,7 +34,14 @@ export async function temporaryDataset(
   const name = path ?? (options.query && isQueryFile(options.query) ? options.query : 'query');
   const folder = join(scratch, basename(resolve(name)).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
   try {
-    const report = await ingest({ ...options, paths: path ? [path] : [], out: folder, signal });
+    const report = await ingest({
+      ...options,
+      paths: path ? [path] : [],
+      out: folder,
+      signal,
+      selects: true,
+    });
+    const { selecting = [] } = report;
     const failedRuns = report.runs.filter(({ status }) => status === 'failed');
     const notes = [
       ...report.notes.map(({ about, note }) => `${about}: ${note}`),
@@ -40,7 +49,10 @@ export async function temporaryDataset(
     ];
     return {
       folder,
-      database: chosenSystems(options, report),
+      database: selecting.includes('database')
+        ? options.database?.split(',').map(databaseName).join()
+        : undefined,
+      workers: selecting.includes('workers') ? options.workers : undefined,
       reading: report.reading ?? '',
       notes,
       facts: report.facts,
@@ -50,13 +62,4 @@ export async function temporaryDataset(
     remove();
     throw error;
   }
-}
-
-/** Otherwise, the option names the system of the runs that have none, as those that a mapping leaves out. */
-function chosenSystems({ database, mapping }: ResultsOptions, { runs }: IngestReport): string | undefined {
-  const systems = new Set(runs.map((run) => run.database));
-  const names = database?.split(',').map(databaseName) ?? [];
-  const isChoice =
-    !mapping && systems.size > 1 && names.length > 0 && names.every((name) => systems.has(name));
-  return isChoice ? names.join() : undefined;
 }

@@ -5,7 +5,8 @@ import type { RunLocation } from './find-runs.js';
 import type { LogOptions } from './logs/index.js';
 import { parseLogOptions } from './logs/options.js';
 import { findSettings, type Mapping } from './mapping.js';
-import type { RunOptions } from './stated-run.js';
+import type { RunToIngest } from './run.js';
+import { type RunOptions, settingsOfOptions } from './stated-run.js';
 import { UnclearFile } from './unclear-file.js';
 
 type ImportOptions = LogOptions & RunOptions;
@@ -54,6 +55,18 @@ export function rejectUnusedOptions(
     if (givenName && !isUsed)
       throw new UserError(`${flagOf(givenName)} is for ${description}, but there are none: leave it out`);
   }
+}
+
+/** Returns those of --database and --workers for which all runs have values of their own, not all the same. They can only select runs. */
+export function selectingOptions(options: RunOptions, runs: readonly RunToIngest[]): string[] {
+  const { shared } = settingsOfOptions(options);
+  const imported = runs.filter(({ row }) => row.source === 'imported');
+  return (['database', 'workers'] as const).filter((name) => {
+    const describes = imported.some(
+      ({ row, fromOptions }) => row.status !== 'failed' && fromOptions?.includes(name),
+    );
+    return name in shared && !describes && imported.some(({ row }) => row[name] !== shared[name]);
+  });
 }
 
 function rejectUnusedTotalsColumns(options: LogOptions, locations: readonly RunLocation[]): void {

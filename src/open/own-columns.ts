@@ -4,6 +4,7 @@ import { naturalOrder } from '../common/natural-order.js';
 import { type Duck, literal, quoteName, runSql } from '../dataset/duck.js';
 import { ORIGIN, type RunValue, typeOfValues } from '../dataset/run-values.js';
 import type { Column, SqlType, TableDef } from '../dataset/schema.js';
+import type { Queryable } from '../results/core/query.js';
 import { PERFORMANCE_SUMMARY } from '../results/performance/summary-table.js';
 import { PERFORMANCE } from '../results/performance/table.js';
 
@@ -42,7 +43,10 @@ const STANDARD_NAMES = [
 ];
 
 async function ownColumns(duck: Duck): Promise<OwnColumn[]> {
-  const headings = await runSql<Heading>(duck, HEADINGS_SQL);
+  return columnsOf(await runSql<Heading>(duck, HEADINGS_SQL));
+}
+
+function columnsOf(headings: Heading[]): OwnColumn[] {
   headings.sort(
     (a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role) || naturalOrder(a.heading, b.heading),
   );
@@ -88,12 +92,20 @@ export async function withOwnColumns(duck: Duck, tables: readonly TableDef[]): P
   return tables.map((table) => ({ ...table, columns: [...table.columns, ...columnsIn(table, own)] }));
 }
 
+function valueSql({ name, type, heading, role }: OwnColumn): string {
+  const isOwn = `v.name = ${literal(heading)} AND (v.role = 'origin') = ${role === 'origin'}`;
+  return `(min(v.value) FILTER (${isOwn}))::${type} AS ${quoteName(name)}`;
+}
+
+/** Returns SQL for the own columns of the runs that have no row in `performance`, such as failed ones. */
+export async function unmeasuredValuesSql(data: Queryable): Promise<string> {
+  const columns = columnsOf(await data.query<Heading>(HEADINGS_SQL)).map(valueSql);
+  return `SELECT ${['run_id', ...columns].join(', ')} FROM run_values v ANTI JOIN performance USING (run_id) GROUP BY run_id`;
+}
+
 /** Extends the table `performance`, which has only its standard columns so far. */
 export async function addToPerformance(duck: Duck): Promise<void> {
-  const columns = (await ownColumns(duck)).map(({ name, type, heading, role }) => {
-    const isOwn = `v.name = ${literal(heading)} AND (v.role = 'origin') = ${role === 'origin'}`;
-    return `(min(v.value) FILTER (${isOwn}))::${type} AS ${quoteName(name)}`;
-  });
+  const columns = (await ownColumns(duck)).map(valueSql);
   if (columns.length === 0) return;
   await duck.connection.run(`
     CREATE OR REPLACE TABLE performance AS

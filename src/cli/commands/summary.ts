@@ -2,7 +2,7 @@ import { pdflatexWarning } from '../../common/latex.js';
 import type { Dataset } from '../../dataset/open.js';
 import type { TableFormat } from '../../format/tables/formats.js';
 import { STUDY } from '../../vocabulary/shipped-data.js';
-import { addFileOptions, chooseData, type DataOptions } from '../data-or-log.js';
+import { addFileOptions, chooseData, type DataOptions, WHERE_OPTION } from '../data-or-log.js';
 import { examples } from '../examples.js';
 import { choice, type DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
@@ -17,6 +17,7 @@ export const summary: DefineCommand = (program) => {
       '--data <dir>',
       `folder of the dataset, or a file or folder as ingest takes it; default: ${STUDY}`,
     )
+    .option(...WHERE_OPTION)
     .addOption(
       choice('--format <format>', 'output format', ['table', 'latex', 'markdown', 'csv', 'json'], 'table'),
     );

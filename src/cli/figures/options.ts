@@ -1,8 +1,9 @@
 import type { FigureOptions } from '../../figures/parts/figure.js';
 import type { Style } from '../../notebook/display/style.js';
+import type { Selection } from '../../sharing/rewrite/selection.js';
 
 /** The options of the command `figures`. commands/figures.ts has their help texts. */
-export interface FiguresOptions extends FigureOptions, Style {
+export interface FiguresOptions extends FigureOptions, Style, Selection {
   paper?: string;
   data?: string;
   query?: string;

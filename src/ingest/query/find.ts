@@ -117,8 +117,6 @@ const COLUMNS_OF_OPTIONS = {
   fault: ['fault'],
   injectAt: ['inject_at_s', 'lift_at_s'],
   liftAt: ['inject_at_s', 'lift_at_s'],
-  database: ['database'],
-  workers: ['workers'],
   duration: ['duration_s'],
 } as const;
 

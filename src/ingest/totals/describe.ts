@@ -161,6 +161,7 @@ function describeRun(
       }),
     },
     told,
+    fromOptions: Object.keys(options.shared).filter((column) => !(column in { ...own, ...mapped })),
     furtherResults: run.furtherResults,
     ...(series && { series }),
     ...(outage && { outage }),

@@ -7,7 +7,7 @@ import { licensingOf } from '../../dataset/licence.js';
 import type { Row } from '../../dataset/schema.js';
 import { configurationKey } from '../../results/derived/configurations.js';
 import { typedLabels } from '../../vocabulary/fault-labels.js';
-import { rewrite, type Source } from './rewrite.js';
+import { type RewriteOptions, rewrite, type Source } from './rewrite.js';
 
 /** A run is copied if it matches each of the lists `run`, `scenario`, `status` and `matching` that is given. */
 export interface SubsetOptions {
@@ -21,6 +21,7 @@ export interface SubsetOptions {
   /** The IDs of the runs that keep their requests. Default: all. */
   operationsOfRuns?: readonly string[];
   force?: boolean;
+  temporary?: RewriteOptions['temporary'];
 }
 
 /** Copies some runs of a dataset into a new one, with or without their requests. Returns the number of copied runs. */
@@ -29,6 +30,7 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
   let positions: ReadonlyMap<string, number> = new Map();
   return rewrite([folder], out, {
     replace: force,
+    temporary: options.temporary,
     choose(all) {
       positions = importedTrialPositions(all);
       return chooseRuns(all, options);
