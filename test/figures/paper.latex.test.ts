@@ -177,3 +177,19 @@ test('a table with long names and special characters fits a column', async (cont
   assert.match(log, /Output written/);
   assert.doesNotMatch(log, /Overfull/);
 });
+
+test('a number of a paper’s file expands, a table has its caption, and an unknown number stops LaTeX', async (context) => {
+  const { write, figures, typeset } = workspace(context);
+  write('runs.csv', runsWith(40));
+  write(
+    'paper.yml',
+    `out: figs
+defaults: { data: runs.csv }
+tables: { all_runs: { sql: "select fault, throughput_per_s from performance", caption: "100% of R&D" } }
+numbers: { lowest_rate: select min(throughput_per_s) from performance }`,
+  );
+  await figures('--paper', 'paper.yml');
+  const body = String.raw`\typeout{rate: \fignumber{lowest_rate}}\figtable{all_runs} \figcaption{all_runs}`;
+  assert.match(await typeset(body), /rate: 40\.0/);
+  await assert.rejects(typeset(String.raw`\fignumber{highest}`), /No number is called 'highest'/);
+});

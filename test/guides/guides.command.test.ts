@@ -87,6 +87,15 @@ test('the guide to figures', async (context) => {
     assert.ok(existsSync(join(cwd, `${file}.pdf`)), file);
 });
 
+test('the guide’s paper with an own plot, a table and numbers', async (context) => {
+  const [, paper = ''] = blocksOf('figures', 'yaml');
+  const cwd = folderWith(context, { 'paper.yml': paper });
+  await type('figures --paper paper.yml', cwd);
+  const captions = readFileSync(join(cwd, 'figs/captions.tex'), 'utf8');
+  assert.match(captions, /\{tail\}.*\{peaks\}.*etcd 3 & .*\{speedup\}\{\d/s);
+  assert.doesNotMatch(captions, /postgres/);
+});
+
 test('the guide to datasets', async (context) => {
   const cwd = temporaryFolder(context);
   const printed = [];

@@ -44,6 +44,16 @@ export function dataPool(hasFigureFiles: boolean, showsPreview = true) {
           database,
         );
       }),
+    /** For a user's SQL, which can then read no other file. */
+    openConfined: (folder: string) =>
+      once(datasets, folder, async () => {
+        const { openDataset } = await import('../../open/dataset.js');
+        const { SAME_BYTES } = await import('../../dataset/duck.js');
+        const { confineToFolder } = await import('../../dataset/confined-query.js');
+        const dataset = await openDataset(folder, SAME_BYTES);
+        await confineToFolder(dataset);
+        return dataset;
+      }),
     async [Symbol.asyncDispose]() {
       await Promise.allSettled([...datasets.values()].map(async (dataset) => (await dataset).close()));
       await Promise.allSettled([...sources.values()].map(async (source) => (await source)[Symbol.dispose]()));

@@ -139,7 +139,7 @@ figures: { growth: { figure: own.vl.json, caption: "Up 100% & more." } }`;
     (await draw('figures: { a: { figure: own.vl.json, caption: A, kind: read } }')).all,
     'kind cannot change',
   );
-  assertTells((await draw('figures: { baseline: { caption: A } }')).all, 'caption is for a saved plot');
+  assertTells((await draw('figures: { baseline: { caption: A } }')).all, 'caption is for an own plot');
 });
 
 test('a saved figure is refused at a width that would shrink its letters', async (t) => {

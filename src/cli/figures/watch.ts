@@ -7,15 +7,23 @@ import { print } from '../terminal.js';
 /** How long to wait for further changes, so that saving several files causes only one redraw. */
 const DEBOUNCE_MS = 60;
 
-export async function watchFigures(dataset: string, files: readonly string[]): Promise<never> {
+/** @param inputsOf returns the files and folders to watch, which may be others after each change */
+export async function watchFigures(
+  inputsOf: () => Promise<string[]>,
+  files: readonly string[],
+): Promise<never> {
   const program = packagePath(isCheckout ? 'src/bootstrap.mjs' : 'dist/src/cli/main.js');
   const args = process.argv.slice(2).filter((arg) => arg !== '--watch');
   let [isDrawing, hasChanged] = [false, true];
+  let watchers: FSWatcher[] = [];
   const draw = async (): Promise<void> => {
     if (isDrawing) return;
     isDrawing = true;
     while (hasChanged) {
       hasChanged = false;
+      const earlier = watchers;
+      watchers = (await inputsOf()).flatMap((path) => watchInput(resolve(path), drawSoon));
+      for (const watcher of earlier) watcher.close();
       await execa(process.execPath, [program, ...args], { stdio: 'inherit', reject: false });
       print('watching for changes; press Ctrl-C to end\n');
     }
@@ -30,17 +38,14 @@ export async function watchFigures(dataset: string, files: readonly string[]): P
   if (isCheckout) watchSources(packagePath('src'), drawSoon);
   for (const folder of new Set(files.map((file) => dirname(file))))
     watch(folder, (_, name) => /\.[cm]?[jt]s$/.test(name ?? '') && drawSoon());
-  const data = resolve(dataset);
-  let dataWatcher = watch(data, drawSoon);
-  // `ingest` replaces the dataset's folder, but a watch stays with the old folder. The watch on the parent notices the new folder.
-  watch(dirname(data), (_, name) => {
-    if (name !== basename(data)) return;
-    dataWatcher.close();
-    if (existsSync(data)) dataWatcher = watch(data, drawSoon);
-    drawSoon();
-  });
   await draw();
   return new Promise(() => {});
+}
+
+/** `ingest` replaces a folder, and an editor a file, but a watch stays with the old one. The watch on the parent notices the new one. */
+function watchInput(path: string, onChange: () => void): FSWatcher[] {
+  const ofParent = watch(dirname(path), (_, name) => name === basename(path) && onChange());
+  return existsSync(path) ? [ofParent, watch(path, onChange)] : [ofParent];
 }
 
 /** Watches each folder instead of each file: editors, `sed -i` and `git checkout` replace a file, which ends a watch on that file. */

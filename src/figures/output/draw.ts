@@ -170,7 +170,7 @@ function failedDrawing(error: unknown): Drawing {
 
 /** Only a slide gets the figure's title. In a paper, the caption does that job. */
 function slideTitle(figure: Figure, result: unknown, options: DrawOptions): string | undefined {
-  if (options.width !== 'slide' || options.withoutTitle) return undefined;
+  if ((options.width !== 'slide' && !figure.showsTitle) || options.withoutTitle) return undefined;
   return relabellerOf(result, options)([figure.title, databaseToName(result)].filter(Boolean).join(': '));
 }
 

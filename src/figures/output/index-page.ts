@@ -40,7 +40,7 @@ export function indexPage(entries: readonly Entry[], job: PagesJob): string {
     html`<div class="cards">${group.map((entry) => card(entry, job))}</div>`;
   const body = html`${pageHeader({ ...answer, title, contents })}
 <main>
-${main ? html`<div id="main-figure">${card(main, job)}</div>` : ''}${cards(others)}
+${main ? html`<div id="main-figure">${card(main, job)}</div>` : ''}${cards(others)}${ownTextList(job)}
 ${diagnostics.length > 0 ? html`<details id="diagnostics"><summary>Diagnostics</summary>\n${cards(diagnostics)}</details>` : ''}
 ${leftOut.length > 0 ? html`<h2 id="left-out">Left out</h2>\n<ul class="note">\n${leftOut}</ul>` : ''}
 </main>`;
@@ -76,6 +76,18 @@ ${macroList(entry)}
 <p class="note files">${links}</p>
 </section>
 `;
+}
+
+function ownTextList({ ownTexts }: PagesJob): Html {
+  const { tables = [], numbers = [] } = ownTexts ?? {};
+  const row = (macro: string, text: Html | string) =>
+    html`<tr><td><code>${macro}</code></td><td>${text}</td></tr>\n`;
+  const rows = [
+    ...numbers.map(({ name, text }) => row(`\\fignumber{${name}}`, text)),
+    ...tables.map(({ name, text }) => row(`\\figtable{${name}}`, html`<pre>${text}</pre>`)),
+  ];
+  if (rows.length === 0) return html``;
+  return html`<h2>Numbers and tables</h2>\n<div class="scroll" tabindex="0"><table>\n${rows}</table></div>`;
 }
 
 function macroList({ name, tabular, values = {}, setup }: Entry): Html {

@@ -1,4 +1,4 @@
-// The part of captions.tex that defines `\figtable`, `\figvalue` and `\figsetup`.
+// The part of captions.tex that defines `\figtable`, `\figvalue`, `\fignumber` and `\figsetup`.
 
 import { escapeLatex } from '../../common/latex.js';
 import { SOME_TRIALS } from '../parts/numbers/value-keys.js';
@@ -11,6 +11,24 @@ export interface PaperTexts {
   values?: Record<string, string>;
   setup?: string;
 }
+
+/** A table or a number of a paper's file. The text of a table is LaTeX. */
+export type OwnText = Record<'name' | 'text' | 'caption', string>;
+export type OwnTexts = Record<'tables' | 'numbers', OwnText[]>;
+
+export const numberLine = ({ name, text }: OwnText): string =>
+  `\\dqfigputnumber{${name}}{${escapeLatex(text)}}%`;
+
+/** `\fignumber` is expandable, as `\figvalue` is. */
+export const OWN_NUMBER_MACROS = String.raw`\def\dqfignumber#1{%
+  \ifcsname dqfig@number @#1\endcsname\csname dqfig@number @#1\expandafter\endcsname\else\dqfignonumber{#1}\fi}
+\protected\def\dqfignonumber#1{\errmessage{No number is called '#1'. Add it to numbers in the paper's file}\textbf{??}}
+\def\dqfigputnumber#1#2{\def\dqfignext{#2}%
+  \ifcsname dqfig@number @#1\endcsname\expandafter\ifx\csname dqfig@number @#1\endcsname\dqfignext\else
+    \errmessage{Two paper files define the number '#1'. Rename one}\fi\fi
+  \expandafter\let\csname dqfig@number @#1\endcsname\dqfignext}
+\expandafter\ifx\csname @nodocument\endcsname\relax\providecommand*\fignumber{\dqfignumber}\else
+  \AtBeginDocument{\providecommand*\fignumber{\dqfignumber}}\fi`;
 
 export function definitionLines(texts: PaperTexts): string[] {
   const { tabular, values = {}, setup } = texts;

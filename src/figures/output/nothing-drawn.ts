@@ -10,7 +10,7 @@ const NOTHING_DRAWN = 'no figure could be rendered';
 
 /** @throws UserError if nothing was drawn. Only figures that the user chose get a reason each */
 export async function requireAnyFigure(job: Job, outcomes: readonly FigureOutcome[]): Promise<void> {
-  if (outcomes.some(({ missing }) => missing === undefined)) return;
+  if (job.ownTexts || outcomes.some(({ missing }) => missing === undefined)) return;
   const withData = outcomes.filter(({ lacksData }) => !lacksData);
   const [first] = outcomes;
   const needsOneReason = job.hasAllFigures && outcomes.length > 1;
