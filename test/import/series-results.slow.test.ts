@@ -111,6 +111,12 @@ test('final zeros get a question, unless they begin with the fault', async (cont
   assert.deepEqual(await data.query('SELECT recovered FROM impact'), [{ recovered: false }]);
 });
 
+test('failures that pause by chance in the last step are not the end of the load', async (context) => {
+  const cellsAt = (second: number) => (second < 20 ? [2, 0] : [0, second < 59 ? 2 : 0]);
+  const data = await importMinute(context, cellsAt, { header: 'throughput,failed_per_s' });
+  assert.deepEqual(await data.query('SELECT recovered FROM impact'), [{ recovered: false }]);
+});
+
 test('the zeros after a load has ended count for nothing', async (context) => {
   const data = await importMinute(context, zeroBetween(50, 60), { finalZeros: 'load-ended' });
   assert.deepEqual(await data.query('SELECT seconds, throughput_per_s FROM performance'), [

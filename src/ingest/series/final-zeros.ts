@@ -58,7 +58,7 @@ function finalZerosFromS(intervals: Intervals, { row }: SeriesRun): number | und
   const steps = Array.from(time_s, (fromS, i) => ({
     fromS,
     toS: fromS + at(width_s, i),
-    count: at(throughput_per_s, i) * at(width_s, i),
+    count: (at(throughput_per_s, i) + (failed_per_s?.[i] || 0)) * at(width_s, i),
   }));
   const { finalGap } = gapsOf(steps, {
     stepS: usualStep(Array.from(width_s)),
@@ -66,6 +66,5 @@ function finalZerosFromS(intervals: Intervals, { row }: SeriesRun): number | und
     faultS: row.inject_at_s,
     hasFault: row.fault !== NO_FAULT,
   });
-  const lastFailure = steps.findLast((_, i) => (failed_per_s?.[i] ?? 0) > 0);
-  return finalGap && Math.max(finalGap.fromS, lastFailure?.toS ?? 0);
+  return finalGap?.fromS;
 }
