@@ -29,6 +29,8 @@ export async function selectOnly<R extends object>(
 ): Promise<R[]> {
   const sql = withoutSemicolon(text);
   requireKnownStatus(sql);
+  if (RANKS_RATE.test(sql) && !/\bas\s+rate\b/i.test(sql))
+    throw new UserError('rate is a text, by which 16000 comes before 4000: write rate::double');
   const syntaxErrorOf = async (statement: string) => {
     const [row] = await data.query<{ tree: string }>(
       `SELECT json_serialize_sql(${literal(statement)}) AS tree`,
@@ -50,6 +52,7 @@ export async function selectOnly<R extends object>(
   });
 }
 
+const RANKS_RATE = /\b(order\s+by\s+([\w\s]+,\s*)*|(min|max)\s*\(\s*)rate\b(?!\s*::)/i;
 const COMPARES_STATUS = /\bstatus"?\s*(?:[=!<>]{1,2}\s*'[^']*'|(?:not\s+)?in\s*\([^)]*\))/gi;
 const STATUSES = ["'complete'", "'partial'", "'failed'"];
 

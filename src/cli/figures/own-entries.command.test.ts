@@ -35,6 +35,16 @@ test('a plot, a table and a number come from the chosen runs, and follow the dat
   assert.match((await draw(PAPER, '--check')).all, /the number speedup is missing/);
 });
 
+test('the option database orders the systems of an own plot', async (context) => {
+  const { draw, read } = paperFolder(context);
+  await draw(`${PAPER_START}figures:
+  own:
+    database: EPaxos,Kestrel
+    sql: from performance where fault = 'none'
+    plot: { mark: bar, x: throughput_per_s, y: database, center: median, interval: true }`);
+  assert.match(read('figs/own.svg'), />EPaxos<.*>Ours<.*>Medians\.</s);
+});
+
 test('a number has three digits, a count stays exact, and a text stays text', async (context) => {
   const { draw, read } = paperFolder(context);
   await draw(`${PAPER_START}numbers:
@@ -63,6 +73,11 @@ test.for([
   ['numbers: { n: from runs }', /paper.yml: n: sql gives 19 rows of \d+ columns, expected one value/],
   ['numbers: { n: select max(p99_ms) from performance }', /n: sql gives null/],
   ["numbers: { n: select count(*) from runs where status <> 'ok' }", /n: sql: no run has the status 'ok'/],
+  ['numbers: { n: select max(rate) from performance }', /n: sql: rate is a text/],
+  [
+    "numbers: { n: select count(*) from runs where fault = 'drought' }",
+    /n: sql: no run has the fault 'drought'/,
+  ],
   ['numbers: { n: select nothing from runs }', /n: sql: .*nothing/],
   [
     `numbers: { n: "select count(*) from 'results.csv'" }`,

@@ -23,10 +23,10 @@ export async function ownPlot(
   name: string,
   plot: Options,
   own: OwnRows,
-  { caption = plot.title ?? '', theme }: PaperOptions,
+  { caption = plot.title ?? '', theme, database }: PaperOptions,
 ): Promise<Figure> {
   checkOptions(plot);
-  const built = await buildPlot(own.rows, await withSystemColours(withNewNames(plot, own), own));
+  const built = await buildPlot(own.rows, await withSystemColours(withNewNames(plot, own), own, database));
   if ('missing' in built) throw new UserError(`sql gives ${built.missing}`);
   const notes = [...built.source.notes, ...(plot.withoutNotes ? [] : await failureNotes(own))];
   const spec = specWithNotes({ ...built.source, notes }, theme);
@@ -78,9 +78,12 @@ function withNewNames(plot: Options, { relabel }: OwnRows): Options {
   };
 }
 
-/** Gives each system the colour that it has in the built-in figures, also if it only names a bar. */
-async function withSystemColours(plot: Options, { dataset, rows, relabel }: OwnRows): Promise<Options> {
-  if (plot.palette || plot.mark === 'rect') return plot;
+/** Gives each system the place and the colour that it has in the built-in figures, also if it only names a bar. */
+async function withSystemColours(
+  plot: Options,
+  { dataset, rows, relabel }: OwnRows,
+  chosen = '',
+): Promise<Options> {
   const numbers = new Map<unknown, number>();
   for (const summary of await configurationSummaries(dataset))
     for (const name of [summary.database, databaseLabel(summary)])
@@ -90,19 +93,28 @@ async function withSystemColours(plot: Options, { dataset, rows, relabel }: OwnR
   ];
   const hasSystems = (channel: Channel<DataRow> | undefined) =>
     namesIn(channel).every((name) => (numbers.get(name) ?? Infinity) < MAX_CURVES);
+  // the names of systems need no title, and have the order of the option `database`
+  const ofSystems = (channel: Channel<DataRow> | undefined) => {
+    const sort = chosen
+      .split(',')
+      .map((name) => relabel(name.trim()))
+      .filter((name) => namesIn(channel).includes(name));
+    const { sort: ownSort = sort.length > 0 ? sort : undefined, ...own } = channelOptions(channel);
+    return { title: null, ...own, sort: ownSort };
+  };
+  const channels = ([...AXES, 'color'] as const).filter((name) => hasSystems(plot[name]));
+  const ordered: Options = {
+    ...plot,
+    ...Object.fromEntries(channels.map((name) => [name, ofSystems(plot[name])])),
+  };
   const axis = ['bar', 'boxplot'].includes(plot.mark)
     ? AXES.map((name) => plot[name]).find(hasSystems)
     : undefined;
-  const color = plot.color ?? channelOptions(axis).field;
-  if (!hasSystems(color)) return plot;
+  const color = ordered.color ?? channelOptions(axis).field;
+  if (plot.palette || !hasSystems(color)) return ordered;
   const colourOf = (number = 0) => (plot.mark === 'bar' ? barColour(number) : seriesStyle(number).colour);
   const palette = Object.fromEntries(
     namesIn(color).map((name) => [String(name), colourOf(numbers.get(name))]),
   );
-  // the names of systems need no title
-  const untitled = (channel: Channel<DataRow> | undefined) => ({ title: null, ...channelOptions(channel) });
-  const axes = Object.fromEntries(
-    AXES.filter((name) => hasSystems(plot[name])).map((name) => [name, untitled(plot[name])]),
-  );
-  return { ...plot, ...axes, color: untitled(color), palette, ...(!plot.color && { legend: 'none' }) };
+  return { ...ordered, color, palette, ...(!plot.color && { legend: 'none' }) };
 }

@@ -39,7 +39,7 @@ export async function withPaper(makeReadme: Writer, file: string, folder: string
 async function requireSameResults(paper: Paper, folder: string): Promise<void> {
   const refusal = (name: string, reason: string) =>
     new UserError(
-      `${paper.file}: ${name} cannot be packed: ${reason}\nMake it from ${folder} with sql, or leave it out`,
+      `${paper.file}: ${name} cannot be packed: ${reason}\nIf its data has changed, ingest that into ${folder} again with --force. Otherwise, make it from ${folder} with sql, or leave it out`,
     );
   for (const [name, options] of allEntries(paper)) {
     const obstacle = obstacleOf(options);

@@ -64,7 +64,8 @@ export async function ownRows(context: PaperContext, given: PaperOptions): Promi
     throw new UserError(`sql: ${cause.message}`, { cause });
   });
   const hint = await faultHint(dataset, sql);
-  if (rows.length === 0) throw new UserError(`sql gives no rows${hint ? `: ${hint}` : ''}`);
+  if (hint && (rows.length === 0 || hint.startsWith('no run has'))) throw new UserError(`sql: ${hint}`);
+  if (rows.length === 0) throw new UserError('sql gives no rows');
   if (hint) say(`warning: ${hint}`);
 
   // a caption may name a system that was left out

@@ -219,15 +219,18 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   const notes = averaged.flatMap(({ aggregate, grouping }) => [
     ...(aggregate === 'mean' ? pairingNotes(grouping) : []),
     ...(options.interval && needsMean(options) ? noIntervalNotes(grouping, aggregate, options) : []),
-    ...statisticNotes(aggregate, options),
+    ...statisticNotes(aggregate, rows, options),
   ]);
   return [...gaps, ...(mixed.length > 0 ? mixed : repeatedRunNotes(groups, columns)), ...new Set(notes)];
 }
 
-function statisticNotes(aggregate: string, { center, spread, interval }: Options): string[] {
+function statisticNotes(aggregate: string, rows: DrawnRows, { center, spread }: Options): string[] {
   if (!center && !spread) return [];
   const centers = aggregate === 'median' ? 'Medians' : 'Means';
-  return [interval ? `${centers}; ${SPREAD_NAMES[spread ?? 'ci']}.` : `${centers}.`];
+  const hasBars = AXES.some((axis) =>
+    rows.values.some((row) => Number.isFinite(row[spreadFields(rows[axis].field).low])),
+  );
+  return [hasBars ? `${centers}; ${SPREAD_NAMES[spread ?? 'ci']}.` : `${centers}.`];
 }
 
 function noIntervalNotes(grouping: Grouping, aggregate: string, { spread = 'ci' }: Options): string[] {
