@@ -1,6 +1,5 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { SHORT_PROCESS_V8_FLAGS } from './src/common/v8-flags.js';
 import { SIZE_ENV } from './test/helpers/scaled.js';
 import {
   describeKind,
@@ -51,7 +50,7 @@ export default defineConfig({
     globalSetup: SET_UP,
     reporters: ['./test/runner/quiet-reporter.ts', './test/runner/slowest-reporter.ts'],
     // otherwise each kind, and each run, would compile the sources again
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     coverage: {
       include: ['{src,collect}/**/*.ts'],
       exclude: ['src/tools/**', '**/fixtures/**', '**/*.d.ts'],
@@ -72,7 +71,7 @@ export default defineConfig({
         restoreMocks: true,
         unstubEnvs: true,
         unstubGlobals: true,
-        execArgv: [...SHORT_PROCESS_V8_FLAGS, ...(YOUNG_HEAP_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [])],
+        execArgv: YOUNG_HEAP_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [],
         env: {
           TZ: 'Asia/Kathmandu', // an unusual time zone exposes code that depends on the time zone
           [SIZE_ENV]: name === 'long' ? 'full' : 'small',

@@ -1,10 +1,9 @@
 #!/usr/bin/env node
 // Every npm script calls this. An old Node must get as far as the message, so this file has no static import, no top-level await, and no
 // syntax after ES2017 but import().
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
+if (Number.parseInt(process.versions.node, 10) < 26) {
   console.error(
-    `error: Node ${process.versions.node} is too old: install Node 20.19 or later (https://nodejs.org)`,
+    `error: Node ${process.versions.node} is too old: install Node 26 or later (https://nodejs.org)`,
   );
   process.exit(1);
 }

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: mkdir site && npm run report -- --data "$COMPARISON" --out site/index.html
       - uses: actions/upload-pages-artifact@v5
         with:

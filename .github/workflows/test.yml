@@ -20,37 +20,21 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run lint
-  every-node:
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        kind: [unit, frames, slow, timers, scaled, smoke, cells, kernel]
-        node: ['20.19', '22', '24', '26']
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: npm run build # installs as the user who has the cache
-      - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
-  default-node:
+  tests:
     runs-on: ubuntu-latest
     timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
-        kind: [linux, command, committed, browser, pandas, latex, attached, process, shipped]
+        kind: [unit, frames, slow, timers, scaled, smoke, cells, kernel, linux, command, committed, browser, pandas, latex, attached, process, shipped]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
@@ -67,7 +51,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm test -- --kind ${{ matrix.kind }}
   # simulated hosts need root
@@ -79,7 +63,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind machines
@@ -96,7 +80,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run figures
       - run: npm test
@@ -113,7 +97,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm test -- --kind attached
   long-files:
@@ -139,7 +123,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run build # installs as the user who has the cache
       - run: sudo --preserve-env=PATH npm test -- --kind long "$FILE"
@@ -153,7 +137,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm run reproduce
       - run: node .ci/reproduced.mjs

@@ -74,7 +74,7 @@ export async function containerLog(engine: Engine, id: string): Promise<string> 
   if ((bytes[0] ?? 0) > 2) return bytes.toString('utf8');
   const chunks: Buffer[] = [];
   // Docker sends the log in frames. Each has an 8-byte header, whose last 4 bytes are the length of the text that follows
-  for (let offset = 0; offset + 8 <= bytes.length; ) {
+  for (let offset = 0; offset + 8 <= bytes.length;) {
     const end = offset + 8 + bytes.readUInt32BE(offset + 4);
     chunks.push(bytes.subarray(offset + 8, end));
     offset = end;

@@ -65,12 +65,13 @@ export async function openShell(
       received = '';
       const onExit = () =>
         reject(new Error(`the shell ended before it could run: ${line}${complaint && ` (${complaint})`}`));
-      if (shell.exitCode !== null || shell.signalCode !== null) return onExit();
-      shell.once('exit', onExit);
+      if (shell.nodeChildProcess.exitCode !== null || shell.nodeChildProcess.signalCode !== null)
+        return onExit();
+      shell.nodeChildProcess.once('exit', onExit);
       onData = () => {
         const end = /\n<end (\d+)>\n$/.exec(received);
         if (!end) return;
-        shell.off('exit', onExit);
+        shell.nodeChildProcess.off('exit', onExit);
         const output = received.slice(0, end.index);
         if (end[1] === '0') resolve(output);
         else reject(new Error(`${line}: ${output.trim()}`));

@@ -120,7 +120,7 @@ function answerAsNodes(cluster: ScriptedCluster, folder: string): () => void {
         if (node.isResponsive) socket.write(answer(type, body, cluster));
       });
       socket.on('error', () => {}); // the event close follows
-      socket.on('data', (bytes) => {
+      socket.on('data', (bytes: Buffer) => {
         asked(greeted ? bytes : bytes.subarray(HANDSHAKE_BYTES));
         greeted = true;
       });

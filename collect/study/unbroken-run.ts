@@ -21,7 +21,7 @@ export async function runUnbroken<R extends SliceReport>(
 ): Promise<Slice<R>[]> {
   const parts: Slice<R>[] = [];
   let [totalMs, succeeded] = [0, 0];
-  for (let ms = 1000 * Math.max(MIN_RUN_S, seconds); ms > 0; ) {
+  for (let ms = 1000 * Math.max(MIN_RUN_S, seconds); ms > 0;) {
     const report = await run(ms + DISCARDED_START_MS);
     parts.push({
       kind,

@@ -57,7 +57,10 @@ export function fileErrorMessage(error: unknown): string | undefined {
 type FileError = NodeJS.ErrnoException & { dest?: string };
 
 function parseDuckdbError(message: string): FileError | undefined {
-  const [, path, systemMessage = ''] = /^IO Error: .*"(.+)": (.+)/.exec(message) ?? [];
+  // the error of a write in the background has the original one as JSON
+  const [, json] = /^IO Error: Async write .*?(\{.*\})$/.exec(message) ?? [];
+  const original = json ? `IO Error: ${JSON.parse(json).exception_message}` : message;
+  const [, path, systemMessage = ''] = /^IO Error: .*"(.+)": (.+)/.exec(original) ?? [];
   const code = CODE_BY_MESSAGE[systemMessage];
   return code && path ? { name: '', message, code, syscall: 'open', path } : undefined;
 }

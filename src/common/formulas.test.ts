@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { spreadsheetCsv } from './csv.js';
 import { unescapeFormula } from './formulas.js';
@@ -14,9 +14,9 @@ test('text that a spreadsheet would run gets an apostrophe, and numbers do not',
   ]);
 });
 
-test('property: every text can be read back', () => {
+test('property: every text can be read back', async () => {
   const text = fc.string({ unit: fc.constantFrom(...`'=+-@\t\r\n",1a`), maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (a, b) => {
       const [, row] = parse(spreadsheetCsv(['a', 'b'], [{ a, b }]));
       assert.deepEqual(row!.map(unescapeFormula), [a, b]);

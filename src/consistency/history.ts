@@ -24,8 +24,7 @@ export interface AttemptRow
 
 /** One append or read within a transaction on lists, in Elle's notation. The list of a read is null until the answer arrives. */
 export type MicroOp =
-  | readonly ['append', Key, StoredValue]
-  | readonly ['r', Key, readonly StoredValue[] | null];
+  readonly ['append', Key, StoredValue] | readonly ['r', Key, readonly StoredValue[] | null];
 
 /** A request with all its attempts or, if attempts are judged separately, a single attempt. */
 interface BaseOperation<Kind, KeyType, Argument, Result> {

@@ -8,7 +8,7 @@ export function shrink<T>(items: readonly T[], predicate: (subset: readonly T[])
   let chunkSize = Math.ceil(remaining.length / 2);
   while (chunkSize > 0 && tries < MAX_TRIES) {
     let hasShrunk = false;
-    for (let from = 0; from < remaining.length && tries < MAX_TRIES; ) {
+    for (let from = 0; from < remaining.length && tries < MAX_TRIES;) {
       const subset = [...remaining.slice(0, from), ...remaining.slice(from + chunkSize)];
       tries++;
       if (subset.length > 0 && predicate(subset)) {

@@ -42,7 +42,7 @@ export function toRows<R extends object>({
 /** Private fields of a DuckDB vector. They are read directly, because the public methods are several times slower. */
 interface VectorInternals {
   /** Has a bit for each value; 0 means null. If `data` is null, no value is null. */
-  readonly validity: { readonly data: BigUint64Array | null };
+  readonly validity: { readonly mask: { readonly data: BigUint64Array | null } };
   readonly items: ArrayLike<number> | BigInt64Array;
   /** Has a 16-byte entry for each string. The entry holds a short string itself, or the address of a long one. */
   readonly dataView: DataView;
@@ -74,7 +74,7 @@ function append(column: unknown[], vector: DuckDBVector, keepBigint: boolean, if
 }
 
 function validityOf(vector: DuckDBVector): (i: number) => boolean {
-  const { data } = (vector as unknown as VectorInternals).validity;
+  const { data } = (vector as unknown as VectorInternals).validity.mask;
   const bits = data && new Uint32Array(data.buffer, data.byteOffset);
   return (i) => !bits || ((bits[i >>> 5]! >>> (i & 31)) & 1) === 1;
 }

@@ -40,7 +40,7 @@ export async function selectOnly<R extends object>(
   };
   const syntaxError = await syntaxErrorOf(sql);
   if (syntaxError) throw new UserError(syntaxError);
-  // only a single query is valid both alone and in parentheses. DuckDB itself counts a PIVOT as two statements
+  // only a single query is valid both alone and in parentheses. DuckDB does not count a PIVOT as a select
   if (await syntaxErrorOf(`FROM (${sql}\n)`))
     throw new UserError('expected one query, which changes nothing');
   return data.query<R>(sql, undefined, maxRows).catch((cause: Error) => {

@@ -16,7 +16,7 @@ import {
 import { explainFailure, type QueryOverFiles, sniff } from './query-csv.js';
 import { type DataUse, usesOfData } from './query-data.js';
 import { callOf, type ReaderCall, withCalls } from './query-readers.js';
-import { nodesOf, placeOf, type SyntaxNode, textsIn, usesFilename } from './query-syntax.js';
+import { argumentsOf, nodesOf, placeOf, type SyntaxNode, textsIn, usesFilename } from './query-syntax.js';
 
 export interface FileQueryOptions {
   /** A relative path counts from the first of these that has such a file. */
@@ -171,7 +171,7 @@ async function parseSelect(duck: Duck, text: string): Promise<unknown> {
 
 function pathsIn(node: SyntaxNode): string[] {
   if (node.type === 'BASE_TABLE') {
-    const name = [node.catalog_name, node.schema_name, node.table_name].filter(Boolean).join('.');
+    const name = node.qualified_name?.path.join('.') ?? '';
     return /[./\\]/.test(name) ? [name] : [];
   }
   if (node.type !== 'TABLE_FUNCTION' || !node.function) return [];
@@ -181,7 +181,7 @@ function pathsIn(node: SyntaxNode): string[] {
     throw new UserError(
       `a query cannot read from ${name}(). Expected a path in 'quotes', or read_csv, read_json, read_parquet, read_text, unnest, json_each or range`,
     );
-  return textsIn(node.function.children?.[0]);
+  return textsIn(argumentsOf(node.function)?.[0]);
 }
 
 async function findFiles(duck: Duck, name: string, folders: readonly string[]) {

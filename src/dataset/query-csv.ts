@@ -35,7 +35,7 @@ export async function sniff(duck: Duck, call: ReaderCall): Promise<QueryFile[]> 
   const all: QueryFile[] = [];
   for (const file of call.files) {
     const sniffWith = async (options: string): Promise<CsvFile[]> => {
-      const sql = `SELECT Delimiter AS delimiter, SkipRows AS skipped, HasHeader AS hasHeader, Columns AS columns
+      const sql = `SELECT Delimiter AS delimiter, SkipRows::INTEGER AS skipped, HasHeader AS hasHeader, Columns AS columns
         FROM sniff_csv(${literal(escapeGlob(file))}${options})`;
       return (await runSql<CsvFile>(duck, sql)).map((row) => ({ ...row, file, format: 'csv', options }));
     };

@@ -1,6 +1,14 @@
 // Finds where a query reads the files that were given beside it: `data`, `data('.csv')`, or either one in a reader such as `read_csv`.
 
-import { columnOf, nodesOf, placeOf, type SyntaxNode, textsIn, usesFilename } from './query-syntax.js';
+import {
+  argumentsOf,
+  columnOf,
+  nodesOf,
+  placeOf,
+  type SyntaxNode,
+  textsIn,
+  usesFilename,
+} from './query-syntax.js';
 
 export interface DataUse {
   node: SyntaxNode;
@@ -19,7 +27,7 @@ export function usesOfData(text: string, nodes: readonly SyntaxNode[]): DataUse[
   const table = nodes.find((node) => isData(node.table_name) && !ofOwnData.has(node));
   const calls = nodes.flatMap((node) => {
     const hasOptions = /^read_(csv|json|parquet)(_auto)?$/i.test(node.function?.function_name ?? '');
-    const source = hasOptions ? node.function?.children?.[0] : node.function;
+    const source = hasOptions ? argumentsOf(node.function)?.[0] : node.function;
     if (!source || !isData(source.function_name ?? columnOf(source))) return [];
     const endings = textsIn(source);
     return { node, endings, options: hasOptions ? placeOf(text, node).options : '', hasFilename };

@@ -65,7 +65,9 @@ export function callOf(text: string, reader: Reader): ReaderCall {
 
 export function withCalls(text: string, calls: readonly Replacement[]): string {
   let rewritten = text;
-  for (const { start, end, sql } of calls.toSorted((a, b) => b.start - a.start))
+  // two nodes without a place of their own may have been found at the same one
+  const byStart = new Map(calls.map((call) => [call.start, call]));
+  for (const { start, end, sql } of [...byStart.values()].sort((a, b) => b.start - a.start))
     rewritten = rewritten.slice(0, start) + sql + rewritten.slice(end);
   return rewritten;
 }

@@ -4,10 +4,10 @@ export interface SyntaxNode {
   class?: string;
   type?: string;
   alias?: string;
-  /** In bytes. */
+  /** In bytes. A huge number if it is not known. */
   query_location?: number;
-  catalog_name?: string;
-  schema_name?: string;
+  /** A name, split at the dots that are not quoted. */
+  qualified_name?: { path: string[] };
   table_name?: string;
   column_names?: string[];
   /** The names that `t(a, b)` gives to a table's columns. */
@@ -16,9 +16,10 @@ export interface SyntaxNode {
   aliases?: string[];
   function?: SyntaxNode;
   function_name?: string;
+  arguments?: { expression: SyntaxNode }[];
+  /** The operands of an operator such as `in`. */
   children?: SyntaxNode[];
-  value?: unknown;
-  id?: string;
+  literal?: { kind: string; text?: string };
   select_list?: SyntaxNode[];
   orders?: { expression: SyntaxNode }[];
   using_columns?: string[];
@@ -33,7 +34,8 @@ export interface SyntaxNode {
   right?: SyntaxNode;
   input?: SyntaxNode;
   child?: SyntaxNode;
-  cast_type?: { id: string };
+  /** The type of a cast, as the query spells it. */
+  type_expr?: { type_name: string };
   cte_map?: { map: (SyntaxNode & { key: string })[] };
 }
 
@@ -48,15 +50,20 @@ export const usesFilename = (nodes: readonly SyntaxNode[]): boolean =>
   nodes.some((node) => columnOf(node) === 'filename');
 
 export const textsIn = (tree: unknown): string[] =>
-  nodesOf(tree).flatMap(({ value }) => (typeof value === 'string' ? value : []));
+  nodesOf(tree).flatMap(({ literal }) => (literal?.kind === 'STRING' ? (literal.text ?? '') : []));
+
+export const argumentsOf = (call: SyntaxNode | undefined): SyntaxNode[] | undefined =>
+  call?.arguments?.map(({ expression }) => expression);
 
 /** Returns the operands of the functions, the operators and the casts to a type whose name matches. */
 export function operandsOf(pattern: RegExp, nodes: readonly SyntaxNode[]): SyntaxNode[] {
   return nodes
     .filter((node) =>
-      [node.function_name, node.type, node.cast_type?.id].some((name) => pattern.test(`${name}`)),
+      [node.function_name, node.type, node.type_expr?.type_name.toUpperCase()].some((name) =>
+        pattern.test(`${name}`),
+      ),
     )
-    .flatMap(({ children, child, left, right, input }) => children ?? [child, left, right, input])
+    .flatMap((node) => argumentsOf(node) ?? node.children ?? [node.child, node.left, node.right, node.input])
     .filter((operand) => operand !== undefined);
 }
 
@@ -65,7 +72,7 @@ const PATH = /^(?:(?:'[^']*')+|"[^"]*"|\$\$.*?\$\$|[\p{L}\p{N}_.])+/u;
 
 /** Finds a path or a table function in the query. `options` are its arguments after the first, each behind a comma. */
 export function placeOf(text: string, node: SyntaxNode): { start: number; end: number; options: string } {
-  const start = Buffer.from(text).subarray(0, node.query_location).toString().length;
+  const start = startOf(text, node);
   const rest = text.slice(start);
   if (!node.function) return { start, end: start + (PATH.exec(rest)?.[0].length ?? 0), options: '' };
   let [depth, optionsAt] = [0, rest.length];
@@ -76,6 +83,22 @@ export function placeOf(text: string, node: SyntaxNode): { start: number; end: n
       return { start, end: start + index + 1, options: rest.slice(optionsAt, index) };
   }
   throw new Error(`a table function has no end: ${rest}`);
+}
+
+/** The tree has no place for a path that directly follows `describe`, `summarize` or `table`. */
+function startOf(
+  text: string,
+  { query_location: bytes = Infinity, qualified_name: name }: SyntaxNode,
+): number {
+  if (bytes < Buffer.byteLength(text)) return Buffer.from(text).subarray(0, bytes).toString().length;
+  const written = new RegExp(
+    `['"]?${RegExp.escape(name?.path.join('.') ?? '').replaceAll('\\x27', "'+")}`,
+    'g',
+  );
+  const places = [...text.matchAll(written)].map(({ index }) => index);
+  return (
+    places.find((place) => /^(desc|describe|show|summarize|table)$/.test(wordBefore(text, place).word)) ?? 0
+  );
 }
 
 /** Finds the word before a place in the query, in lower case. Comments do not count. */

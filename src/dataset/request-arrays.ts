@@ -64,7 +64,7 @@ export async function startReadingRequests(
   return async () => {
     try {
       const arrays: RequestArrays[][] = runs.map(() => []);
-      const result = await streaming;
+      using result = await streaming;
       for (let chunk = await result.fetchChunk(); chunk?.rowCount; chunk = await result.fetchChunk()) {
         addChunk(chunk, runs, arrays);
         chunk.reset(); // Node is slow to free the memory of old chunks

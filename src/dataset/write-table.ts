@@ -5,15 +5,28 @@ import type { TableDef } from './schema.js';
 
 /** Writes the file of a table, in the order of `sortedBy`. `source` is what follows FROM in SQL: a table or a subquery. */
 export async function writeTable(
-  { connection }: Duck,
+  duck: Duck,
   { file, sortedBy }: TableDef,
   folder: string,
   source: string,
 ): Promise<void> {
   const order = sortedBy.map((column) => `"${column}"`).join(', ') || 'rowid';
-  const path = literal(join(folder, file));
-  const format = file.endsWith('.csv') ? 'FORMAT csv, HEADER' : PARQUET_OPTIONS;
-  await connection.run(`COPY (FROM ${source} ORDER BY ${order}) TO ${path} (${format})`);
+  const [rows, path] = [`FROM ${source} ORDER BY ${order}`, join(folder, file)];
+  if (file.endsWith('.csv'))
+    await duck.connection.run(`COPY (${rows}) TO ${literal(path)} (FORMAT csv, HEADER)`);
+  else await copyToParquet(duck, rows, path);
+}
+
+/** DuckDB marks a column as required if its plan happens to prove that it has no nulls. Then equal rows would give different bytes. */
+export async function copyToParquet(
+  duck: Duck,
+  select: string,
+  path: string,
+  options = PARQUET_OPTIONS,
+): Promise<void> {
+  await withSettings(duck, { disabled_optimizers: 'statistics_propagation' }, () =>
+    duck.connection.run(`COPY (${select}) TO ${literal(path)} (${options})`),
+  );
 }
 
 export async function writeRows(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { START_NS, temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { formatOutputFile } from '../../test/helpers/data/output-file.js';
@@ -157,8 +157,8 @@ const results = fc
   })
   .map(formatOutputFile);
 
-test('property: all measurements are printed again byte for byte', () => {
-  fc.assert(
+test('property: all measurements are printed again byte for byte', async () => {
+  await fc.assert(
     fc.property(results, (written) => {
       const result = read(written);
       assert.equal(result.text, written);
@@ -169,8 +169,8 @@ test('property: all measurements are printed again byte for byte', () => {
   );
 });
 
-test('property: a file that was cut is not complete, and its lines still add up', () => {
-  fc.assert(
+test('property: a file that was cut is not complete, and its lines still add up', async () => {
+  await fc.assert(
     fc.property(results, fc.nat(), (written, place) => {
       const bytes = Buffer.from(written);
       const result = read(bytes.subarray(0, place % (bytes.length - 1)));
@@ -182,8 +182,8 @@ test('property: a file that was cut is not complete, and its lines still add up'
   );
 });
 
-test('property: a changed byte is refused with its place, unless no check can notice it', () => {
-  fc.assert(
+test('property: a changed byte is refused with its place, unless no check can notice it', async () => {
+  await fc.assert(
     fc.property(results, fc.nat(), fc.integer({ min: 0, max: 255 }), (written, place, byte) => {
       const bytes = Buffer.from(written);
       bytes[place % bytes.length] = byte;

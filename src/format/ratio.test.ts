@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { formatRatio, formatRatioValue } from './ratio.js';
 
@@ -18,7 +18,7 @@ test.for([
   assert.equal(formatRatio({ value, low, high }, unit), text);
 });
 
-test('a printed interval contains its ratio, and a figure prints the same digits', () => {
+test('a printed interval contains its ratio, and a figure prints the same digits', async () => {
   const between = (min: number, max: number) => fc.double({ min, max, noNaN: true });
   const property = fc.property(between(0.001, 1000), between(0.001, 1), (value, error) => {
     const ratio = { value, low: value * (1 - error), high: value * (1 + error) };
@@ -28,5 +28,5 @@ test('a printed interval contains its ratio, and a figure prints the same digits
     assert.ok(Number(low) < exact && exact < Number(high), text);
     assert.ok(text.startsWith(`${formatRatioValue(ratio, '%')} (`));
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { DataFrame, Series } from 'danfojs-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, test } from 'vitest';
 import { duckdb } from '../common/bundled/duckdb.js';
 import { danfojs } from './danfo.js';
@@ -52,7 +52,7 @@ const asked = (column: string, said: object = SAID) =>
 test('groups say what SQL says, but for rows without a key', async () => {
   const keys: fc.Arbitrary<string[]> = fc.constantFrom(['fault'], ['workers'], ['fault', 'node']);
   await fc.assert(
-    fc.asyncProperty(tables, keys, async (table, by) => {
+    fc.property(tables, keys, async (table, by) => {
       const groups = frameOf(table).groupby(by);
       const there = by.map((name) => `${name} IS NOT NULL`).join(' AND ');
       const sql = [...by, ...asked('waited_s', ALSO), ...asked('never', ALSO)];
@@ -71,7 +71,7 @@ test('groups say what SQL says, but for rows without a key', async () => {
 
 test('a column and the description of a frame say what SQL says', async () => {
   await fc.assert(
-    fc.asyncProperty(tables, async (table) => {
+    fc.property(tables, async (table) => {
       const frame = frameOf(table);
       const columns = ['workers', 'waited_s', 'never'];
       const sql = columns.map((name) => `SELECT ${asked(name)} FROM given`);
@@ -91,7 +91,7 @@ test('a column and the description of a frame say what SQL says', async () => {
 test('what is sorted is in the order of SQL, what is missing last, whether in its place or not', async () => {
   const by = fc.constantFrom('fault', 'workers', 'waited_s');
   await fc.assert(
-    fc.asyncProperty(tables, by, fc.boolean(), async (table, name, ascending) => {
+    fc.property(tables, by, fc.boolean(), async (table, name, ascending) => {
       const expected = await ask(
         table,
         `SELECT ${name} FROM given ORDER BY ${name} ${ascending ? 'ASC' : 'DESC'} NULLS LAST`,
@@ -113,7 +113,7 @@ test('what is sorted is in the order of SQL, what is missing last, whether in it
 test('a window that moves over the rows says what SQL says, once it is full', async () => {
   const { sum: _, count: __, ...says } = ALSO;
   await fc.assert(
-    fc.asyncProperty(tables, fc.integer({ min: 1, max: 5 }), fc.boolean(), async (table, width, byTime) => {
+    fc.property(tables, fc.integer({ min: 1, max: 5 }), fc.boolean(), async (table, width, byTime) => {
       const frame = frameOf(table).addColumn(
         'time_s',
         table.map((_, i) => i),
@@ -135,7 +135,7 @@ test('frames are joined as SQL joins them, where what is missing is the same as 
   const hows = fc.constantFrom('inner', 'left', 'right', 'outer');
   const keys: fc.Arbitrary<string[]> = fc.constantFrom(['fault'], ['fault', 'node']);
   await fc.assert(
-    fc.asyncProperty(tables, hows, keys, async (table, how, on) => {
+    fc.property(tables, hows, keys, async (table, how, on) => {
       const [left, right] = [frameOf(table), frameOf(table.slice(0, 4)).loc({ columns: [...on, 'workers'] })];
       const joined = left.loc({ columns: [...on, 'waited_s'] })['merge'](right, { on, how });
       const alike = on.map((name) => `l.${name} IS NOT DISTINCT FROM r.${name}`).join(' AND ');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
 import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
@@ -25,7 +25,7 @@ test('what was written is read again, whatever is missing and whatever stands in
   );
   const columns: fc.Arbitrary<string[]> = fc.constantFrom(ALL, ['9']);
   await fc.assert(
-    fc.asyncProperty(rows, columns, fc.constantFrom(',', ';'), async (given, names, sep) => {
+    fc.property(rows, columns, fc.constantFrom(',', ';'), async (given, names, sep) => {
       const frame = new DataFrame(given, { columns: ALL }).loc({ columns: names });
       toCSV(frame, { filePath: file, sep });
       const read = await readCSV(file, { delimiter: sep } as object);

@@ -15,6 +15,7 @@ import {
 import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { readCsvSql, selectList } from '../dataset/views.js';
+import { copyToParquet } from '../dataset/write-table.js';
 import type { RequestFacts } from './complete-run.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 
@@ -127,7 +128,7 @@ async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPat
          ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`
       : `SELECT ${selectList(TABLES.attempts, [])} WHERE false`;
   try {
-    await duck.connection.run(`COPY (${attempts}) TO ${literal(outPath)} (${REQUESTS_PARQUET_OPTIONS})`);
+    await copyToParquet(duck, attempts, outPath, REQUESTS_PARQUET_OPTIONS);
   } catch (cause) {
     const { message } = cause as Error;
     const [, path] = /^ {2}file = (.*)$/m.exec(message) ?? [];

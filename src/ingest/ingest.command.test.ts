@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type TestContext, test } from 'vitest';
 import {
   START_NS,
@@ -179,7 +179,9 @@ test('names may have quotes, spaces, dots and other punctuation', async (context
     .filter((words) => !/[/\0]/.test(words) && !['.', '..'].includes(words));
   // a Mac stores accents as separate characters
   const names = new Map(
-    ["o'clock", 'a..b', '..a', 'x"y', ' z ', ...fc.sample(any, 30)].map((name) => [name.normalize(), name]),
+    ["o'clock", 'a..b', '..a', 'x"y', ' z ', ...(await fc.sample(any, { seed: 1, numRuns: 30 }))].map(
+      (name) => [name.normalize(), name],
+    ),
   );
   for (const name of names.values()) writeOutputFiles(join(folder, 'in', name), TWO_WORKERS);
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data'), keepCopies: true });

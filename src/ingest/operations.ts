@@ -1,6 +1,7 @@
 import { appendNumbers } from '../dataset/append.js';
 import { type Duck, literal, REQUESTS_PARQUET_OPTIONS, withSettings } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
+import { copyToParquet } from '../dataset/write-table.js';
 import { type BenchmarkOutput, readBenchmarkFile } from '../evaluation-2022/benchmark-file.js';
 import { classifyError, outcomeOfError } from '../evaluation-2022/classify.js';
 import type { Flag } from '../vocabulary/flags.js';
@@ -103,9 +104,7 @@ export async function readOperations(
       appender.closeSync();
     }
     await duck.connection.run('COMMIT');
-    await duck.connection.run(
-      `COPY (${operationsSql(files, endings)}) TO ${literal(path)} (${REQUESTS_PARQUET_OPTIONS})`,
-    );
+    await copyToParquet(duck, operationsSql(files, endings), path, REQUESTS_PARQUET_OPTIONS);
     await duck.connection.run('DROP TABLE raw_operations');
   });
   return sources;

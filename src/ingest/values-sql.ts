@@ -21,7 +21,7 @@ export function instantSql(text: string): string {
   const date = `regexp_replace(${withoutHalf}, ' ([-+]\\d\\d(:?\\d\\d)?)( [A-Z]+)?$', '\\1')`;
   const isTwelve = `regexp_matches(${text}, '[T ]12:')::INTEGER`;
   const halfDays = `CASE ${half} WHEN 'A' THEN -${isTwelve} WHEN 'P' THEN 1 - ${isTwelve} ELSE 0 END`;
-  return `(TRY(epoch_ns(${date}::TIMESTAMP_NS)) + ${halfDays} * ${HALF_DAY_NS})`;
+  return `(TRY(epoch_ns(${date}::TIMESTAMPTZ_NS)) + ${halfDays} * ${HALF_DAY_NS})`;
 }
 
 /** Turns times on a local clock into times that go on evenly. */

@@ -18,7 +18,7 @@ test('a frame has the rows of a table or of a query, unless they are too many', 
   const [{ n }] = (await dataset.query('select count(*) as n from operations')) as [{ n: number }];
   assert.ok(n > 10_000);
   assert.equal(all.shape[0], n);
-  const endless = `select if(i > 1e6, error('read on'), i) from range(10000000) as t(i)`;
+  const endless = `select if(i > 1e8, error('read on'), i) from range(1000000000) as t(i)`;
   await assertUserError(dataset.query(endless, {}, 100), /too many rows.*100\n[\s\S]*group by/);
   const empty = await dataset.frame('select run_id, workers from runs where false');
   assert.deepEqual(empty.columns, ['run_id', 'workers']);

@@ -16,7 +16,7 @@ export async function run(host: Host, command: string, args: readonly string[], 
 }
 
 /** Returns options for execa, so that commands are found in the host's path and cannot wait for input. */
-export function execaOptionsFor(host: Host): Pick<Options, 'env' | 'stdin'> {
+export function execaOptionsFor(host: Host): { env: { PATH: string }; stdin: 'ignore' } {
   return { env: { PATH: host.path }, stdin: 'ignore' };
 }
 

@@ -51,9 +51,10 @@ function startWithoutSystemd(host: Host, { log, enginePid, containerdPid }: type
     reject: false,
     stdio: 'ignore',
   });
-  engine.unref();
+  engine.nodeChildProcess.unref();
   // another program may have started an engine a moment earlier. Then ours exits at once, but the other engine will answer
-  return () => (engine.exitCode ?? engine.signalCode) !== null && !isEngineRunning();
+  return () =>
+    (engine.nodeChildProcess.exitCode ?? engine.nodeChildProcess.signalCode) !== null && !isEngineRunning();
 }
 
 function isRunning(file: string, name: string): boolean {

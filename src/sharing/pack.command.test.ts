@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFile
 import { basename, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { execa } from 'execa';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import tar from 'tar-stream';
 import { type TestContext, test } from 'vitest';
 import { afterFile } from '../../test/helpers/after-file.js';
@@ -283,7 +283,7 @@ test('property: a damaged package is refused, or its tables are unharmed', async
     byte: fc.nat(255),
   });
   await fc.assert(
-    fc.asyncProperty(change, async ({ cut, at, byte }) => {
+    fc.property(change, async ({ cut, at, byte }) => {
       const bytes = Buffer.from(cut === null ? packed : packed.subarray(0, cut));
       if (at < bytes.length && cut === null) bytes[at] = byte;
       const file = join(folder, `${round}.tar`);

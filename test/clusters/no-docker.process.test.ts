@@ -90,7 +90,7 @@ test('what a killed collector left is removed at the next start, a stranger’s 
   assert.equal(exitCode, 0, all);
   assert.match(all, /removed process \d+/);
   assertNothingLeft();
-  assert.equal(stranger.exitCode, null);
+  assert.equal(stranger.nodeChildProcess.exitCode, null);
   await assertBecomesDataset();
 });
 

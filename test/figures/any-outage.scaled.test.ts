@@ -116,8 +116,8 @@ test.for(SEEDS)('the figures of request log %i agree with its requests', async (
   for (const lengthS of trials.every(({ recovers }) => recovers) ? silencesS : []) {
     const drawn = trials.find(({ gapS }) => Math.abs(gapS - lengthS) < 1e-3);
     assert.ok(drawn, `no trial was silent for ${lengthS} s`);
-    const [, bound, labelled] = /no response (≥ )?([\d.]+) s/.exec(timeline.text) ?? [];
-    const halfDigit = Number(labelled) >= 10 ? 0.51 : 0.051;
+    const [, bound, labelled]: string[] = /no response (≥ )?([\d.]+) s/.exec(timeline.text) ?? [];
+    const halfDigit: number = Number(labelled) >= 10 ? 0.51 : 0.051;
     assert.ok(Math.abs(Number(labelled) - drawn.gapS) < (bound ? 1 : halfDigit), timeline.text);
   }
 });
@@ -202,7 +202,9 @@ test.for(SEEDS)('the figure of stated outages %i agrees with its trials', async 
   );
   const pxPerSecond = Math.max(...barsPx) / Math.max(...configurations.map(({ times }) => average(times)));
   for (const { times } of configurations) {
-    const row = figure.csv.find(({ mean }) => isNear(Number(mean), average(times)));
+    const row: Record<string, string> | undefined = figure.csv.find(({ mean }) =>
+      isNear(Number(mean), average(times)),
+    );
     const at = (position: number) =>
       average([times[Math.floor(position)] ?? 0, times[Math.ceil(position)] ?? 0]);
     assert.ok(row && isNear(Number(row['median']), at((trialCount - 1) / 2)), JSON.stringify(row));
@@ -225,9 +227,10 @@ test.for(SEEDS)('the figure of stated outages %i agrees with its trials', async 
     assert.ok(figure.panels.flatMap((panel) => linesIn(panel)).some(isCdf));
     const index = configurations.findIndex((other) => other.times === times);
     for (const quantile of ['median', 'p95']) {
-      const [, value = '', unit] =
+      const quoted: string[] =
         [...figure.text.matchAll(new RegExp(`${quantile} ([\\d.,]+) (m?s)`, 'g'))][index] ?? [];
-      const timeS = Number(value.replaceAll(',', '')) / (unit === 'ms' ? 1000 : 1);
+      const [, value = '', unit] = quoted;
+      const timeS: number = Number(value.replaceAll(',', '')) / (unit === 'ms' ? 1000 : 1);
       assert.ok(isNear(timeS, Number(row[quantile]), 6e-3), figure.text);
     }
   }

@@ -19,7 +19,7 @@ const neverLookUp = () => {};
 function stubbedSocket() {
   const connect = vi.fn(() => 0);
   const handle = { connect, connect6: connect, getAsyncId: () => 1 };
-  return { socket: new Socket({ handle, manualStart: true } as SocketConstructorOpts), connect };
+  return { socket: new Socket({ handle, manualStart: true } as unknown as SocketConstructorOpts), connect };
 }
 
 function assertRefused(attempt: () => unknown, target: string): void {

@@ -25,7 +25,7 @@ function bootstrap(context: TestContext, version: string, start: string) {
   });
 }
 
-test.for(['12.22.9', '18.20.4', '20.9.0', '20.18.3'])(
+test.for(['12.22.9', '20.19.0', '25.9.0'])(
   'Node %s is refused before anything else is loaded',
   async (version, context) => {
     const { exitCode, stderr } = await bootstrap(context, version, 'syntax that it lacks');
@@ -35,7 +35,7 @@ test.for(['12.22.9', '18.20.4', '20.9.0', '20.18.3'])(
   },
 );
 
-test.for(['20.19.0', '22.12.0'])('Node %s runs the command', async (version, context) => {
+test.for(['26.0.0', '27.1.0'])('Node %s runs the command', async (version, context) => {
   const { exitCode, stdout } = await bootstrap(context, version, "console.log('ran');");
   assert.deepEqual([exitCode, stdout], [0, 'ran']);
 });
@@ -45,7 +45,7 @@ test.for([
   ['throws', 'throw new Error();', 1],
   ['never finishes', 'await new Promise(() => {});', 13],
 ] as const)('a command that %s does not end with 0', async ([, start, status], context) => {
-  assert.equal((await bootstrap(context, '20.19.0', start)).exitCode, status);
+  assert.equal((await bootstrap(context, '26.0.0', start)).exitCode, status);
 });
 
 test('the check has no syntax that an old Node lacks', async () => {

@@ -41,11 +41,7 @@ export const hasAddedFigures = () => false;
 export { done as build, done as buildForDrawing, done as isBuilt, done as isBuiltForDrawing };`;
 
 type Trouble =
-  | 'offline'
-  | 'cut short with status 0'
-  | 'killed in npm'
-  | 'killed while replacing'
-  | 'mount point';
+  'offline' | 'cut short with status 0' | 'killed in npm' | 'killed while replacing' | 'mount point';
 
 /** A clone with the real install scripts. Each of its commands only loads a package. */
 function newClone(context: TestContext, devDependencies: object = { vitest: '1' }) {

@@ -76,7 +76,7 @@ test('the package has what it runs with, and nothing that is there to make it', 
     Object.entries(dependencies).filter(
       ([name, from]) => name === 'dqlite-reliability' || /[:/]/.test(String(from)),
     ),
-    [['canvas', 'npm:@napi-rs/canvas@1.0.11']],
+    [['canvas', 'npm:@napi-rs/canvas@1.2.2']],
   );
 });
 

@@ -80,7 +80,7 @@ async function assertDrawsAndQueries(installed: Installation): Promise<void> {
 test('a project installs the tarball of a new clone', async () => {
   const installed = await project('tarball', tarball);
   await assertWorks(installed, NPX);
-  await execa('npm', ['install', '@types/node@20'], { cwd: installed.folder });
+  await execa('npm', ['install', '@types/node@26'], { cwd: installed.folder });
   await assertCompiles(installed);
 });
 
@@ -104,18 +104,6 @@ test('a user installs it for all folders', async () => {
   const command = [join(prefix, 'bin/dqlite-reliability')];
   await assertWorks({ folder, command }, 'dqlite-reliability');
 });
-
-for (const version of ['20.19', '22', '24']) {
-  test(`the same runs on Node ${version}`, async () => {
-    const node = join(root, `node-${version}`);
-    await execa('npm', ['install', '--prefix', node, `node@${version}`, '--no-audit', '--no-fund']);
-    const PATH = `${join(node, 'node_modules/node/bin')}:${process.env['PATH']}`;
-    const { stdout } = await execa('node', ['--version'], { env: { PATH } });
-    assert.ok(stdout.startsWith(`v${version}.`), stdout);
-    const installed = await project(`on-node-${version}`, tarball);
-    await assertWorks({ ...installed, env: { PATH } }, NPX);
-  });
-}
 
 /** A campaign without Docker becomes a dataset with a figure, below the folder, which is then as it was. */
 async function assertPlays(installed: Installation): Promise<void> {

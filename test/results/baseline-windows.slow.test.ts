@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type TestContext, test } from 'vitest';
 import { figures } from '../../src/figures/index.js';
 import { openDataset } from '../../src/open/dataset.js';
@@ -75,10 +75,10 @@ test.for([
 ] as const)(
   'identical requests give a ratio of 1 for any fault window, in %s',
   async ([form, write], context) => {
-    const trials = fc.sample(anyTrial, { seed: 1, numRuns: 3 }).map(write);
+    const trials = (await fc.sample(anyTrial, { seed: 1, numRuns: 3 })).map(write);
     const faultCount = 12;
     // In every second fault, each trial has a window of its own.
-    const windows = fc.sample(anyWindow, { seed: 2, numRuns: faultCount + trials.length });
+    const windows = await fc.sample(anyWindow, { seed: 2, numRuns: faultCount + trials.length });
     const faults = Array.from({ length: faultCount }, (_, i) =>
       trials.map((content, trial) => ({
         ...{ content, scenario: `delay-${i}`, fault: 'network-delay', severity: i + 1 },

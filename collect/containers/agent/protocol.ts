@@ -20,8 +20,7 @@ export interface Reading {
 }
 
 type ConnectionMessage =
-  | { type: 'data'; id: number; base64: string }
-  | { type: 'close'; id: number; error?: string | undefined };
+  { type: 'data'; id: number; base64: string } | { type: 'close'; id: number; error?: string | undefined };
 
 /** An agent that hears nothing for this long takes the collector to be gone, as when a laptop goes to sleep. */
 export const MAX_SILENCE_MS = 60_000;

@@ -19,7 +19,7 @@ test.for([
   await once(container.stdout, 'data');
 
   container.kill('SIGTERM');
-  await once(container, 'exit');
+  await once(container.nodeChildProcess, 'exit');
 
   assert.match(machine.calls().at(-1) ?? '', /^iptables -w -X DQLITE-/);
 });

@@ -133,7 +133,7 @@ export async function makeFinalReads(
   const verify = async (keys: readonly number[]) => {
     const asksReplicas = stack.promises === 'none' && !stack.connectToVerify;
     let missing = await readAll(keys, asksReplicas ? READS_OF_REPLICAS : 1);
-    for (let earlier = Infinity; missing.length <= (1 - MIN_PROGRESS) * earlier; ) {
+    for (let earlier = Infinity; missing.length <= (1 - MIN_PROGRESS) * earlier;) {
       earlier = missing.length;
       for (const share of CATCH_UP_SHARES) {
         const pauseMs = share * (config.final_catch_up_ms ?? CATCH_UP_MS);

@@ -34,7 +34,7 @@ export async function warmUp(
       errors.push(errorText(error));
     }
   };
-  for (let hasServed = healthy_ms === 0; !stop.aborted; ) {
+  for (let hasServed = healthy_ms === 0; !stop.aborted;) {
     if (hasServed && performance.now() - healthySince >= healthy_ms) return;
     const errorsBefore = errors.length;
     // a write that hangs may lock its key

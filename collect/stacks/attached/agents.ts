@@ -45,7 +45,7 @@ export function localAgents(driver: Driver, fault?: string) {
       });
       closeSync(log);
       const exit = new Promise<number>((resolve, reject) =>
-        child.on('error', reject).on('exit', (code) => resolve(code ?? 1)),
+        child.nodeChildProcess.on('error', reject).on('exit', (code) => resolve(code ?? 1)),
       );
       return {
         child,

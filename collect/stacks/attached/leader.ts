@@ -49,7 +49,7 @@ function byPrimary(watcher: WatcherCalls): Leadership {
     watch(onChange, onBug) {
       let isOver = false;
       const poll = async () => {
-        for (let last: string | undefined; !isOver; ) {
+        for (let last: string | undefined; !isOver;) {
           const name = await ask();
           if (isOver || name === null || name === last) continue;
           last = name;

@@ -40,7 +40,7 @@ async function importFigures(file: string): Promise<Figure[]> {
     write: false,
     platform: 'node',
     format: 'esm',
-    target: 'node20.19',
+    target: 'node26',
     logLevel: 'silent',
   });
   const compiled = encodeURIComponent(outputFiles[0]!.text);

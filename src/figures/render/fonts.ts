@@ -82,7 +82,7 @@ async function registerFont(file: string, family: string, weight: number): Promi
   if (!tables['glyf'] || tables['fvar']) font = (await openFont(file)).toTrueType();
   const os2Offset = tableOffsets(font)['OS/2'];
   if (os2Offset) font.writeUInt16BE(weight, os2Offset + 4); // the field usWeightClass
-  GlobalFonts.register(font, family);
+  GlobalFonts.register(font, family, { weight: String(weight) });
 }
 
 /** The offsets of a font's tables, by name. The list of tables begins at byte 12, and has 16 bytes for each table. */

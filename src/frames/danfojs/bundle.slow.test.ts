@@ -10,13 +10,7 @@ import { danfojs } from '../danfo.js';
 
 test('the first frame prints no warning about the module punycode', async () => {
   const script = `const { frame } = await import(${JSON.stringify(packagePath('dist/src/index.js'))}); frame([{ n: 1 }]);`;
-  // with this flag, Node 20 gives the warnings that later versions give without it
-  const { stderr } = await execa(process.execPath, [
-    '--pending-deprecation',
-    '--input-type=module',
-    '-e',
-    script,
-  ]);
+  const { stderr } = await execa(process.execPath, ['--input-type=module', '-e', script]);
   assert.doesNotMatch(stderr, /punycode/);
 });
 

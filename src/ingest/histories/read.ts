@@ -5,8 +5,9 @@ import { UserError } from '../../common/errors.js';
 import { describeHistory } from '../../consistency/jepsen/judge-history.js';
 import { type JepsenHistory, readJepsenHistory } from '../../consistency/jepsen/read-history.js';
 import { appendRows, createTable } from '../../dataset/append.js';
-import { type Duck, literal, PARQUET_OPTIONS, SAME_BYTES, withSettings } from '../../dataset/duck.js';
+import { type Duck, SAME_BYTES, withSettings } from '../../dataset/duck.js';
 import { NOT_KNOWN, type Row, TABLES } from '../../dataset/schema.js';
+import { copyToParquet } from '../../dataset/write-table.js';
 import { CLIENT_READS } from '../../vocabulary/attempts.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RequestFacts } from '../complete-run.js';
@@ -48,7 +49,7 @@ export async function readHistories(
       notes.push(...all.map((note) => ({ about: run_id, note })));
     }
     const sorted = `FROM attempts ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`;
-    await duck.connection.run(`COPY (${sorted}) TO ${literal(ownPath)} (${PARQUET_OPTIONS})`);
+    await copyToParquet(duck, sorted, ownPath);
     await duck.connection.run('DROP TABLE attempts');
   });
   await addAttempts(duck, path, ownPath);

@@ -1,7 +1,7 @@
 // One load with a known outage, in the forms that people's programs write. Each form gives the same answers, or is refused with its cause.
 
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { ingestLogs, readLog } from '../../../test/helpers/data/logs.js';
 import { UserError } from '../../common/errors.js';
@@ -172,7 +172,7 @@ const places = fc.record({
 for (const [seed, [name, { write, refused, ...options }]] of Object.entries(FORMS).entries())
   test(`${name}: ${refused ? 'refused with the cause' : 'the true requests'}`, (context) =>
     fc.assert(
-      fc.asyncProperty(places, async ({ outageAt, oddAt }) => {
+      fc.property(places, async ({ outageAt, oddAt }) => {
         const load = loadOf(outageAt, oddAt);
         const reading = readLog(context, write(load), options);
         if (refused)

@@ -198,7 +198,7 @@ const withDate = (text: string, { isTimeOfDay }: TimeField) =>
 
 function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string {
   if (field.unit === 'iso')
-    return `epoch_ns((${withDate(field.sql, field)})::${source.format === 'parquet' ? 'VARCHAR::' : ''}TIMESTAMP_NS)`;
+    return `epoch_ns((${withDate(field.sql, field)})::${source.format === 'parquet' ? 'VARCHAR::' : ''}TIMESTAMPTZ_NS)`;
   // DuckDB would take the point in 1.000 for a decimal one
   if (hasDecimalComma && (field.unit === 'ns' || (source.format === 'csv' && source.separator === ',')))
     return `error('decimal comma')::BIGINT`;

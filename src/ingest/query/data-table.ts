@@ -49,7 +49,8 @@ const OVERRIDING_OPTIONS: Record<string, string> = {
 function readerSql(paths: readonly string[], isRewritten: boolean, options = ''): string {
   const head = readHead(paths[0] ?? '');
   const literals = paths.map((path) => literal(escapeGlob(shortPath(path))));
-  const files = paths.length > 1 ? `[${literals.join(', ')}], union_by_name = true` : literals.join();
+  const union = hasOption(options, 'union_by_name') ? '' : ', union_by_name = true';
+  const files = paths.length > 1 ? `[${literals.join(', ')}]${union}` : literals.join();
   if (isParquet(head)) return `read_parquet(${files}${options})`;
   if (isJson(head)) {
     paths.forEach(requireShallowJson);

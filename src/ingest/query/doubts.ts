@@ -31,7 +31,7 @@ function isMeasurement(heading: string): boolean {
 
 /** Names a value such as the version 1.10 beside 1.9. Programs print numbers with equal decimals, or without such a zero. */
 async function findLostZero({ duck, nodes, named }: QueryOverFiles): Promise<string | undefined> {
-  const cast = operandsOf(/^(DOUBLE|FLOAT|DECIMAL)$/, nodes);
+  const cast = operandsOf(/^(DOUBLE|FLOAT[48]?|DECIMAL)$/, nodes);
   const unclear = named
     .filter(
       ({ name, type, source }) => type === 'DOUBLE' && source.format !== 'parquet' && !isMeasurement(name),
@@ -92,7 +92,7 @@ const EQUALITY = /^COMPARE_(EQUAL|NOTEQUAL|(NOT_)?IN|.*DISTINCT_FROM)$/;
 
 /** To compare a text with 1.10, DuckDB makes a number of it. */
 function findUnquotedText({ nodes, named }: QueryOverFiles): string | undefined {
-  const isDecimal = (node: SyntaxNode) => nodesOf(node.value).some(({ id }) => id === 'DECIMAL');
+  const isDecimal = (node: SyntaxNode) => node.literal?.kind === 'NUMERIC';
   const comparisons = nodes.map((node) => operandsOf(EQUALITY, [node]));
   const compared = comparisons.filter((operands) => operands.some(isDecimal)).flat();
   const text = named.find(
@@ -114,7 +114,7 @@ async function findNumbersAsText({ duck, nodes, named }: QueryOverFiles): Promis
   const casts = operandsOf(/^OPERATOR_CAST$/, nodes);
   const handled = [...operandsOf(FOR_TEXT, nodes), ...casts.flatMap(nodesOf)];
   // after `n::double as n`, the name means the number
-  const converted = nodes.filter(({ cast_type }) => cast_type).map(({ alias }) => alias?.toLowerCase());
+  const converted = nodes.filter(({ type_expr }) => type_expr).map(({ alias }) => alias?.toLowerCase());
   const isConverted = (use: SyntaxNode) => Boolean(use.column_names) && converted.includes(columnOf(use));
   const ranked = operandsOf(RANKING, nodes);
   const sorted = nodes.flatMap(({ orders = [] }) => orders.map(({ expression }) => expression));

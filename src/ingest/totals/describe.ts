@@ -142,7 +142,7 @@ function describeRun(
   return {
     folder: location.folder,
     row: {
-      run_id: location.name, // first, because an object that begins with a spread takes four times the memory
+      run_id: location.name,
       ...IMPORTED_COLUMNS,
       fault: NO_FAULT,
       target_role: 'none',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { DuckDBInstance } from '@duckdb/node-api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { writeFiles } from '../../../test/helpers/data/logs.js';
 import { sql } from './sql.js';
@@ -44,6 +44,7 @@ const QUERIES = [
   'describe A',
   'DESC /* of the log */ A',
   'describe table A',
+  'select count(*)::int as n from ((table A) union all (table A))',
   'select column_name, column_type, min, max from (summarize A)',
   'select count(distinct t)::int as n from (table A)',
 ];
@@ -57,7 +58,7 @@ test.for(QUERIES)(
     const instance = await DuckDBInstance.create();
     context.onTestFinished(() => instance.closeSync());
     const plain = await instance.connect();
-    const property = fc.asyncProperty(file, file, async (a, b) => {
+    const property = fc.property(file, file, async (a, b) => {
       const folder = writeFiles(context, { 'A.csv': a, 'B.csv': b });
       const pathOf = (name: string) => `'${join(folder, name)}.csv'`;
       for (const name of ['A', 'B'])

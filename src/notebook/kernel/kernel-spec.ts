@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
 import { packagePath } from '../../common/paths.js';
-import { MODULE_PATHS, NODE_FLAGS } from './module-resolution.js';
+import { MODULE_PATHS } from './module-resolution.js';
 
 /** The name of the kernel in Jupyter and in notebooks. It differs from tslab's own, so that both can be installed. */
 export const KERNEL = 'dqlite-reliability';
@@ -33,7 +33,7 @@ export async function uninstallKernel(dataDir?: string): Promise<string> {
 export async function installKernel(dataDir?: string): Promise<string> {
   const main = packagePath('dist/src/notebook/kernel-main.js');
   const spec = {
-    argv: [process.execPath, ...NODE_FLAGS, main, '{connection_file}'],
+    argv: [process.execPath, main, '{connection_file}'],
     display_name: `TypeScript (${KERNEL})`,
     language: 'typescript',
     env: MODULE_PATHS,

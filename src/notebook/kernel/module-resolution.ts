@@ -12,9 +12,6 @@ const moduleFolders = (require.resolve.paths('tslab') ?? []).filter(existsSync);
 /** These environment variables let a notebook in any folder import the dependencies of this package. */
 export const MODULE_PATHS = { NODE_PATH: moduleFolders.join(delimiter) };
 
-/** Cells import ES modules by require(). Without this flag, Node 20 would warn that this is experimental. */
-export const NODE_FLAGS = ['--disable-warning=ExperimentalWarning'];
-
 /** The modules that cells always import from this package. A second copy of a module would not recognise the objects of the first. */
 const OWN_MODULES = new Map<string, { types: string; load(): unknown }>([
   ['danfojs-node', { types: packagePath('dist/src/frames/danfojs/types'), load: danfojs }],

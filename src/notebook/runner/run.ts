@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { unknownName } from '../../common/errors.js';
 import { packagePath } from '../../common/paths.js';
 import { say } from '../../common/say.js';
-import { MODULE_PATHS, NODE_FLAGS } from '../kernel/module-resolution.js';
+import { MODULE_PATHS } from '../kernel/module-resolution.js';
 import { copyNotebooks } from './copy-notebooks.js';
 import type { ExecutionResult } from './execute.js';
 import { type Cell, type Notebook, readNotebook, sourceOf, withOutputs, writeNotebook } from './ipynb.js';
@@ -90,7 +90,7 @@ function codeCellsOf({ cells }: Notebook): Cell[] {
 async function execute(path: string, sources: string[], dataset?: string): Promise<ExecutionResult> {
   const child = execa(packagePath('dist/src/notebook/runner/main.js'), {
     node: true,
-    nodeOptions: NODE_FLAGS,
+    nodeOptions: [],
     ipc: true,
     serialization: 'json',
     cwd: dirname(path),

@@ -49,7 +49,7 @@ export async function openExplorerData(
 
 async function select(duck: Duck, sql: string): Promise<Tabular> {
   await requireSelect(duck, sql);
-  const reader = await orUserError(duck.connection.streamAndReadUntil(sql, MAX_ROWS + 1));
+  using reader = await orUserError(duck.connection.streamAndReadUntil(sql, MAX_ROWS + 1));
   // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error
   if (reader.returnType === INVALID_RESULT) {
     await orUserError(duck.connection.run(sql));
@@ -69,14 +69,13 @@ async function requireSelect({ connection }: Duck, text: string): Promise<void> 
   // EXPLAIN ANALYZE runs the statement that follows it, so that statement is the one to check
   const sql = text.replace(EXPLAIN, '');
   const statements = await orUserError(connection.extractStatements(sql));
-  // DuckDB counts a PIVOT as two statements. It is accepted because, unlike a real list of statements, it also parses as a subquery
-  const asSubquery = `FROM (${sql.replace(/;\s*$/, '')}\n)`;
-  if (statements.count > 1 && (await connection.extractStatements(asSubquery).catch(() => false))) return;
   if (statements.count === 1) {
-    const statement = await orUserError(statements.prepare(0));
-    const { statementType } = statement;
-    statement.destroySync();
-    if (statementType === StatementType.SELECT) return;
+    using statement = await orUserError(statements.prepare(0));
+    if (statement.statementType === StatementType.SELECT) return;
+    // a PIVOT has several statements in it. Unlike others of that type, it also parses as a subquery
+    const asSubquery = `FROM (${sql.replace(/;\s*$/, '')}\n)`;
+    const isMulti = statement.statementType === StatementType.MULTI;
+    if (isMulti && (await connection.extractStatements(asSubquery).catch(() => false))) return;
   }
   throw new UserError('expected a single SELECT statement');
 }

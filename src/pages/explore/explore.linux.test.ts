@@ -21,7 +21,7 @@ test('a browser that runs in the foreground is neither awaited nor ended', async
     reject: false,
     forceKillAfterDelay: false,
   });
-  while (!readIfThere(pidFile) && explorer.exitCode === null) await pause(50);
+  while (!readIfThere(pidFile) && explorer.nodeChildProcess.exitCode === null) await pause(50);
   const browserPid = Number.parseInt(readIfThere(pidFile) ?? '', 10);
   explorer.kill('SIGINT');
   await explorer;

@@ -45,5 +45,5 @@ function openBrowser(url: string): void {
     win32: ['rundll32', 'url.dll,FileProtocolHandler'],
   };
   const [program = 'xdg-open', ...args] = openers[process.platform] ?? [];
-  execa(program, [...args, url], { detached: true, stdio: 'ignore', reject: false }).unref();
+  execa(program, [...args, url], { detached: true, stdio: 'ignore', reject: false }).nodeChildProcess.unref();
 }

@@ -51,7 +51,7 @@ export function medianEstimate(values: readonly number[]): Estimate {
   const sorted = values.toSorted((a, b) => a - b);
   const trials = sorted.length;
   // the chance that at most `count` values lie below the median, by the binomial distribution
-  const tailOf = (count: number): number => jstat.ibeta(0.5, trials - count, count + 1);
+  const tailOf = (count: number): number => Number(jstat.ibeta(0.5, trials - count, count + 1));
   let rank = Math.floor((trials - 1) / 2);
   while (rank >= 0 && tailOf(rank) > 0.025) rank -= 1;
   const value = meanOf(sorted.slice(Math.floor((trials - 1) / 2), Math.floor(trials / 2) + 1));

@@ -1,6 +1,5 @@
 // The order in which the user listed the systems: in the option `database`, or else in their file.
 
-import { combined } from '../../common/combined.js';
 import { type Duck, literal } from '../../dataset/duck.js';
 import { cached } from './query.js';
 
@@ -31,7 +30,7 @@ export function withOrder<T extends { database: string | null }>(
   names: readonly string[],
 ): T & Ordered {
   const position = names.indexOf(row.database ?? 'dqlite');
-  return combined(row, { system_order: position < 0 ? names.length : position });
+  return { ...row, system_order: position < 0 ? names.length : position };
 }
 
 export function inSystemOrder(a: Ordered, b: Ordered): number {

@@ -9,7 +9,7 @@ export const MIN_EVIDENCE = 16;
 /** Returns the chance that so many of the late requests fall to `worse`, if it only differs from `other` by chance. */
 export function chanceOf(worse: Tally, other: Tally): number {
   if (worse.late === 0 || other.offered === 0) return 1;
-  return jstat.ibeta(worse.offered / (worse.offered + other.offered), worse.late, other.late + 1);
+  return Number(jstat.ibeta(worse.offered / (worse.offered + other.offered), worse.late, other.late + 1));
 }
 
 /** Returns the cells after the last change in the share of late requests, and at least those of the last `minS` seconds. */

@@ -1,6 +1,5 @@
 // The throughput of a mixed workload, reads and writes together.
 
-import { combined } from '../../common/combined.js';
 import { NO_PERCENTILES } from '../../vocabulary/percentiles.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { successRate } from './harm.js';
@@ -38,13 +37,14 @@ function sumRows(reads: readonly MeasuredRow[], writes: readonly MeasuredRow[]):
     const failed_per_s = (read.failed_per_s ?? 0) + (write.failed_per_s ?? 0);
     const succeeded_per_s =
       throughput_per_s === null ? null : (successRate(read) ?? 0) + (successRate(write) ?? 0);
-    return combined(read, {
+    return {
+      ...read,
       throughput_per_s,
       failed_per_s,
       succeeded_per_s,
       mean_ms: null,
       ...NO_PERCENTILES,
-    });
+    };
   });
   return sums.length > 0 && sums.length === reads.length && sums.length === writes.length ? sums : undefined;
 }

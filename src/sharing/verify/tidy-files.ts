@@ -12,8 +12,8 @@ import { withDataset } from '../../open/dataset.js';
 import { TIDY_TABLES } from '../../open/tables.js';
 import type { Problem } from './problem.js';
 
-/** Sums differ in their last digits between machines. */
-const RELATIVE_TOLERANCE = 1e-9;
+/** Sums differ in their last digits between machines, and Student's t in its eighth between releases. */
+const RELATIVE_TOLERANCE = 1e-6;
 
 export const upgradeAdvice = (folder: string): string =>
   `To write it again: npm run dataset -- upgrade ${folder}`;
@@ -70,7 +70,9 @@ function firstDifference(
     for (const [index, column] of columns.entries()) {
       const [text, value] = [cells[index] ?? '', computed[row]?.[column] ?? ''];
       const current = migration.currentCell(column, text, computed[row] ?? {});
-      if (!isSame(text, value) && !isSame(current, value))
+      // the low end of an interval may be near 0, but is only as exact as the high end
+      const scale = computed[row]?.[column.replace(/ci_low$/, 'ci_high')];
+      if (!isSame(text, value, scale) && !isSame(current, value, scale))
         return [
           { file, row: row + 1, column, problem: `is stale: it has "${text}", but the runs give "${value}"` },
         ];
@@ -80,9 +82,9 @@ function firstDifference(
 }
 
 /** A package escapes formulas, and has straight apostrophes. */
-function isSame(text: string, value: unknown): boolean {
+function isSame(text: string, value: unknown, scale = value): boolean {
   if (typeof value === 'number')
-    return text !== '' && Math.abs(Number(text) - value) <= RELATIVE_TOLERANCE * Math.abs(value);
+    return text !== '' && Math.abs(Number(text) - value) <= RELATIVE_TOLERANCE * Math.abs(Number(scale));
   const plain = (cell: string) => unescapeFormula(cell.replaceAll('’', "'"));
   return plain(text) === plain(String(value));
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { afterFile } from '../../../test/helpers/after-file.js';
 import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
@@ -117,7 +117,7 @@ test('property: verify finds any changed byte', async (context) => {
   const { data } = await madeUpDataset(context);
   const described = await readDataPackage(data);
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...described.resources),
       fc.nat(),
       fc.integer({ min: 1, max: 255 }),

@@ -6,7 +6,7 @@ import { root } from './checkout.mjs';
 import { typescriptFiles } from './sources.mjs';
 
 /** The oldest supported version of Node. */
-export const NODE_TARGET = 'node20.19';
+export const NODE_TARGET = 'node26';
 
 /** These load the bundle, are other programs, or are no part of the product. */
 const NOT_BUNDLED = /^src\/(loader|tools)\/|\/(browser|fixtures)\/|[/-]main\.ts$|\/danfojs\/|\.d\.ts$/;

@@ -44,7 +44,7 @@ export async function reduce(original: Candidate, run: Runner, { tries, maxRuns 
   };
   if (!(await reproducesError(original, 'unchanged'))) return { smallest: null, runCount, isFinished };
   let smallest = original;
-  for (let hasShrunk = true; hasShrunk; ) {
+  for (let hasShrunk = true; hasShrunk;) {
     hasShrunk = false;
     for (const [change, shrink] of Object.entries(REDUCTIONS)) {
       for (let next = shrink(smallest); next; next = shrink(smallest)) {

@@ -53,7 +53,7 @@ function requestsOf(shape: Shape, serviceAt: (time: number) => Service): Request
   const { form, perS, isRandom, unitS, seed } = shape;
   const random = createRandom(seed + 2);
   const requests: Request[] = [];
-  for (let dueS = 0.01; dueS < DURATION * unitS; ) {
+  for (let dueS = 0.01; dueS < DURATION * unitS;) {
     const service = serviceAt(dueS / unitS);
     const { pace = 1, stalledUntil = Infinity, slower = 1 } = service;
     const waitS = stalledUntil === Infinity ? 0 : stalledUntil * unitS - dueS;

@@ -53,8 +53,9 @@ async function startServer(folder: string): Promise<{ url: string; token: string
     await server;
   });
   const infoFile = join(home, `jpserver-${server.pid}.json`);
-  await vi.waitUntil(() => existsSync(infoFile) || server.exitCode !== null, PATIENCE);
-  if (server.exitCode !== null) throw new Error(`JupyterLab did not start:\n${(await server).stderr}`);
+  await vi.waitUntil(() => existsSync(infoFile) || server.nodeChildProcess.exitCode !== null, PATIENCE);
+  if (server.nodeChildProcess.exitCode !== null)
+    throw new Error(`JupyterLab did not start:\n${(await server).stderr}`);
   return vi.waitFor(async () => {
     const info = JSON.parse(readFileSync(infoFile, 'utf8'));
     await fetch(`${info.url}api`);

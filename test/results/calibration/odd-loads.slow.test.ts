@@ -30,7 +30,7 @@ function openLoop(perS: number, answer: (s: number, kind: string) => Answer): st
 function closedLoop(answer: (s: number, worker: number) => Answer): string {
   const rows: string[] = [];
   for (let worker = 0; worker < 6; worker++)
-    for (let s = 0; s < 40; ) {
+    for (let s = 0; s < 40;) {
       const got = answer(s, worker);
       if (got)
         rows.push(

@@ -50,7 +50,7 @@ export function ordinaryRun(
   const requests = Array.from({ length: clients ?? 1 }, (_, client) => {
     const random = createRandom(Math.imul(seed, 0x9e3779b1) + 7919 * client);
     const ofClient = [];
-    for (let dueS = random(); dueS < endS; ) {
+    for (let dueS = random(); dueS < endS;) {
       const request = { dueS, kind: random() < 0.5 ? 'read' : 'write', random };
       const isHit = random() < depth && dueS >= faultS && dueS < faultS + outageS;
       const doneS = dueS + 0.006 + (extraS?.(request) ?? 0);

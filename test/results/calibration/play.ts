@@ -109,7 +109,7 @@ function requestsOf(truth: Truth): Request[] {
   const requests: Request[] = [];
   for (let client = 0; client < (workers ?? 1); client++) {
     // a dataset counts its time from the first request
-    for (let dueS = client / perS; dueS < durationS + truth.returnS; ) {
+    for (let dueS = client / perS; dueS < durationS + truth.returnS;) {
       const request = send(dueS, client);
       requests.push(request);
       const waitS = request.doneS - dueS;

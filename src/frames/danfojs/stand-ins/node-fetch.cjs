@@ -1,2 +1,2 @@
-// node-fetch requires the module punycode, about which Node 21 and later print a warning. Node's own fetch does what danfojs asks for.
+// node-fetch requires the module punycode, about which Node prints a warning. Node's own fetch does what danfojs asks for.
 module.exports = (...args) => fetch(...args);

@@ -43,7 +43,7 @@ export async function startGuest(folder: string) {
 
   const deadline = Date.now() + MAX_BOOT_MS;
   while (!(await run('docker version').catch(() => null))) {
-    if (qemu.exitCode !== null) throw new Error(`qemu has ended: ${(await qemu).stderr}`);
+    if (qemu.nodeChildProcess.exitCode !== null) throw new Error(`qemu has ended: ${(await qemu).stderr}`);
     if (Date.now() > deadline) {
       await stop();
       throw new Error(
