@@ -1,10 +1,11 @@
-import { basename, extname } from 'node:path';
+import { basename, extname, isAbsolute } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
 import { fileErrorMessage } from '../../common/file-errors.js';
 import { writeFileWhole } from '../../common/files.js';
 import { checkOptions, STYLE_OPTIONS } from '../../figures/parts/options.js';
 import { type Rendered, type RenderOptions, TooNarrow } from '../../figures/render/render.js';
 import { fixTextWidths } from '../../figures/render/text-widths.js';
+import { isInNotebook } from './display.js';
 import { readStyle, type Style } from './style.js';
 
 /** What it takes to draw a drawing again. */
@@ -38,19 +39,26 @@ export async function saveDrawing(layout: Layout, title: string, path: string, s
   checkStyle(style);
   const options = { ...layout.options, ...(await readStyle(style)) };
   try {
-    if (!format) return await writeFileWhole(path, csvOf(layout));
+    if (!format) return await write(path, csvOf(layout));
     const picture = await layout.render(options).catch(async (error: unknown) => {
       if (!(error instanceof TooNarrow) || options.width !== undefined) throw error;
       const wide = await layout.render({ ...options, width: 'full' });
       console.warn(`warning: ${path} does not fit into a column, so it has the full width of a page`);
       return wide;
     });
-    await writeFileWhole(path, await format(picture, title || basename(path, extname(path)), options));
+    await write(path, await format(picture, title || basename(path, extname(path)), options));
     if (picture.note) console.warn(`warning: ${path}: ${picture.note}`);
   } catch (cause) {
     const reason = fileErrorMessage(cause) ?? (cause as Error).message;
     throw new UserError(`cannot save ${path}: ${reason}`, { cause });
   }
+}
+
+/** An absolute path would put the user's folders into a notebook that is shared. */
+async function write(path: string, content: string | Uint8Array): Promise<void> {
+  await writeFileWhole(path, content);
+  if (isInNotebook())
+    console.log(`saved ${path}${isAbsolute(path) ? '' : ' in the folder of this notebook'}`);
 }
 
 function csvOf(layout: Layout): string {

@@ -129,6 +129,12 @@ export class OutputPromise extends Promise<void> {
   };
 }
 
+/** After Interrupt, outputs may wait for code that never continues. */
+export function forgetOutputs(): void {
+  pendingOutputs.length = 0;
+  runningSaves.clear();
+}
+
 /** Waits for all outputs and saved files. @throws the first error of an output that the cell did not await */
 export async function waitForOutputs(): Promise<void> {
   await Promise.allSettled(runningSaves);

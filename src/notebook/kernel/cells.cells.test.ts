@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
+import { join, relative } from 'node:path';
 import { afterAll, beforeEach, test } from 'vitest';
+import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { packagePath } from '../../common/paths.js';
 import { EXAMPLE } from '../../dataset/places.js';
 import { loadModule } from '../../loader/program.js';
@@ -220,6 +222,13 @@ async function runs(source: string): Promise<void> {
 async function fails(source: string): Promise<void> {
   assert.equal(await cells.execute(source), false);
 }
+
+test('save says where it wrote', async (context) => {
+  const file = relative('.', join(temporaryFolder(context), 'bars.svg'));
+  await runs(`import { plot } from 'dqlite-reliability';
+    await plot([{ a: 1, b: 'b' }], { mark: 'bar', x: 'a', y: 'b' }).save(${JSON.stringify(file)});`);
+  assert.deepEqual(printed, [`saved ${file} in the folder of this notebook`]);
+});
 
 test('a dataset shows its setup and its main tables, without a warning', async () => {
   await runs(

@@ -1,12 +1,22 @@
 import { setImmediate } from 'node:timers/promises';
 import { format } from 'node:util';
 import tslabExecutor, { type ConverterSet, type Executor } from 'tslab/dist/executor.js';
+import { UserError } from '../../common/errors.js';
 import { openDatasets } from '../data/data.js';
 import { declareQueries, mergeDeclarations, restoreUnassigned } from '../data/declarations.js';
 import { runningQueries } from '../data/queries.js';
 import { isFrame, isGroups } from '../data/rows.js';
 import { isDataset } from '../display/dataset.js';
-import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from '../display/show.js';
+import {
+  forgetOutputs,
+  isDrawing,
+  OutputPromise,
+  type Showable,
+  show,
+  waitForOutputs,
+} from '../display/show.js';
+import { completeArgument, helpPositions } from './calls.js';
+import { beginWork, endWork, makeStoppable, stopWork } from './cell-work.js';
 import { completeInQuery, completeInString } from './completion.js';
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
 import { hasArithmetic, nullOperands } from './null-operands.js';
@@ -59,7 +69,7 @@ export function createCellExecutor(
   let newTypes: string | undefined;
   let lastValue: unknown;
   let errors: string[] = [];
-  let hasUncaughtError = false;
+  let isStopped = false;
   let cancel = (_: Error) => {};
 
   const wrappedConverters: ConverterSet = {
@@ -71,6 +81,8 @@ export function createCellExecutor(
           converted = node.convert(withNodeTypes() + queryTypes, source);
         converted.output &&= expandShorthands(converted.output, executor.locals);
         [script, newTypes] = [converted.output ?? '', converted.declOutput];
+        converted.output &&= makeStoppable(script);
+        for (const module of converted.sideOutputs ?? []) module.data = makeStoppable(module.data);
         // tslab misses an `await` before a parenthesis. If that is inside a function, it does no harm to run the cell asynchronously
         return /\bawait \(/.test(script) ? { ...converted, hasToplevelAwait: true } : converted;
       },
@@ -81,8 +93,12 @@ export function createCellExecutor(
           : undefined;
         return quick?.candidates.length ? quick : node.complete(withNodeTypes(), source, position);
       },
-      inspect: (_, ...args) =>
-        node.inspect(nodeTypes + knownTypes, ...args) ?? node.inspect(withNodeTypes(), ...args),
+      inspect(_, source, cursor) {
+        const helpAt = (position: number) =>
+          node.inspect(nodeTypes + knownTypes, source, position) ??
+          node.inspect(withNodeTypes(), source, position);
+        return helpPositions(source, cursor).values().map(helpAt).find(Boolean)!;
+      },
     },
     get browser() {
       return converters.browser;
@@ -97,9 +113,9 @@ export function createCellExecutor(
       if (value instanceof Promise && !(value instanceof OutputPromise)) value.catch(() => {});
     },
     error: (first, ...rest) => {
-      // when Ctrl-C stops a cell's code, this exception is the only sign of it, so the cell's queries are interrupted here
-      if ((first as NodeJS.ErrnoException)?.code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') stopQueries();
-      if (hasUncaughtError) return; // tslab reports that the cell was interrupted
+      // when Ctrl-C stops a cell's code, this exception is the only sign of it, so the rest of its work is stopped here
+      if ((first as NodeJS.ErrnoException)?.code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') stop();
+      if (isStopped) return; // tslab reports that the cell was interrupted
       errors.push(rest.length === 0 ? shortError(first, script, executor.locals) : format(first, ...rest));
     },
   });
@@ -107,23 +123,25 @@ export function createCellExecutor(
   __tslab__.require = requireFromPackage(__tslab__.require);
   const { execute, interrupt, complete } = executor;
   const stop = () => {
+    isStopped = true;
     interrupt();
-    cancel(new Error('Interrupted'));
-    stopQueries();
+    cancel(new UserError('Interrupted'));
+    stopWork();
+    for (const dataset of openDatasets) dataset.interrupt();
   };
 
   return Object.assign(executor, {
     execute: async (source: string) => {
-      [script, newTypes, lastValue, errors, hasUncaughtError] = ['', undefined, undefined, [], false];
+      [script, newTypes, lastValue, errors, isStopped] = ['', undefined, undefined, [], false];
       failCell = (error) => {
         if (errors.length === 0) errors = [shortError(error, script)];
-        hasUncaughtError = true;
         stop();
       };
       const interrupted = new Promise<never>((_, reject) => {
         cancel = reject;
       });
       const oldLocals = { ...executor.locals };
+      const asWorkOfCell = beginWork();
       let ok = false;
       try {
         queryTypes = await Promise.race([
@@ -131,7 +149,10 @@ export function createCellExecutor(
           interrupted,
         ]);
         errors = nullOperands(source, queryTypes + knownTypes);
-        ok = errors.length === 0 && (await execute(source));
+        // Ending a cell by force also ends its callers, and drops the microtasks that wait. So the cell gets a task of its own
+        await Promise.race([setImmediate(), interrupted]);
+        const run = () => asWorkOfCell(() => Promise.resolve(source).then(execute));
+        ok = errors.length === 0 && (await Promise.race([run(), interrupted.catch(() => false)]));
         if (newTypes !== undefined) {
           const newQueryTypes = await declareQueries(source, executor.locals);
           // A cell that opens a dataset and queries it was compiled without row types, because the dataset was not open yet.
@@ -142,6 +163,7 @@ export function createCellExecutor(
             ? newTypes
             : mergeDeclarations(knownTypes, newTypes, restoreUnassigned(executor.locals, oldLocals));
         }
+        if (isStopped) await interrupted;
         await Promise.race([showLastValue(lastValue), interrupted]);
         await Promise.race([waitForQueries(), interrupted]);
       } catch (error) {
@@ -149,18 +171,22 @@ export function createCellExecutor(
         ok = false;
       }
       failCell = undefined;
+      if (endWork()) {
+        forgetOutputs();
+        runningQueries.clear();
+      }
       if (!ok) onFailure(shortDiagnostics(errors, source));
       else if (errors.length > 0) console.error(shortDiagnostics(errors));
       return ok;
     },
     interrupt: stop,
-    complete: (source: string, position: number) =>
-      completeInQuery(source, position) ?? completeInString(source, position, complete(source, position)),
+    complete(source: string, position: number) {
+      const inQuery = completeInQuery(source, position);
+      if (inQuery) return inQuery;
+      const info = completeArgument(source.slice(0, position), complete(source, position), executor.locals);
+      return completeInString(source, position, info);
+    },
   });
-}
-
-function stopQueries(): void {
-  for (const dataset of openDatasets) dataset.interrupt();
 }
 
 /** Waits for queries that the cell did not await, so that a mistake in one fails this cell, and not the next. */

@@ -33,9 +33,11 @@ export async function uninstallKernel(dataDir?: string): Promise<string> {
 export async function installKernel(dataDir?: string): Promise<string> {
   const main = packagePath('dist/src/notebook/kernel-main.js');
   const spec = {
-    argv: [process.execPath, main, '{connection_file}'],
+    // a callback that Interrupt has ended by force would fail these checks, and with them the process
+    argv: [process.execPath, '--no-force-async-hooks-checks', main, '{connection_file}'],
     display_name: `TypeScript (${KERNEL})`,
     language: 'typescript',
+    interrupt_mode: 'message',
     env: MODULE_PATHS,
   };
   const folder = join(dataDir ?? (await userDataDir()), 'kernels', KERNEL);

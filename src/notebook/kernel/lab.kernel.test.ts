@@ -21,12 +21,7 @@ await show(data.figure('leader-throughput'));`;
 test('in JupyterLab, a plot has tooltips and zooms, and a cell saves a PDF', {
   timeout: 1_200_000,
 }, async () => {
-  const scratch = mkdtempSync(join(tmpdir(), 'lab-'));
-  onTestFinished(() => rmSync(scratch, { recursive: true, maxRetries: 5 }));
-  const path = await writeTestNotebook(scratch, [CELL]);
-  const kernelspec = { name: KERNEL, display_name: KERNEL };
-  await writeNotebook(path, { ...readNotebook(path), metadata: { kernelspec } });
-  const page = await openInJupyterLab(dirname(path), basename(path));
+  const { path, page } = await openNotebook([CELL]);
   await page.locator('.jp-CodeCell .cm-content').click();
   await page.keyboard.press('Shift+Enter');
   await page.getByText('[1]:').first().waitFor();
@@ -55,6 +50,37 @@ test('in JupyterLab, a plot has tooltips and zooms, and a cell saves a PDF', {
   await page.keyboard.press('ControlOrMeta+s');
   await vi.waitUntil(() => readFileSync(path, 'utf8').match(/"image\/png": "iVBOR/g)?.length === 2, PATIENCE);
 });
+
+test('in JupyterLab, Interrupt stops a loop after an await, and Shift+Tab helps inside a call', {
+  timeout: 1_200_000,
+}, async () => {
+  const endless = `import { plot } from 'dqlite-reliability';
+console.log('now', 'looping'); await new Promise((done) => setTimeout(done, 200)); let rounds = 0; while (true) rounds++;`;
+  const { page } = await openNotebook([endless, 'console.log("kept", rounds > 0)', 'plot([], ']);
+  const cells = page.locator('.jp-CodeCell .cm-content');
+  await cells.first().click();
+  await page.keyboard.press('Shift+Enter');
+  await page.getByText('now looping').waitFor();
+  await page.waitForTimeout(1000);
+  await page.getByTitle('Interrupt the kernel').first().click();
+  await page.locator('.jp-OutputArea', { hasText: 'Interrupted' }).waitFor();
+  await cells.nth(1).click();
+  await page.keyboard.press('Shift+Enter');
+  await page.getByText('kept true').waitFor();
+  await cells.nth(2).click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Tab');
+  assert.match(await page.locator('.jp-Tooltip').innerText(), /plot.*table.*options/s);
+});
+
+async function openNotebook(cells: string[]) {
+  const scratch = mkdtempSync(join(tmpdir(), 'lab-'));
+  onTestFinished(() => rmSync(scratch, { recursive: true, maxRetries: 5 }));
+  const path = await writeTestNotebook(scratch, cells);
+  const kernelspec = { name: KERNEL, display_name: KERNEL };
+  await writeNotebook(path, { ...readNotebook(path), metadata: { kernelspec } });
+  return { path, page: await openInJupyterLab(dirname(path), basename(path)) };
+}
 
 /** Points again until a tooltip appears, because the page may still move. */
 function tooltipAt(mark: Locator): Promise<string> {

@@ -15,7 +15,7 @@ answers = []
 for source in job['cells']:
     heard = []
     reply = client.execute_interactive(source, timeout=300, output_hook=heard.append)
-    outputs = [{'output_type': m['header']['msg_type'], **m['content']} for m in heard if m['header']['msg_type'] != 'status']
+    outputs = [{'output_type': m['header']['msg_type'], **m['content']} for m in heard if m['header']['msg_type'] not in ('status', 'execute_input')]
     answers.append({**reply['content'], 'outputs': outputs})
 client.stop_channels()
 manager.shutdown_kernel(now=True)

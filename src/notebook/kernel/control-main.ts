@@ -1,0 +1,70 @@
+// A thread that owns the control socket, so that it hears Interrupt while a cell blocks the main thread.
+
+import { once } from 'node:events';
+import { Session } from 'node:inspector/promises';
+import { createRequire } from 'node:module';
+import { setTimeout as pause } from 'node:timers/promises';
+import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
+import type { ControlSettings, FromControl, ToControl } from './control.js';
+import { readRequest, replyFrames } from './wire.js';
+
+/** Ending code by force is the last resort, so the main thread gets this long to stop by itself. */
+const PATIENCE_MS = 300;
+
+const { address, key, closed } = workerData as ControlSettings;
+const main = parentPort as MessagePort;
+const tellMain = (message: FromControl): void => main.postMessage(message);
+const zeromq: typeof import('zeromq') = createRequire(import.meta.resolve('tslab'))('zeromq');
+const socket = new zeromq.Router({ sendTimeout: 0 });
+let isInterrupting = false;
+
+main.on('message', (message: ToControl) => {
+  if (message === 'interrupted') isInterrupting = false;
+  else if (message === 'close') socket.close();
+  else void socket.send(message);
+});
+
+await socket.bind(address);
+for await (const frames of socket) {
+  const request = readRequest(frames, key);
+  if (request?.header.msg_type === 'interrupt_request') {
+    if (!isInterrupting) void interrupt();
+    await socket.send(replyFrames(request, 'interrupt_reply', { status: 'ok' }, key));
+  } else if (request) tellMain(frames);
+}
+main.close();
+Atomics.store(closed, 0, 1);
+Atomics.notify(closed, 0);
+
+async function interrupt(): Promise<void> {
+  isInterrupting = true;
+  // the inspector runs its commands in the main thread, even in the middle of a loop
+  const session = new Session();
+  session.connectToMainThread();
+  // there is no answer while the cell waits in execSync
+  await Promise.race([evaluate(session, '__stopAwaits()'), pause(PATIENCE_MS)]);
+  try {
+    process.kill(-process.pid, 'SIGINT'); // also ends the programs that the cell has started
+  } catch {} // Windows has no process groups
+  tellMain('interrupt');
+  await pause(PATIENCE_MS);
+  while (isInterrupting) {
+    await endCodeOfCell(session);
+    await pause(PATIENCE_MS);
+  }
+  session.disconnect();
+}
+
+/** Leaves the compiler and the library's own tasks to finish. */
+async function endCodeOfCell(session: Session): Promise<void> {
+  // without a pause, the cell could end after the look at the stack, and the kernel's code would be ended in its place
+  await session.post('Debugger.enable');
+  await Promise.all([once(session, 'Debugger.paused'), session.post('Debugger.pause')]);
+  const isInCell = await evaluate(session, 'new Error().stack.includes("evalmachine.")');
+  await session.post('Debugger.resume', { terminateOnResume: isInCell === true });
+}
+
+async function evaluate(session: Session, expression: string): Promise<unknown> {
+  const answer = await session.post('Runtime.evaluate', { expression }).catch(() => undefined);
+  return answer?.result.value;
+}
