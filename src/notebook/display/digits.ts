@@ -1,20 +1,32 @@
-// Writes the numbers of a column as pandas does with its default precision.
+// Writes the numbers of a column with the same decimals.
 
-const DECIMALS = 6;
-/** pandas changes to exponents where large numbers need more characters than this. */
-const MAX_LENGTH = DECIMALS + 6;
+/** A column that needs no more decimals than this is not rounded. */
+const EXACT_DECIMALS = 3;
+const MAX_DECIMALS = 6;
+/** A rounded column has at least this many significant digits of its smallest and its largest number. */
+const DIGITS = { smallest: 3, largest: 4 };
+/** From here on, JavaScript has no digits after the point. */
+const HUGE = 1e15;
 
-/** Returns a function that gives all numbers of a column the decimals that the longest of them needs. */
 export function numberFormatter(column: readonly unknown[]): (value: number) => string {
   const numbers = column.filter((value): value is number => Number.isFinite(value));
   if (numbers.every(Number.isSafeInteger)) return String;
 
-  const decimalsOf = (value: number) => value.toFixed(DECIMALS).replace(/0+$/, '').split('.')[1]?.length ?? 0;
-  const decimals = Math.max(1, ...numbers.map(decimalsOf));
-  const sizes = numbers.map(Math.abs);
-  const hasTiny = sizes.some((size) => size > 0 && size < 10 ** -DECIMALS);
-  // the 1 is the place of the sign
-  const hasHuge = sizes.some((size) => size > 1e6 && size.toFixed(decimals).length + 1 > MAX_LENGTH);
-  if (!hasTiny && !hasHuge) return (value) => value.toFixed(decimals);
-  return (value) => value.toExponential(DECIMALS).replace(/(?<=e[+-])\d$/, '0$&');
+  const sizes = numbers.map(Math.abs).filter((size) => size > 0);
+  const [smallest, largest] = [Math.min(...sizes), Math.max(...sizes)];
+  if (smallest < 10 ** -MAX_DECIMALS || largest >= HUGE)
+    return (value) => value.toExponential(DIGITS.largest - 1);
+
+  const needed = Math.max(1, ...numbers.map(decimalsOf));
+  const enough = Math.max(1, decimalsFor(smallest, DIGITS.smallest), decimalsFor(largest, DIGITS.largest));
+  const decimals = needed <= EXACT_DECIMALS ? needed : Math.min(needed, enough);
+  return (value) => value.toFixed(decimals);
+}
+
+function decimalsOf(value: number): number {
+  return value.toFixed(MAX_DECIMALS).replace(/0+$/, '').split('.')[1]?.length ?? 0;
+}
+
+function decimalsFor(size: number, significantDigits: number): number {
+  return significantDigits - 1 - Math.floor(Math.log10(size));
 }
