@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { test, vi } from 'vitest';
 import { type FakeHost, fakeHost } from '../../test/helpers/fakes/fake-host.js';
 import { assertUserError } from '../../test/helpers/rejects.js';
@@ -29,7 +30,7 @@ test.for(['jupyter-lab', 'jupyter-notebook'])('the user’s %s is taken', async 
 test.for<[string, string[]]>([
   ['uv', ['uv venv OWN', 'uv pip install --python OWN/bin/python jupyterlab']],
   ['python3', ['python3 -m venv OWN', 'python -m pip install jupyterlab']],
-  ['conda', ['conda create --yes --quiet --prefix OWN --override-channels --channel conda-forge jupyterlab']],
+  ['conda', ['conda create --yes --prefix OWN --override-channels --channel conda-forge jupyterlab']],
 ])('without root, %s installs JupyterLab once', async ([tool, commands], t) => {
   const host = fakeHost(t, { [tool]: INSTALLS, 'apt-get': '', sudo: '' }, { isDebian: true });
   await setUp(host);
@@ -47,6 +48,22 @@ test('after a tool that fails or installs nothing, the next starts afresh', asyn
     ['uv', 'micromamba', 'mamba'],
   );
   assert.equal(existsSync(own(host, 'half')), false);
+});
+
+test('a tool shows its progress, and one that makes none is given up', async (t) => {
+  const host = fakeHost(t, { uv: 'echo Collecting jupyterlab; exec sleep 600', conda: INSTALLS });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  t.onTestFinished(() => void vi.useRealTimers());
+  const said: string[] = [];
+  const installed = satisfy([jupyter], host, (line) => said.push(line.trim()));
+  while (!said.includes('Collecting jupyterlab')) {
+    await pause(500);
+    vi.advanceTimersByTime(10_000);
+  }
+  vi.advanceTimersByTime(120_000);
+  await installed;
+  assert.ok(said.includes('no progress for 110 s, giving up at 120 s'));
+  assert.ok(said.includes('that failed; trying conda …'));
 });
 
 test('if all fail, the error has each cause, and nothing is left', async (t) => {

@@ -7,6 +7,7 @@ import { interruptible } from '../common/interrupt.js';
 import { lockForWriting } from '../common/write-with-lock.js';
 import { execaOptionsFor, run } from './command.js';
 import { type Host, which } from './host.js';
+import { runWithProgress } from './progress.js';
 import type { Requirement, Say } from './satisfy.js';
 
 /** The user's Jupyter. Without one, root on Debian gets that of apt, and everybody else JupyterLab in a folder of its own. */
@@ -81,10 +82,14 @@ function installers(host: Host): { tool: string; commands: Command[] }[] {
       way([tool, '-m', 'venv', folder], [python, '-m', 'pip', 'install', 'jupyterlab']),
     ),
     ...['micromamba', 'mamba', 'conda'].map((tool) =>
-      way([tool, 'create', '--yes', '--quiet', '--prefix', folder, ...fromCondaForge]),
+      way([tool, 'create', '--yes', '--prefix', folder, ...fromCondaForge]),
     ),
   ];
 }
+
+/** How long a way may print nothing. The last gets longer, because a large download over a slow line is silent too. */
+const PATIENCE_S = 120;
+const LAST_PATIENCE_S = 600;
 
 /** Returns undefined on success, or else why each way failed. */
 async function install(host: Host, say: Say, cancelSignal: AbortSignal): Promise<string | undefined> {
@@ -94,15 +99,17 @@ async function install(host: Host, say: Say, cancelSignal: AbortSignal): Promise
   };
   const failures: string[] = [];
   await remove();
-  for (const { tool, commands } of installers(host)) {
-    if (!which(host, tool)) continue;
+  const ways = installers(host).filter(({ tool }) => which(host, tool));
+  for (const [index, { tool, commands }] of ways.entries()) {
+    const patienceS = index < ways.length - 1 ? PATIENCE_S : LAST_PATIENCE_S;
     say(
       failures.length === 0
         ? `installing JupyterLab into ${ownFolder(host)} with ${tool} …`
         : `that failed; trying ${tool} …`,
     );
     try {
-      for (const [program, ...args] of commands) await run(host, program, args, { cancelSignal });
+      for (const [program, ...args] of commands)
+        await runWithProgress(host, program, args, { say, cancelSignal, patienceS });
       await run(inOwnFolder(host), 'jupyter-lab', ['--version'], { cancelSignal });
       await writeFile(completeMark(host), '');
       return undefined;
