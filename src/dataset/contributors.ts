@@ -19,3 +19,20 @@ export function parseContributor(text: string): Contributor {
     `contributor "${text}": expected a name, or a name with an ORCID iD or https address, such as "Josiah Carberry <0000-0002-1825-0097>"`,
   );
 }
+
+/** BibTeX would find a first and a last name in a text with one of these, but the wrong ones. */
+const SIGN_OF_GROUP =
+  /^the |[&(\d]|,.*,|\b(jr|sr|and|of|for|research|authors|contributors|team|group|labs?|laboratory|project|university|institute|foundation|consortium|inc|ltd|llc|gmbh)\b/i;
+
+export function isGroup({ title, organization }: Contributor): boolean {
+  return organization === title || SIGN_OF_GROUP.test(title);
+}
+
+/** Splits `Given Family` or `Family, Given` as BibTeX does: the family name is the last word, or begins with a lowercase one. */
+export function namesOfPerson(name: string): { family: string; given?: string } {
+  const [beforeComma = '', afterComma] = name.split(',').map((part) => part.trim());
+  if (afterComma) return { family: beforeComma, given: afterComma };
+  const words = beforeComma.split(/\s+/);
+  const familyAt = words.findIndex((word, i) => /^\p{Ll}/u.test(word) || i === words.length - 1);
+  return { family: words.slice(familyAt).join(' '), given: words.slice(0, familyAt).join(' ') || undefined };
+}

@@ -1,5 +1,5 @@
 import { escapeLatex, withGreekAsMath } from '../../common/latex.js';
-import type { Contributor } from '../../dataset/contributors.js';
+import { type Contributor, isGroup } from '../../dataset/contributors.js';
 import { type Cited, type DataPackage, slugOf } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { escapeMarkdown } from '../../format/tables/markdown.js';
@@ -41,15 +41,10 @@ function bibtexOf(dataPackage: DataPackage): string {
   return datasets.map((dataset, i) => bibtexEntry(dataset, uniqueKeys[i])).join('\n\n');
 }
 
-/** BibTeX would find a first and a last name in a text with one of these, but the wrong ones. */
-const SIGN_OF_GROUP =
-  /^the |[&(\d]|,.*,|\b(jr|sr|and|of|for|research|authors|contributors|team|group|labs?|laboratory|project|university|institute|foundation|consortium|inc|ltd|llc|gmbh)\b/i;
-
 /** Braces keep BibTeX from reading the name of a group as a first and a last name. */
-function bibtexName({ title: name, organization }: Contributor): string {
-  return organization === name || SIGN_OF_GROUP.test(name)
-    ? `{${bibtexText(name)}}`
-    : withBracedLetters(bibtexText(name));
+function bibtexName(contributor: Contributor): string {
+  const name = bibtexText(contributor.title);
+  return isGroup(contributor) ? `{${name}}` : withBracedLetters(name);
 }
 
 /** BibTeX would cut an initial such as É after its first byte. */

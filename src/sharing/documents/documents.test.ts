@@ -3,7 +3,9 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import jsonld from 'jsonld';
 import { type TestContext, test, vi } from 'vitest';
+import { parse } from 'yaml';
 import { madeUpDataset } from '../../../test/helpers/data/made-up-dataset.js';
+import { parseContributor } from '../../dataset/contributors.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { literal, openDuck, runSql } from '../../dataset/duck.js';
 import { changeDescription } from '../describe.js';
@@ -94,12 +96,27 @@ test('the citation names the people with their ORCID iDs, the version and the DO
     'title: "Runs: a \\"test\\""',
     'version: "1.2.0"',
     'doi: "10.5281/zenodo.1234567"',
-    '  - name: "Ada Lovelace"',
+    '  - family-names: "Lovelace"',
+    '    given-names: "Ada"',
     '    orcid: "https://orcid.org/0000-0002-1825-0097"',
-    '  - name: "Grace Hopper"',
+    '  - family-names: "Hopper"',
   ]) {
     assert.ok(lines.includes(line), line);
   }
+});
+
+test.for([
+  ['Ann B. Lee', { 'family-names': 'Lee', 'given-names': 'Ann B.' }],
+  ['García Márquez, Gabriel', { 'family-names': 'García Márquez', 'given-names': 'Gabriel' }],
+  ['Guido van Rossum', { 'family-names': 'van Rossum', 'given-names': 'Guido' }],
+  ['Ada', { 'family-names': 'Ada' }],
+  ['{Red Hat}', { name: 'Red Hat' }],
+  ['Systems Lab', { name: 'Systems Lab' }],
+] as const)('the citation tells people from groups: %s', async ([name, author], context) => {
+  const { data } = await madeUpDataset(context);
+  const described = { ...(await readDataPackage(data)), contributors: [{ ...parseContributor(name) }] };
+  const citation = documentsOf(data, described, '# Runs\n').get('CITATION.cff')!;
+  assert.deepEqual(parse(citation).authors, [author]);
 });
 
 test('documents name no authors if the dataset has none', async (context) => {

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import type { Contributor } from '../../dataset/contributors.js';
+import { type Contributor, isGroup, namesOfPerson } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { type Attachments, type DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
@@ -87,8 +87,14 @@ function citation(dataPackage: DataPackage): string {
 
 /** The format requires an author. An unknown author is called `anonymous`. */
 function authorsOf(contributors: readonly Contributor[] = []): object[] {
-  const people = contributors.length > 0 ? contributors : [{ title: 'anonymous' }];
-  return people.map(({ title: name, path }: Contributor) => {
-    return { name, [path?.startsWith('https://orcid.org/') ? 'orcid' : 'website']: path };
-  });
+  return contributors.length > 0 ? contributors.map(authorOf) : [{ name: 'anonymous' }];
+}
+
+/** The key `name` marks an organization. */
+function authorOf(contributor: Contributor): object {
+  const { title, path } = contributor;
+  const address = { [path?.startsWith('https://orcid.org/') ? 'orcid' : 'website']: path };
+  if (isGroup(contributor)) return { name: title, ...address };
+  const { family, given } = namesOfPerson(title);
+  return { 'family-names': family, 'given-names': given, ...address };
 }

@@ -6,7 +6,6 @@ import { copyDanfoTypes, DANFO_BUNDLE } from '../../frames/danfojs/build.mjs';
 import { findAddedFigures, isErrorIn, registerAddedFigures } from './added-figures.mjs';
 import { bundlePackages, bundleProgram, linkProgram, NODE_TARGET } from './bundles.mjs';
 import { fail, hasStamp, root, say } from './checkout.mjs';
-import { writeLicences } from './licences.mjs';
 import { pathsBelow } from './portable.mjs';
 import { buildInputs, filesToCompile, sourcesStamp, typescriptFiles } from './sources.mjs';
 
@@ -31,13 +30,13 @@ export async function build() {
   removeStaleOutputs();
   compile();
   if (hasAddedFigures()) {
-    writeLicences(
+    await writeLicences(
       await bundlePackages([...DANFO_BUNDLE.entryPoints, ...typescriptFiles('src/common/bundled')]),
     );
     await linkProgram(stamp);
   } else {
     const bundledFiles = await Promise.all([bundleProgram(), bundlePackages(DANFO_BUNDLE.entryPoints)]);
-    writeLicences(bundledFiles.flat());
+    await writeLicences(bundledFiles.flat());
   }
   copyDanfoTypes(root);
   writeFileSync(join(root, FULL_STAMP), stamp);
@@ -53,7 +52,7 @@ export async function buildForDrawing() {
   await stripTypes();
   // Without danfojs in it, this file cannot be loaded. If it is missing, the library names the command that builds it.
   removeFiles(['dist/src/frames/danfojs/bundle.js']);
-  writeLicences(await bundleProgram());
+  await writeLicences(await bundleProgram());
   registerAddedFigures([], []);
   writeFileSync(join(root, DRAWING_STAMP), stamp);
 }
@@ -126,4 +125,11 @@ function removeStaleOutputs() {
 /** @param {string[]} files */
 function removeFiles(files) {
   for (const file of files) rmSync(join(root, file), { force: true });
+}
+
+/** @param {string[]} bundledFiles */
+async function writeLicences(bundledFiles) {
+  // loaded late, because stripping types would delay every command
+  const { licenceNotices } = await import('../../common/licence-notices.ts');
+  writeFileSync(join(root, 'dist/LICENSES.txt'), licenceNotices(root, bundledFiles));
 }

@@ -17,7 +17,6 @@ export function buildInputs() {
     'src/tools/build/build.mjs',
     'src/tools/build/added-figures.mjs',
     'src/tools/build/bundles.mjs',
-    'src/tools/build/licences.mjs',
     'src/tools/build/sources.mjs',
     'src/tools/build/portable.mjs',
     'src/frames/danfojs/build.mjs',
