@@ -13,6 +13,7 @@ import {
   missingDrawing,
   type PendingDrawing,
   pendingDrawing,
+  type RenderedDrawing,
   renderedDrawing,
 } from './drawing.js';
 
@@ -61,7 +62,7 @@ export async function drawPlotSpec(
   options: RenderOptions,
   interaction: Interaction,
   csv?: () => string,
-): Promise<Drawing> {
+): Promise<RenderedDrawing> {
   const { title = '', width = 'full' } = options;
   const render = (style: RenderOptions) =>
     renderSpec(specFor(style.theme), { ...style, title: wrappedTitle(style) });

@@ -10,7 +10,12 @@ import {
   type RowOfTable,
   type TableLike,
 } from '../data/rows.js';
-import { type Drawing, type PendingDrawing, pendingDrawing } from '../display/drawing.js';
+import {
+  type Drawing,
+  type PendingDrawing,
+  pendingDrawing,
+  type RenderedDrawing,
+} from '../display/drawing.js';
 import { drawPlotSpec, emptyPlot } from '../display/vega-lite.js';
 import { plotTooltips } from '../interactive/meanings.js';
 import type { Tooltips } from '../interactive/tooltips.js';
@@ -75,7 +80,7 @@ async function drawPlot(table: TableLike | Promise<TableLike>, userOptions: Opti
   const built = await buildPlot(await table, userOptions);
   const { title = '' } = userOptions;
   if ('missing' in built) return emptyPlot(title, built.missing);
-  const drawing = await render(built.source, built.rows, title);
+  const drawing = await renderPlot(built.source, built.rows, title);
   plotSources.set(drawing, built.source);
   return drawing;
 }
@@ -183,7 +188,7 @@ function withVegaNames(row: DataRow): DataRow {
   return Object.fromEntries(entries);
 }
 
-function render(source: PlotSource, rows: DrawnRows, title: string): Promise<Drawing> {
+export function renderPlot(source: PlotSource, rows: DrawnRows, title: string): Promise<RenderedDrawing> {
   const width = plotWidth(source.options) ?? widthForCellLabels(source.options, rows);
   return drawPlotSpec(
     (theme) => specWithNotes(source, theme),

@@ -65,9 +65,13 @@ async function select(duck: Duck, sql: string): Promise<Tabular> {
 /** Matches `EXPLAIN` with its options, and any comment lines before it. */
 const EXPLAIN = /^(\s|--.*\n)*EXPLAIN\b\s*(ANALY[SZ]E\b|\((ANALY[SZ]E|FORMAT)[\w\s,]*\))?/i;
 
+/** Matches a text of only spaces, semicolons and comments. */
+const NO_STATEMENT = /^([\s;]|--.*(\n|$)|\/\*([^*]|\*(?!\/))*\*\/)*$/;
+
 async function requireSelect({ connection }: Duck, text: string): Promise<void> {
   // EXPLAIN ANALYZE runs the statement that follows it, so that statement is the one to check
   const sql = text.replace(EXPLAIN, '');
+  if (NO_STATEMENT.test(sql)) throw new UserError('the query is empty: write one, such as FROM performance');
   const statements = await orUserError(connection.extractStatements(sql));
   if (statements.count === 1) {
     using statement = await orUserError(statements.prepare(0));

@@ -144,18 +144,63 @@ test('an SQL query gives rows, a CSV file and a figure with its spec', async () 
   assert.deepEqual(troubles, []);
 });
 
+test('a reload restores the query, its chart, the filters and the run', async () => {
+  const query = `SELECT scenario, count(*) AS runs FROM runs GROUP BY ALL -- ${'#&+ '.repeat(3000)}`;
+  await runQuery(query);
+  await page.locator('#answer th', { hasText: 'runs' }).waitFor();
+  await page.locator('#mark').selectOption('point');
+  await page.getByRole('button', { name: 'Draw', exact: true }).click();
+  await page.waitForSelector('#drawn svg');
+  await dragSelection(page, 4);
+  await page.locator('#overview .drawing').nth(2).locator('.role-mark path').first().click();
+  await page.locator('#filters').getByLabel('Kind').selectOption('read');
+  const count = await waitForStableCount(page);
+  await page.locator('#run').selectOption({ index: 1 });
+  const run = await page.waitForFunction(() => new URLSearchParams(location.hash.slice(1)).get('run'));
+  await page.locator('#contents').getByText('Every run').click();
+
+  await page.reload();
+  await page.waitForSelector('html[data-drawn]', { state: 'attached' });
+  assert.equal(await page.getByLabel('SQL').inputValue(), query);
+  assert.ok((await page.locator('#drawn .mark-symbol path').count()) > 1);
+  assert.equal(await waitForStableCount(page), count);
+  assert.ok(numberIn(count) > 0 && numberIn(count) < data.operations / 2, count);
+  assert.equal(await page.locator('#filters').getByLabel('Kind').inputValue(), 'read');
+  assert.ok((await page.locator('#overview .chosen_brush path').first().boundingBox())!.width > 10);
+  await page.getByText(`Events and downloads of ${await run.jsonValue()}`).waitFor();
+  assert.ok(Math.abs((await page.locator('#runs').boundingBox())!.y) < 60);
+  assert.deepEqual(troubles, []);
+});
+
+test('a new query removes the old chart, and mistakes are told in plain words', async () => {
+  await runQuery('SELECT 1 AS a, unnest([1, 2]) AS b');
+  await page.locator('#answer th', { hasText: /^b$/ }).waitFor();
+  await page.getByRole('button', { name: 'Draw', exact: true }).click();
+  await page.waitForSelector('#drawn svg');
+  assert.match((await page.locator('#drawn').textContent())!, /GROUP\s*BY/);
+  await runQuery(' -- nothing');
+  await page.locator('#problem', { hasText: 'the query is empty' }).waitFor();
+  assert.equal(await page.locator('#drawn svg').count(), 0);
+  await page.context().setOffline(true);
+  await runQuery('SELECT 1');
+  await page.locator('#problem', { hasText: 'The explorer has stopped' }).waitFor();
+});
+
+test('a table shows infinite numbers, and its CSV has the rows that were found', async () => {
+  await runQuery("SELECT range AS n, if(n = 7, 'inf'::DOUBLE, 0) AS odd FROM range(30)");
+  await page.locator('#answer th', { hasText: 'odd' }).waitFor();
+  await page.locator('#answer').getByRole('searchbox').fill('infinity');
+  assert.equal(await downloaded(page.locator('#answer'), 'CSV of these rows'), 'n,odd\n7,Infinity\n');
+});
+
 test('a slow query ends with the button Stop, and with a new query', async () => {
-  const run = async (sql: string) => {
-    await page.getByLabel('SQL').fill(sql);
-    await page.getByRole('button', { name: 'Run (Ctrl+Enter)' }).click();
-  };
   const slow = 'SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3';
   await page.locator('#answer td').first().waitFor();
-  await run(slow);
+  await runQuery(slow);
   await page.getByRole('button', { name: 'Stop' }).click();
   assert.match((await page.locator('#problem').textContent())!, /stopped/);
-  await run(slow);
-  await run('SELECT 1 AS quick');
+  await runQuery(slow);
+  await runQuery('SELECT 1 AS quick');
   await page.locator('#answer th', { hasText: 'quick' }).waitFor();
   assert.ok(await page.getByRole('button', { name: 'Stop' }).isDisabled());
   assert.deepEqual(troubles, []);
@@ -219,6 +264,11 @@ async function open(): Promise<Page> {
   await opened.goto(server.url);
   await opened.waitForSelector('html[data-drawn]', { state: 'attached', timeout: 0 });
   return opened;
+}
+
+async function runQuery(sql: string): Promise<void> {
+  await page.getByLabel('SQL').fill(sql);
+  await page.getByRole('button', { name: 'Run (Ctrl+Enter)' }).click();
 }
 
 async function downloaded(place: Locator, button: string): Promise<string> {

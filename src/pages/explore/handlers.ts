@@ -3,7 +3,7 @@ import { spreadsheetCsv } from '../../common/csv.js';
 import { UserError } from '../../common/errors.js';
 import { figures } from '../../figures/index.js';
 import type { PlotOptions } from '../../notebook/plot/options.js';
-import { plot } from '../../notebook/plot/plot.js';
+import { buildPlot, renderPlot } from '../../notebook/plot/plot.js';
 import { cached } from '../../results/core/query.js';
 import { faultHint } from '../../results/derived/fault-hint.js';
 import { leftOutWarning } from '../../results/derived/left-out.js';
@@ -31,7 +31,7 @@ const HANDLERS: Record<string, Handler> = {
     const { names, rows } = await data.select(sql, signal);
     return {
       names,
-      rows: allRows ? rows : rows.slice(0, MAX_ROWS),
+      rows: (allRows ? rows : rows.slice(0, MAX_ROWS)).map((row) => row.map(toJsonCell)),
       total: rows.length,
       warning: (await faultHint(data, sql)) ?? (await leftOutWarning(data, sql)),
     };
@@ -45,9 +45,13 @@ const HANDLERS: Record<string, Handler> = {
     if (result.rows.length > MAX_ROWS)
       throw new UserError(`${result.rows.length} rows, expected at most ${MAX_ROWS}: aggregate them in SQL`);
     const options = { mark, x, y, ...(color && { color }) } as PlotOptions<Record<string, unknown>>;
-    const drawing = await plot(asObjects(result), options);
-    if ('missing' in drawing) throw new UserError(`there is nothing to draw: ${drawing.missing}`);
-    return drawing.spec;
+    const built = await buildPlot(asObjects(result), options);
+    if ('missing' in built) throw new UserError(`there is nothing to draw: ${built.missing}`);
+    // the page has no options of `plot` but its menus
+    const notes = built.source.notes.map((note) =>
+      note.replace('add interval: true', 'use avg and GROUP BY'),
+    );
+    return (await renderPlot({ ...built.source, notes }, built.rows, '')).spec;
   },
   '/sections': sectionsOf,
   '/run': async (data, { run = '' }) => (await runViews(data, [run], MAX_RUN_REQUESTS))[0],
@@ -72,6 +76,11 @@ export async function handleRequest(
   const response = await handler(data, request, signal);
   if (typeof response === 'string') return response;
   return JSON.stringify(response, (_, one) => (typeof one === 'bigint' ? String(one) : one));
+}
+
+/** JSON has no Infinity and no NaN. */
+function toJsonCell(value: unknown): unknown {
+  return typeof value === 'number' && !Number.isFinite(value) ? String(value) : value;
 }
 
 function asObjects({ names, rows }: Tabular): Record<string, unknown>[] {

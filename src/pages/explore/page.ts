@@ -21,6 +21,7 @@ export function explorerPage(data: ExplorerData, warning = ''): Promise<string> 
 <p class="note">${describeOperations(data)} Drag over a chart or click a bar to filter the other charts. To undo the filter, click an empty part of the chart.</p>
 <p class="tools" id="filters"></p>
 <p class="tools"><output id="count">…</output> <button type="button" id="reset">Show all again</button> <select id="run" aria-label="Open one of their runs"></select></p>
+<p id="filter-problem" role="alert"></p>
 <div class="figures" id="overview"></div>
 </section>`;
   const beside = html`<section id="own" class="card"><h2>Your own query</h2>
@@ -32,6 +33,7 @@ export function explorerPage(data: ExplorerData, warning = ''): Promise<string> 
 <p class="tools"><label>Draw <select id="mark">${chartTypes}</select></label>
 <label>x <select id="x"></select></label><label>y <select id="y"></select></label><label>colour <select id="color"></select></label>
 <button type="button" id="draw">Draw</button><button type="button" id="spec" disabled>Save the figure’s spec (.vl.json)</button></p>
+<p id="chart-problem" role="alert"></p>
 <div class="drawing" id="drawn"></div>
 </section>`;
   const scripts = html`<script type="application/json" id="specs">${new Html(JSON.stringify(CHARTS))}</script>

@@ -12,12 +12,15 @@ import type { ExplorerData } from './database.js';
 import { handleRequest } from './handlers.js';
 import { CONTENT_SECURITY_POLICY, explorerPage, SCRIPT_PATH } from './page.js';
 
+/** The address holds the reader's query. This is the most that Chromium sends. */
+const MAX_ADDRESS_BYTES = 2 ** 21;
+
 /** Serves the explorer on loopback. Every request needs the random token in the returned URL, except the one for the page's script. */
 export async function serve(data: ExplorerData, port = 0, warning = '') {
   const token = randomBytes(24).toString('base64url');
   const script = await bundleScript('dist/src/pages/explore/browser/main.js');
   const site = { data, page: await explorerPage(data, warning), script, token };
-  const server = createServer((request, response) => {
+  const server = createServer({ maxHeaderSize: MAX_ADDRESS_BYTES }, (request, response) => {
     respond(site, request, response).catch((error: Error) => {
       if (request.socket.destroyed) return; // the query was interrupted, because nobody waits for it
       if (error instanceof UserError) return send(response, 400, 'text/plain', error.message);

@@ -21,3 +21,15 @@ export function viewAt(hash: string): View | undefined {
   const [from, to] = [Number(fields.get('from')), Number(fields.get('to'))];
   return from >= 0 && to > from && Number.isFinite(to) ? { runs, zoom: [from, to] } : { runs };
 }
+
+/** Returns `#runs`, or `#run=a&section=runs` if the address names a view. */
+export function withSection(hash: string, section: string): string {
+  const view = viewAt(hash);
+  return view ? `${addressOf(view)}&${new URLSearchParams({ section })}` : `#${section}`;
+}
+
+/** Returns the id of the element to which an address leads. */
+export function sectionAt(hash: string): string {
+  if (!viewAt(hash)) return hash.slice(1);
+  return new URLSearchParams(hash.slice(1)).get('section') ?? 'viewer';
+}

@@ -15,7 +15,7 @@ import {
   TIMES,
 } from '../../format/measures.js';
 import { formatOutageOrGap, formatStatedOutage } from '../../format/outage.js';
-import { faultLabel, formatEvidence, joinWithCommas, LATENCY_LABELS, number } from '../../format/phrases.js';
+import { faultLabel, formatEvidence, joinWithCommas, LATENCY_LABELS } from '../../format/phrases.js';
 import { bareText, costReading } from '../../format/readings.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
 import { formatFailed } from '../../format/tables/performance.js';
@@ -37,6 +37,7 @@ import { seriesByRun } from '../../results/runs/series-summary.js';
 import { releaseLabels } from '../../vocabulary/databases.js';
 import { captionWithMarks, footnoteLines, footnotesOf, tableWithMarks } from './footnotes.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
+import { shownNumber } from './run-totals.js';
 import { ShownNumber, type Tabular, toTabular } from './tabular.js';
 import { topFigure } from './top-figure.js';
 
@@ -200,15 +201,14 @@ async function runTableRows(data: Dataset): Promise<object[]> {
 }
 
 function performanceCells(rows: readonly PerformanceRow[]): object {
-  const shown = (value?: number | null) => (value == null ? null : new ShownNumber(value, number(value)));
   const cells = KINDS.flatMap((kind) => {
     const row = rows.find((one) => one.kind === kind);
     return [
-      [`${kind}s/s`, shown(row?.throughput_per_s)],
-      [`${kind}s: ${LATENCY_LABELS.mean_ms}, ms`, shown(row?.mean_ms)],
+      [`${kind}s/s`, shownNumber(row?.throughput_per_s)],
+      [`${kind}s: ${LATENCY_LABELS.mean_ms}, ms`, shownNumber(row?.mean_ms)],
       [
         `${kind}s: ${LATENCY_LABELS.p99_ms}, ms`,
-        row && (formatFailed({ rows: [row] }, 'p99_ms') ?? shown(row.p99_ms)),
+        row && (formatFailed({ rows: [row] }, 'p99_ms') ?? shownNumber(row.p99_ms)),
       ],
       [`${kind}s: note`, row?.note],
     ];

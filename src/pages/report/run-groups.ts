@@ -13,7 +13,7 @@ import { orEmpty, type Queryable } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/run-filters.js';
 import { type Impact, impactByRun, impacts } from '../../results/derived/impacts.js';
 import { statedOutages } from '../../results/performance/stated-outages.js';
-import { measuredSummaries } from '../../results/performance/summaries.js';
+import { type ConfigurationSummary, measuredSummaries } from '../../results/performance/summaries.js';
 import { allRuns } from '../../results/runs/run.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 
@@ -68,10 +68,13 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
   ];
   const counted = new Set(groups.flatMap(({ runs }) => runs.map(({ id }) => id)));
   // totals, and runs below their limit, are in the means of `performance` alone
-  for (const mean of [...(await statedOutages(data)), ...(await measuredSummaries(data))]) {
+  const summaries = await measuredSummaries(data);
+  const kindOfRun = onlyKinds(summaries);
+  for (const mean of [...(await statedOutages(data)), ...summaries]) {
     const rest = mean.trials.filter(({ run_id }) => !counted.has(run_id));
-    if (rest.length > 0)
-      groups.push({ label: configurationLabel(mean), shelf: otherShelf, summary: '', runs: entries(rest) });
+    if (rest.length === 0) continue;
+    const label = joinWithCommas(configurationLabel(mean), kindOfRun.get(rest[0]!.run_id));
+    groups.push({ label, shelf: otherShelf, summary: '', runs: entries(rest) });
     for (const { run_id } of rest) counted.add(run_id);
   }
   const others = (await allRuns(data)).filter(({ run_id }) => !counted.has(run_id));
@@ -82,6 +85,14 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
     runs: entries(runs),
   }));
   return [...groups, ...leftOut];
+}
+
+/** Where reads and writes have runs of their own, returns `reads` or `writes` for each such run. */
+function onlyKinds(summaries: readonly ConfigurationSummary[]): Map<string, string> {
+  const rows = summaries.flatMap((summary) => summary.rows);
+  if (rows.every(({ kind }) => kind === rows[0]!.kind)) return new Map();
+  const single = [...groupBy(rows, ({ run_id }) => run_id)].filter(([, ofRun]) => ofRun.length === 1);
+  return new Map(single.map(([id, [row]]) => [id, `${row!.kind}s`]));
 }
 
 function summaryOf(one: Impact): string {

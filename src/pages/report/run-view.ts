@@ -20,6 +20,7 @@ import {
 import { allRuns, faultWindow } from '../../results/runs/run.js';
 import { seriesByRun } from '../../results/runs/series-summary.js';
 import { NO_LEADER, SILENT_LEADER } from '../../vocabulary/events.js';
+import { type RunTotals, runTotals } from './run-totals.js';
 import type { Tabular } from './tabular.js';
 
 /** A bar on the time axis. */
@@ -30,7 +31,7 @@ export interface Span {
 }
 
 /** What the page draws of one run. A page has up to a million requests, so they are lists of short numbers. */
-export interface RunView {
+export interface RunView extends RunTotals {
   id: string;
   /** `Down for 4.9 s, failover time 5.1 s; no write lost, 480 of 500 verified` */
   outcome: string;
@@ -73,7 +74,9 @@ export async function runViews(
   const series = await seriesByRun(data);
   const views = ids.map((id, i) => viewOf(runs.get(id)!, impacts.get(id), courses[i]!));
   const stated = await statedOutageByRun(data);
-  for (const { id, notes } of views) {
+  for (const view of views) {
+    const { id, notes } = view;
+    if (view.requests.gaps.length === 0) Object.assign(view, await runTotals(data, id));
     const outage = formatStatedOutage(stated.get(id) ?? {});
     if (outage) notes.push(`This run has no single requests, only its ${outage}.`);
     const summary = series.get(id);

@@ -1,7 +1,7 @@
 /** What the page of a dataset adds to the style of all pages. */
 export const PAGE_STYLE = `
 :root { --read: light-dark(#0b5c94, #6db0fb); --write: light-dark(#d9822b, #e8a04f); --down: light-dark(#b34710, #e87b3c); --window: light-dark(#fbeccb, #4d4120); --leaderless: light-dark(#f0cdb8, #6b3a1d); --leader: light-dark(#dbe9f5, #1d3a55); --next-leader: light-dark(#d5ecdf, #1f4635); }
-#page-error:empty, #found:empty { display: none; }
+[role=alert]:empty, #found:empty { display: none; }
 #viewer:has(#view:empty) > h2, body:has(#view:empty) .hint { display: none; }
 #top { display: flex; flex-wrap: wrap; gap: .75rem; align-items: start; }
 #main-figure { flex: 1 1 42rem; }
@@ -83,6 +83,7 @@ button:disabled { opacity: .4; cursor: default; }
 .run { margin: .9rem 0 1.4rem; }
 .run header { display: flex; gap: .5rem; align-items: start; justify-content: space-between; }
 .run h3 { font-size: 1.1rem; overflow-wrap: anywhere; }
+.run h4 { margin: .6rem 0 0; }
 .run p { margin: .15rem 0; overflow-wrap: anywhere; }
 .run .trials { gap: .25rem; margin: .35rem 0; font-size: .8rem; }
 .trials a { min-width: 1.9rem; padding: .2rem .45rem; border: 1px solid var(--line); border-radius: .4rem; color: inherit; text-align: center; text-decoration: none; white-space: nowrap; }

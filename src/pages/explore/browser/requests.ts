@@ -1,7 +1,9 @@
 /// <reference lib="dom" />
 
+import { setting } from './settings.js';
+
 /** The token that the server requires. It is left in the URL, so that reloading the page works. */
-const token = new URL(location.href).searchParams.get('token') ?? '';
+const token = setting('token') ?? '';
 
 export async function post(path: string, request: object, signal?: AbortSignal): Promise<Response> {
   const response = await fetch(path, {
@@ -9,6 +11,11 @@ export async function post(path: string, request: object, signal?: AbortSignal):
     signal,
     headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
     body: JSON.stringify(request),
+  }).catch((cause: Error) => {
+    if (cause.name === 'AbortError') throw cause;
+    throw new Error('The explorer has stopped. Start it again, and open the address that it prints.', {
+      cause,
+    });
   });
   if (!response.ok) throw new Error(await response.text());
   return response;

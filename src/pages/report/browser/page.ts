@@ -1,5 +1,5 @@
 /** The script of the page. Text from the data becomes text nodes and attributes, or is escaped by `html`. */
-import { addressOf, viewAt } from '../address.js';
+import { addressOf, sectionAt, withSection } from '../address.js';
 import type { Section } from '../content.js';
 import { contentsOf } from '../contents.js';
 import { byId, element } from './dom.js';
@@ -16,14 +16,34 @@ export async function showPage(source: Source): Promise<void> {
   };
   addEventListener('error', ({ error }) => showError(error));
   addEventListener('unhandledrejection', ({ reason }) => showError(reason));
+  let hasReaderMoved = false;
+  for (const type of ['wheel', 'touchmove', 'keydown', 'pointerdown'])
+    addEventListener(
+      type,
+      () => {
+        hasReaderMoved = true;
+      },
+      { once: true },
+    );
+  addEventListener('click', followSectionLink);
   await startViewer(JSON.parse(byId('index').textContent!), source);
   placeSections(await source.sections());
-  const opening = document.getElementById('opening');
-  if (opening && viewAt(location.hash)) byId('viewer').scrollIntoView();
   listContents();
   // the browser looked for the section of the address before it was there
-  if (scrollY === 0) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  if (!hasReaderMoved) document.getElementById(sectionAt(location.hash))?.scrollIntoView();
   document.documentElement.dataset['drawn'] = 'yes';
+}
+
+/** Keeps the runs in the address. */
+function followSectionLink(event: MouseEvent): void {
+  const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]');
+  const section = link && document.getElementById(link.hash.slice(1));
+  if (!section || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  const address = withSection(location.hash, section.id);
+  if (address === link.hash) return;
+  event.preventDefault();
+  location.assign(address);
+  section.scrollIntoView();
 }
 
 function listContents(): void {

@@ -1,8 +1,9 @@
 import { addressOf, type View } from '../address.js';
 import type { RunGroup } from '../run-groups.js';
+import type { Tabular } from '../tabular.js';
 import { button, downloadFile, element } from './dom.js';
 import { figureArticle } from './figure.js';
-import type { ShownRun } from './shown-run.js';
+import { hasTimeline, type ShownRun } from './shown-run.js';
 import type { Source } from './source.js';
 import { svgFile } from './svg.js';
 import { dataTable, tableToCsv } from './table.js';
@@ -35,9 +36,15 @@ export function runPanel(parts: Panel): { panel: HTMLElement; plot: HTMLElement 
     element('p', { className: 'outcome' }, `${name}${run.outcome && `${run.outcome}.`}`),
     plot,
     element('p', { className: 'note' }, run.notes.join(' ')),
-    details(parts, plot),
+    ...titledTable('Totals', `${run.id}-totals`, run.totals),
+    ...titledTable('Slices', `${run.id}-slices`, run.slices),
+    ...(hasTimeline(run) || (parts.source.figuresOf && !run.slices) ? [details(parts, plot)] : []),
   );
   return { panel, plot };
+}
+
+function titledTable(title: string, fileName: string, table: Tabular | undefined): HTMLElement[] {
+  return table ? [element('h4', {}, title), dataTable(fileName, table)] : [];
 }
 
 /** Each link keeps the zoom and the other runs. */
@@ -89,8 +96,13 @@ function details({ run, place, source }: Panel, plot: HTMLElement): HTMLElement 
       downloadFile(`${run.id}.csv`, await tableToCsv(requests())),
     );
     const figures = element('div', { className: 'figures' });
-    const downloads = element('p', { className: 'tools' }, picture, ...(run.points.length > 0 ? [csv] : []));
-    more.append(downloads, dataTable('events', run.events), figures);
+    const downloads = element(
+      'p',
+      { className: 'tools' },
+      ...(hasTimeline(run) ? [picture] : []),
+      ...(run.points.length > 0 ? [csv] : []),
+    );
+    more.append(downloads, ...(run.events.rows.length > 0 ? [dataTable('events', run.events)] : []), figures);
     figures.append(...((await source.figuresOf?.(run.id)) ?? []).map(figureArticle));
   };
   more.addEventListener('toggle', fill, { once: true });

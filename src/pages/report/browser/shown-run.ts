@@ -15,3 +15,7 @@ export function shownRun(view: RunView): ShownRun {
   });
   return { ...view, points };
 }
+
+export function hasTimeline({ points, heat, late, events }: ShownRun): boolean {
+  return points.length + heat.length + events.rows.length > 0 || late !== null;
+}

@@ -6,7 +6,12 @@ import type { ShownRun } from './shown-run.js';
 import { clampZoom, moved, type Range } from './zoom.js';
 
 /** The buttons that zoom, and the menus that open a run, alone or beside those that are shown. */
-export function toolbar(view: View, endS: number, groups: readonly RunGroup[]): HTMLElement {
+export function toolbar(
+  view: View,
+  endS: number,
+  groups: readonly RunGroup[],
+  canZoom: boolean,
+): HTMLElement {
   const range: Range = view.zoom ?? [0, endS];
   const zoomButton = (id: string, text: string, name: string, wanted: Range) => {
     const address = addressOf({ ...view, zoom: clampZoom(wanted, endS) });
@@ -21,14 +26,17 @@ export function toolbar(view: View, endS: number, groups: readonly RunGroup[]): 
     ...view,
     runs: [...view.runs, runs.find(isNew)!.id],
   }));
-  return element(
-    'p',
-    { className: 'tools' },
+  const zoomButtons = [
     zoomButton('zoom-in', '+', 'Zoom in', moved(range, 0.5, 0)),
     zoomButton('zoom-out', '−', 'Zoom out', moved(range, 2, 0)),
     zoomButton('earlier', '←', 'Earlier', moved(range, 1, -0.5)),
     zoomButton('later', '→', 'Later', moved(range, 1, 0.5)),
     zoomButton('zoom-reset', 'Whole run', 'Whole run', [0, endS]),
+  ];
+  return element(
+    'p',
+    { className: 'tools' },
+    ...(canZoom ? zoomButtons : []),
     element('span', {}, ...(groups.length > 1 ? [open, ' '] : []), ...(others.length > 0 ? [compare] : [])),
   );
 }

@@ -1,10 +1,10 @@
-import { addressOf, type View, viewAt } from '../address.js';
+import { addressOf, sectionAt, type View, viewAt } from '../address.js';
 import type { PageIndex } from '../page.js';
 import type { RunGroup } from '../run-groups.js';
 import { byId, element } from './dom.js';
 import { watchPointer } from './pointer.js';
 import { runPanel } from './run-panel.js';
-import { type ShownRun, shownRun } from './shown-run.js';
+import { hasTimeline, type ShownRun, shownRun } from './shown-run.js';
 import type { Source } from './source.js';
 import { drawTimeline, latencyRange } from './timeline.js';
 import { legend, toolbar } from './toolbar.js';
@@ -34,20 +34,23 @@ export async function startViewer({ groups, opening }: PageIndex, source: Source
     const panels = runs.map((run, place) =>
       runPanel({ run, place, group: groupOf.get(run.id)!, view: current, source }),
     );
+    const canZoom = runs.some(hasTimeline);
     const focused = container.contains(document.activeElement) ? document.activeElement!.id : '';
     const opened = [...container.querySelectorAll('details[open][id]')].map(({ id }) => id);
     container.replaceChildren(
       ...unknown.map((id) =>
         element('p', { role: 'alert' }, `This page has no run “${id}”. The link may be of another dataset.`),
       ),
-      toolbar(current, endS, groups),
-      legend(runs),
+      toolbar(current, endS, groups, canZoom),
+      ...(canZoom ? [legend(runs)] : []),
       ...panels.map(({ panel }) => panel),
     );
     redraw = () => {
       const seconds: Range = current.zoom ?? [0, endS];
       const axes = { seconds, ms: latencyRange(runs), widthPx: container.clientWidth, runs: runs.length };
-      const plots = panels.map(({ plot }, i) => ({ plot, lanes: drawTimeline(runs[i]!, axes) }));
+      const plots = panels.flatMap(({ plot }, i) =>
+        hasTimeline(runs[i]!) ? { plot, lanes: drawTimeline(runs[i]!, axes) } : [],
+      );
       for (const { plot, lanes } of plots) plot.replaceChildren(lanes.svg);
       watchPointer(plots, (range) =>
         location.assign(addressOf({ runs: ids, zoom: range && clampZoom(range, endS) })),
@@ -66,6 +69,10 @@ export async function startViewer({ groups, opening }: PageIndex, source: Source
       link.ariaCurrent = shownGroups.includes(groupOf.get(link.dataset['run']!)) ? 'true' : null;
   };
 
+  const showProblem = ({ message }: Error) => {
+    redraw = () => {};
+    container.replaceChildren(element('p', { role: 'alert' }, message));
+  };
   const reveal = () => {
     byId('viewer').focus({ preventScroll: true });
     byId('viewer').scrollIntoView();
@@ -73,7 +80,7 @@ export async function startViewer({ groups, opening }: PageIndex, source: Source
   addEventListener('hashchange', () => {
     // the address of a section leaves the view as it is
     const wanted = location.hash ? viewAt(location.hash) : { runs: opening };
-    if (wanted) void show(wanted);
+    if (wanted) show(wanted).catch(showProblem);
   });
   addEventListener('click', (event) => {
     const link = (event.target as Element).closest<HTMLAnchorElement>('a[data-run]');
@@ -90,5 +97,5 @@ export async function startViewer({ groups, opening }: PageIndex, source: Source
   });
   const linked = viewAt(location.hash);
   await show(linked ?? view);
-  if (linked) reveal();
+  if (sectionAt(location.hash) === 'viewer') reveal();
 }
