@@ -56,6 +56,17 @@ function workspace(context: TestContext) {
   };
 }
 
+test('the snippets of index.html compile as they are, and fit two columns', async (context) => {
+  const { read, figures, typeset } = workspace(context);
+  await figures('--only', 'overview,baseline', '--out', 'figs');
+  const snippets = read('figs/index.html').match(/(?<=<pre[^>]*snippet[^>]*>)[^<]*/g) ?? [];
+  assert.equal(snippets.length, 2);
+  const preamble = String.raw`\usepackage{graphicx}\textwidth=7in \columnsep=0.33in`;
+  const log = await typeset(`Text.\n\n${snippets.join('\n')}`, preamble);
+  assert.match(log, /overview\.pdf.*baseline\.pdf/s);
+  assert.doesNotMatch(log, /Overfull/);
+});
+
 test('the example paper has two pages, and no overfull box', async (context) => {
   const { write, read, figures, compile } = workspace(context);
   for (const file of ['paper.yml', 'paper.tex'])

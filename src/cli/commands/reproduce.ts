@@ -113,7 +113,7 @@ If you stop the command, type it again to continue. With a larger --trials, it a
       say(`All numbers: npm run summary -- --data ${datasetFolder}`);
       if (failure) throw new UserError(failure);
       print(
-        `figures are in ${figuresFolder}\n${mainFigure ? `Main figure: ${figuresFolder}/${mainFigure}.png\n` : ''}`,
+        `figures and captions.tex are in ${figuresFolder}\n${mainFigure ? `Main figure: ${figuresFolder}/${mainFigure}.png\n` : ''}`,
       );
       reportBroken(figures);
     });

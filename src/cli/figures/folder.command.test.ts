@@ -80,7 +80,7 @@ test('the terminal and the page present the main figures, and fold the diagnosti
   assert.match(printed, /^timeline +svg/m);
   assert.match(printed, /^Diagnostics: .*outage-anatomy/m);
   const [presented = '', folded = ''] = readFileSync(join(out, 'index.html'), 'utf8').split(
-    '<details id="diagnostics">',
+    '<summary>Diagnostics</summary>',
   );
   assert.match(presented, /id="main-figure"><section id="timeline"/);
   assert.doesNotMatch(presented, /outage-anatomy/);

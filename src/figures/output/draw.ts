@@ -19,10 +19,13 @@ import type { Fonts } from '../render/fonts.js';
 import { type Rendered, type RenderOptions, TooNarrow } from '../render/render.js';
 import { fixTextWidths } from '../render/text-widths.js';
 import { loadVega } from '../render/view.js';
-import type { Width } from '../render/width.js';
+import { PX_PER_UNIT, type Width, widthInPx } from '../render/width.js';
 import type { PaperTexts } from './latex-numbers.js';
 import { latexTabular } from './latex-table.js';
 import { formatWarnings, partStem, renderParts } from './page-breaks.js';
+
+/** That of IEEE. */
+const WIDEST_COLUMN_PX = 89 * PX_PER_UNIT.mm;
 
 export interface FigureNotes {
   captions?: Captions;
@@ -37,6 +40,8 @@ export interface FigureNotes {
   note?: string;
   /** Set if the figure says too little about this dataset to be presented. */
   isDiagnostic?: true;
+  /** Set if it is wider than a column of a paper. */
+  isWide?: true;
   /** Set if its files were up to date, so that it was not drawn again. */
   isUnchanged?: true;
 }
@@ -145,6 +150,7 @@ export async function drawFigure(
       captions: captionsOf(figure, result),
       paperTexts: await paperTextsOf(figure, result, relabellerOf(result, options), data),
       ...(figure.isDiagnostic?.(result) && { isDiagnostic: true as const }),
+      ...(widthInPx(width) > WIDEST_COLUMN_PX && { isWide: true as const }),
       files,
     };
   } catch (error) {

@@ -1,4 +1,4 @@
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { type Html, html, htmlPage } from '../../common/html.js';
 import { foldedCaption } from '../../format/page/caption.js';
 import { pageHeader } from '../../format/page/header.js';
@@ -15,7 +15,9 @@ const STYLE = `.cards { display: flex; flex-wrap: wrap; gap: .75rem; margin: .75
 .picture img + img { margin-top: 1rem; }
 .files { display: flex; flex-wrap: wrap; gap: 0 .75rem; margin: .25rem 0; }
 @media screen and (min-width: 60rem) { .picture img { zoom: 1.12; } #main-figure img { zoom: 1.33; } }
-#diagnostics > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; }
+#diagnostics { scroll-margin-top: 3rem; }
+.snippet { font-size: .8rem; user-select: all; }
+.folded > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; }
 @media print { .files { display: none; } }`;
 
 const DARK_SCREEN_STYLE = `
@@ -41,7 +43,7 @@ export function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const body = html`${pageHeader({ ...answer, title, contents })}
 <main>
 ${main ? html`<div id="main-figure">${card(main, job)}</div>` : ''}${cards(others)}${ownTextList(job)}
-${diagnostics.length > 0 ? html`<details id="diagnostics"><summary>Diagnostics</summary>\n${cards(diagnostics)}</details>` : ''}
+${diagnostics.length > 0 ? html`<details class="folded"><summary>Diagnostics</summary>\n<div id="diagnostics">${cards(diagnostics)}</div></details>` : ''}
 ${leftOut.length > 0 ? html`<h2 id="left-out">Left out</h2>\n<ul class="note">\n${leftOut}</ul>` : ''}
 </main>`;
   return htmlPage(title, html``, body, job.theme === 'dark' ? STYLE : STYLE + DARK_SCREEN_STYLE);
@@ -72,7 +74,7 @@ ${isOutdated(entry, job) ? html`<p role="alert">Drawn from earlier data.</p>` : 
 <div class="picture" tabindex="0">${images}</div>
 <figcaption>${foldedCaption({ short, long: `${question} ${long}${origin}` })}</figcaption>
 </figure>
-${macroList(entry)}
+${macroList(entry, job)}
 <p class="note files">${links}</p>
 </section>
 `;
@@ -87,10 +89,28 @@ function ownTextList({ ownTexts }: PagesJob): Html {
     ...tables.map(({ name, text }) => row(`\\figtable{${name}}`, html`<pre>${text}</pre>`)),
   ];
   if (rows.length === 0) return html``;
-  return html`<h2>Numbers and tables</h2>\n<div class="scroll" tabindex="0"><table>\n${rows}</table></div>`;
+  return html`<h2>Numbers and tables</h2>
+<p class="note"><a href="captions.tex">captions.tex</a> defines these macros.</p>
+<div class="scroll" tabindex="0"><table>\n${rows}</table></div>`;
 }
 
-function macroList({ name, tabular, values = {}, setup }: Entry): Html {
+/** For a document beside the folder of the figures. */
+function latexSnippet({ name, files, isWide }: Entry, { out }: PagesJob): string {
+  const folder = basename(resolve(out));
+  const environment = isWide ? 'figure*' : 'figure';
+  const floats = files
+    .filter((file) => file.endsWith('.pdf'))
+    .map((file) => [
+      `\\begin{${environment}}`,
+      `  \\includegraphics{${folder}/${file}}`,
+      `  \\caption{\\figcaption{${name}}}`,
+      `\\end{${environment}}`,
+    ]);
+  return [`\\input{${folder}/captions} % once, best in the preamble`, ...floats.flat()].join('\n');
+}
+
+function macroList(entry: Entry, job: PagesJob): Html {
+  const { name, tabular, values = {}, setup } = entry;
   const macros: [macro: string, text: string | undefined][] = [
     [`\\figcaption{${name}}`, 'The short caption'],
     [`\\figtable{${name}}`, tabular && 'The rows of the figure, as a table'],
@@ -102,7 +122,9 @@ function macroList({ name, tabular, values = {}, setup }: Entry): Html {
   );
   const units =
     'Throughput is per second, latency in ms, and outages in s. What was not measured has no key, such as the interval of a single trial.';
-  return html`<details><summary>LaTeX macros and keys</summary>
+  return html`<details><summary>LaTeX</summary>
+<p class="note">For a document beside this folder, with the package <code>graphicx</code>. <a href="captions.tex">captions.tex</a> defines the macros.</p>
+<pre class="scroll snippet" tabindex="0">${latexSnippet(entry, job)}</pre>
 <p class="note">${tabular ? units : 'This figure has no table and no values.'}</p>
 <div class="scroll" tabindex="0"><table>
 ${rows}</table></div>
