@@ -16,7 +16,7 @@ const STYLE = `.cards { display: flex; flex-wrap: wrap; gap: .75rem; margin: .75
 .files { display: flex; flex-wrap: wrap; gap: 0 .75rem; margin: .25rem 0; }
 @media screen and (min-width: 60rem) { .picture img { zoom: 1.12; } #main-figure img { zoom: 1.33; } }
 #diagnostics { scroll-margin-top: 3rem; }
-.snippet { font-size: .8rem; user-select: all; }
+.snippet { font-size: .8rem; user-select: all; white-space: pre-wrap; }
 .folded > summary { margin: 2.5rem 0 .5rem; font-size: 1.3rem; font-weight: 600; }
 @media print { .files { display: none; } }`;
 

@@ -95,11 +95,20 @@ async function pageFigures(data: Dataset, onBroken?: () => void): Promise<PageFi
     if (!figure.sameAs && !skipped.includes(figure.name)) prepared.push(...(await prepareOrLeaveOut(figure)));
   const footnotes = await footnotesOf(data);
   const top = await topFigure(data);
-  return prepared.map((figure) => ({
+  return withoutRepeatedPictures(prepared).map((figure) => ({
     ...figure,
     short: captionWithMarks(figure.short, footnotes),
     caption: captionWithMarks(figure.caption, footnotes),
     isOnTop: figure.name === top?.name,
+  }));
+}
+
+/** The levels of a fault on the leader and on a follower may be the same curves. */
+function withoutRepeatedPictures(figures: readonly PageFigure[]): PageFigure[] {
+  const byPicture = groupBy(figures, ({ spec }) => JSON.stringify(spec));
+  return [...byPicture.values()].map((same) => ({
+    ...same[0]!,
+    title: [...new Set(same.map(({ title }) => title))].join(' · '),
   }));
 }
 

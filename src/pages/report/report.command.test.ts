@@ -96,3 +96,12 @@ test('a report warns if other programs used the CPU during most runs', () => {
     /other programs .* during 2 runs/,
   );
 });
+
+test('curves that show the leader and a follower together are drawn once', async () => {
+  const sections = await withDataset(packagePath('data/shipped/disks'), (data) => reportSections(data));
+  const titles = sections.flatMap(({ figures = [] }) => figures.map(({ title }) => title));
+  assert.deepEqual(
+    titles.filter((title) => title.includes('by level')),
+    ['Disk delay on the leader, by level · Disk delay on a follower, by level'],
+  );
+});
