@@ -22,17 +22,28 @@ export function parseContributor(text: string): Contributor {
 
 /** BibTeX would find a first and a last name in a text with one of these, but the wrong ones. */
 const SIGN_OF_GROUP =
-  /^the |[&(\d]|,.*,|\b(jr|sr|and|of|for|research|authors|contributors|team|group|labs?|laboratory|project|university|institute|foundation|consortium|inc|ltd|llc|gmbh)\b/i;
+  /^the |[&(\d]|,.*,|\b(jr|sr|and|of|for|research|authors|contributors|developers|team|group|labs?|laboratory|project|university|institute|foundation|consortium|inc|ltd|llc|gmbh)\b/i;
 
 export function isGroup({ title, organization }: Contributor): boolean {
   return organization === title || SIGN_OF_GROUP.test(title);
 }
 
-/** Splits `Given Family` or `Family, Given` as BibTeX does: the family name is the last word, or begins with a lowercase one. */
-export function namesOfPerson(name: string): { family: string; given?: string } {
+const SUFFIX = /,? (Jr\.?|Sr\.?|II|III|IV|Ph\.?D\.?)$/;
+
+/**
+ * Splits `Given Family` or `Family, Given` as BibTeX does: the family name is the last word, or begins with a lowercase one.
+ * Returns undefined for a group, and for a single word, which may be either.
+ */
+export function namesOfPerson(
+  contributor: Contributor,
+): { family: string; given: string; suffix?: string } | undefined {
+  const suffix = SUFFIX.exec(contributor.title)?.[1];
+  const name = contributor.title.replace(SUFFIX, '');
+  if (contributor.organization === contributor.title || SIGN_OF_GROUP.test(name)) return undefined;
   const [beforeComma = '', afterComma] = name.split(',').map((part) => part.trim());
-  if (afterComma) return { family: beforeComma, given: afterComma };
+  if (afterComma) return { family: beforeComma, given: afterComma, suffix };
   const words = beforeComma.split(/\s+/);
-  const familyAt = words.findIndex((word, i) => /^\p{Ll}/u.test(word) || i === words.length - 1);
-  return { family: words.slice(familyAt).join(' '), given: words.slice(0, familyAt).join(' ') || undefined };
+  if (words.length === 1) return undefined;
+  const familyAt = words.findIndex((word, i) => (i > 0 && /^\p{Ll}/u.test(word)) || i === words.length - 1);
+  return { family: words.slice(familyAt).join(' '), given: words.slice(0, familyAt).join(' '), suffix };
 }

@@ -51,19 +51,25 @@ test('after a tool that fails or installs nothing, the next starts afresh', asyn
 });
 
 test('a tool shows its progress, and one that makes none is given up', async (t) => {
-  const host = fakeHost(t, { uv: 'echo Collecting jupyterlab; exec sleep 600', conda: INSTALLS });
+  const uv =
+    'until [ -e "$FOLDER/cache/go" ]; do sleep 0.1; done; echo Collecting jupyterlab; exec sleep 600';
+  const host = fakeHost(t, { uv, conda: INSTALLS });
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   t.onTestFinished(() => void vi.useRealTimers());
   const said: string[] = [];
   const installed = satisfy([jupyter], host, (line) => said.push(line.trim()));
+  await vi.waitUntil(() => vi.getTimerCount() > 0, 10_000);
+  vi.advanceTimersByTime(30_000);
+  writeFileSync(join(host.cacheFolder, 'go'), '');
   while (!said.includes('Collecting jupyterlab')) {
     await pause(500);
     vi.advanceTimersByTime(10_000);
   }
   vi.advanceTimersByTime(120_000);
   await installed;
-  assert.ok(said.includes('no progress for 110 s, giving up at 120 s'));
-  assert.ok(said.includes('that failed; trying conda …'));
+  const afterOutput = said.slice(said.indexOf('Collecting jupyterlab') + 1);
+  assert.equal(afterOutput[0], 'no progress for 10 s, giving up at 120 s');
+  assert.equal(afterOutput[11], 'that failed; trying conda …');
 });
 
 test('if all fail, the error has each cause, and nothing is left', async (t) => {

@@ -5,8 +5,10 @@ const EXACT_DECIMALS = 3;
 const MAX_DECIMALS = 6;
 /** A rounded column has at least this many significant digits of its smallest and its largest number. */
 const DIGITS = { smallest: 3, largest: 4 };
-/** From here on, JavaScript has no digits after the point. */
-const HUGE = 1e15;
+/** Below this, the most decimals would show too few digits. */
+const TINY = 1e-4;
+/** A rate or a percentage that is nearly whole must not look whole. */
+const WHOLES = [1, 100];
 
 export function numberFormatter(column: readonly unknown[]): (value: number) => string {
   const numbers = column.filter((value): value is number => Number.isFinite(value));
@@ -14,12 +16,14 @@ export function numberFormatter(column: readonly unknown[]): (value: number) => 
 
   const sizes = numbers.map(Math.abs).filter((size) => size > 0);
   const [smallest, largest] = [Math.min(...sizes), Math.max(...sizes)];
-  if (smallest < 10 ** -MAX_DECIMALS || largest >= HUGE)
-    return (value) => value.toExponential(DIGITS.largest - 1);
+  if (smallest < TINY) return (value) => value.toExponential(DIGITS.largest - 1);
 
   const needed = Math.max(1, ...numbers.map(decimalsOf));
   const enough = Math.max(1, decimalsFor(smallest, DIGITS.smallest), decimalsFor(largest, DIGITS.largest));
-  const decimals = needed <= EXACT_DECIMALS ? needed : Math.min(needed, enough);
+  let decimals = needed <= EXACT_DECIMALS ? needed : Math.min(needed, enough);
+  const distinctAt = (places: number) =>
+    new Set([...numbers, ...WHOLES].map((value) => value.toFixed(places))).size;
+  while (distinctAt(decimals) < distinctAt(needed)) decimals++;
   return (value) => value.toFixed(decimals);
 }
 

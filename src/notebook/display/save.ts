@@ -1,4 +1,4 @@
-import { basename, extname, isAbsolute } from 'node:path';
+import { basename, extname, isAbsolute, resolve } from 'node:path';
 import { UserError, unknownName } from '../../common/errors.js';
 import { fileErrorMessage } from '../../common/file-errors.js';
 import { writeFileWhole } from '../../common/files.js';
@@ -54,11 +54,15 @@ export async function saveDrawing(layout: Layout, title: string, path: string, s
   }
 }
 
-/** An absolute path would put the user's folders into a notebook that is shared. */
+/** Jupyter starts a kernel in the folder of its notebook. A cell may change to another. */
+const NOTEBOOK_FOLDER = process.cwd();
+
 async function write(path: string, content: string | Uint8Array): Promise<void> {
   await writeFileWhole(path, content);
-  if (isInNotebook())
-    console.log(`saved ${path}${isAbsolute(path) ? '' : ' in the folder of this notebook'}`);
+  if (!isInNotebook()) return;
+  // an absolute path would put the user's folders into a notebook that is shared
+  const isBeside = !isAbsolute(path) && process.cwd() === NOTEBOOK_FOLDER;
+  console.log(`saved ${isBeside ? `${path} in the folder of this notebook` : resolve(path)}`);
 }
 
 function csvOf(layout: Layout): string {

@@ -7,7 +7,7 @@ import { ts } from './typescript.js';
 /** All that a cell has started, also through the functions of earlier cells. */
 interface CellWork {
   isStopped: boolean;
-  timers: Partial<Disposable>[];
+  timers: Disposable[];
 }
 
 const workOfCaller = new AsyncLocalStorage<CellWork>();
@@ -26,37 +26,61 @@ export function endWork(): boolean {
   return wasStopped;
 }
 
+export function isCalledByEarlierCell(): boolean {
+  const work = workOfCaller.getStore();
+  return work !== undefined && work !== workOfRunningCell;
+}
+
 /** Clears the timers of the running cell. Its code never continues after an `await`, not even in `catch`. */
 export function stopWork(): void {
   stopAwaits();
-  for (const timer of workOfRunningCell?.timers ?? []) timer[Symbol.dispose]?.();
+  for (const timer of workOfRunningCell?.timers ?? []) timer[Symbol.dispose]();
 }
 
 function stopAwaits(): void {
   if (workOfRunningCell) workOfRunningCell.isStopped = true;
 }
 
+/**
+ * Returns a function that waits for ever if the running cell has been stopped since. Other callers are never held: tasks of earlier cells,
+ * and event listeners that a stopped cell has left.
+ */
+function gateOfCaller(): () => Promise<never> | undefined {
+  const work = isCalledByEarlierCell() ? undefined : workOfCaller.getStore();
+  return () => (work?.isStopped ? new Promise(() => {}) : undefined);
+}
+
 function unlessStopped(value: unknown): Promise<unknown> {
-  const work = workOfCaller.getStore();
-  return Promise.resolve(value).finally(() => work?.isStopped && new Promise(() => {}));
+  return Promise.resolve(value).finally(gateOfCaller());
 }
 
-function noteTimer(timer: Partial<Disposable>): Partial<Disposable> {
-  if (timer && workOfCaller.getStore() === workOfRunningCell) workOfRunningCell?.timers.push(timer);
-  return timer;
+async function* untilStopped(items: AsyncIterable<unknown>): AsyncGenerator<unknown> {
+  const gate = gateOfCaller();
+  try {
+    for await (const item of items) {
+      await gate();
+      yield item;
+    }
+  } finally {
+    await gate();
+  }
 }
 
-// compiled cells call the first two, and control-main.ts the last
-Object.assign(globalThis, {
-  __unlessStopped: unlessStopped,
-  __noteTimer: noteTimer,
-  __stopAwaits: stopAwaits,
-});
+/** Other things have a `setTimeout` too, such as a socket. */
+function noteTimer(result: NodeJS.Timeout | undefined): unknown {
+  if (result?.hasRef && !isCalledByEarlierCell()) workOfRunningCell?.timers.push(result);
+  return result;
+}
+
+const WRAPPERS = { __unlessStopped: unlessStopped, __untilStopped: untilStopped, __noteTimer: noteTimer };
+
+// compiled cells call the wrappers, and control-main.ts the other
+Object.assign(globalThis, WRAPPERS, { __stopAwaits: stopAwaits });
 
 /** Outside of an asynchronous function, `await (x)` would be read as a call. */
 const PREFIX = 'async () => {';
 
-/** Rewrites `await x` to `await __unlessStopped(x)`, and wraps each new timer in `__noteTimer`. Lines keep their numbers. */
+/** Passes each awaited value and each new timer through one of `WRAPPERS`. Lines keep their numbers. */
 export function makeStoppable(script: string): string {
   const file = ts.createSourceFile('cell.js', `${PREFIX}${script}\n}`, ts.ScriptTarget.Latest, true);
   let rewritten = '';
@@ -66,23 +90,23 @@ export function makeStoppable(script: string): string {
     copiedUpTo = position;
   };
   const visit = (node: TypeScript.Node): void => {
-    const brackets = bracketsAround(node);
-    if (brackets) insert(node.getStart(), brackets.open);
+    const wrapper = wrapperOf(node);
+    // the source of a function may be sent to a thread or a browser, which has no wrappers
+    if (wrapper) insert(node.getStart(), `(globalThis.${wrapper} ?? ((value) => value))(`);
     node.forEachChild(visit);
-    if (brackets) insert(node.end, brackets.close);
+    if (wrapper) insert(node.end, ')');
   };
   file.forEachChild(visit);
   return rewritten + script.slice(copiedUpTo - PREFIX.length);
 }
 
-const SETS_TIMER = /^(globalThis\.)?set(Timeout|Interval|Immediate)$/;
+/** An imported function is compiled to `(0, timers.setInterval)`. */
+const SETS_TIMER = /\bset(Timeout|Interval|Immediate)\)?$/;
 
-function bracketsAround(node: TypeScript.Node): { open: string; close: string } | undefined {
+function wrapperOf(node: TypeScript.Node): keyof typeof WRAPPERS | undefined {
   const { parent } = node;
-  if (ts.isForOfStatement(parent) && parent.awaitModifier && parent.statement === node)
-    return { open: '{ await __unlessStopped(); ', close: ' }' };
-  if (ts.isAwaitExpression(parent)) return { open: '__unlessStopped(', close: ')' };
-  if (ts.isCallExpression(node) && SETS_TIMER.test(node.expression.getText()))
-    return { open: '__noteTimer(', close: ')' };
-  return undefined;
+  if (ts.isForOfStatement(parent) && parent.awaitModifier && parent.expression === node)
+    return '__untilStopped';
+  if (ts.isAwaitExpression(parent)) return '__unlessStopped';
+  return ts.isCallExpression(node) && SETS_TIMER.test(node.expression.getText()) ? '__noteTimer' : undefined;
 }

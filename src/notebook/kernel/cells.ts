@@ -16,7 +16,7 @@ import {
   waitForOutputs,
 } from '../display/show.js';
 import { completeArgument, helpPositions } from './calls.js';
-import { beginWork, endWork, makeStoppable, stopWork } from './cell-work.js';
+import { beginWork, endWork, isCalledByEarlierCell, makeStoppable, stopWork } from './cell-work.js';
 import { completeInQuery, completeInString } from './completion.js';
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
 import { hasArithmetic, nullOperands } from './null-operands.js';
@@ -37,10 +37,11 @@ let failCell: ((error: unknown) => void) | undefined;
 
 /**
  * Lets an error that nothing catches, as in a callback, end the running cell. Otherwise the cell could wait for ever for that callback.
- * Between cells, the error is only printed. Replaces the handlers of tslab, which print a stack and go on.
+ * An error between cells, or of an earlier cell, is only printed. Replaces the handlers of tslab, which print a stack and go on.
  */
 export function failCellsOnUncaughtErrors(): void {
-  const onError = (error: unknown) => (failCell ? failCell(error) : console.error(shortError(error)));
+  const onError = (error: unknown) =>
+    failCell && !isCalledByEarlierCell() ? failCell(error) : console.error(shortError(error));
   process.removeAllListeners('uncaughtException').on('uncaughtException', onError);
   process.removeAllListeners('unhandledRejection').on('unhandledRejection', onError);
   // without a listener, Node warns when a later cell awaits a promise that has failed

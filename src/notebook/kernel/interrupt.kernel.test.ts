@@ -47,6 +47,8 @@ const ENDLESS = {
   'a function of an earlier cell': 'await poll();',
   'a loop in a timer': 'await new Promise(() => setTimeout(() => { while (true) rounds.ofCell++; }, 10));',
   'an interval': 'await new Promise(() => setInterval(() => rounds.ofCell++, 10));',
+  'an imported interval':
+    'import { setInterval as every } from "node:timers"; every(() => rounds.ofCell++, 10); await sleep(1e5);',
   'for await': 'for await (const _ of require("node:timers/promises").setInterval(10)) rounds.ofCell++;',
 };
 
@@ -65,6 +67,33 @@ print(json.dumps({name: [run(started + code, interrupt=True), run(job['look'])] 
   const expected = Object.keys(ENDLESS).map((name) => [name, ['Interrupted', '0 true 1']]);
   assert.deepEqual(answers, Object.fromEntries(expected));
 });
+
+test('a listener of an interrupted cell still works, and so does a function in a thread', async () => {
+  const cells = {
+    serves: `const server = require('node:http').createServer(async (_: unknown, reply: any) => { await sleep(1); reply.end('served'); });
+server.listen(0, '127.0.0.1'); console.log('started'); await sleep(1e5);`,
+    asks: 'await (await fetch("http://127.0.0.1:" + server.address().port)).text()',
+    inThread: `const { Worker } = require('node:worker_threads');
+const double = async () => require('node:worker_threads').parentPort.postMessage(2 * (await 21));
+await new Promise((done) => new Worker('(' + double + ')()', { eval: true }).on('message', done))`,
+  };
+  const lines = `run(job['setUp'])
+run(job['serves'], interrupt=True)
+print(json.dumps([run(job['asks']), run(job['inThread'])]))`;
+  assert.deepEqual(await session(lines, { setUp: SET_UP, ...cells }), ['served', '42']);
+});
+
+test.for(['setTimeout(fail, 10)', 'void sleep(10).then(fail)'])(
+  'an error of an earlier cell is printed, and the running cell goes on: %s',
+  async (failLater) => {
+    const earlier = `const fail = () => { throw new Error('old'); };
+let proceed: (value?: unknown) => void;
+void (async () => { await new Promise((done) => { proceed = done; }); ${failLater}; })();`;
+    const later = `proceed(); await sleep(500); console.log('finished')`;
+    const lines = `run(job['setUp'])\nrun(job['earlier'])\nprint(json.dumps(run(job['later'])))`;
+    assert.equal(await session(lines, { setUp: SET_UP, earlier, later }), 'Error: old\nfinished');
+  },
+);
 
 test('process.exit in a cell ends the kernel with that status', async () => {
   const lines = `client.execute('process.exit(3)')\nprint(manager.provisioner.process.wait(60))`;

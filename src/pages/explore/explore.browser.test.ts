@@ -162,7 +162,7 @@ test('a reload restores the query, its chart, the filters and the run', async ()
   await page.reload();
   await page.waitForSelector('html[data-drawn]', { state: 'attached' });
   assert.equal(await page.getByLabel('SQL').inputValue(), query);
-  assert.ok((await page.locator('#drawn .mark-symbol path').count()) > 1);
+  await page.locator('#drawn .mark-symbol path').nth(1).waitFor();
   assert.equal(await waitForStableCount(page), count);
   assert.ok(numberIn(count) > 0 && numberIn(count) < data.operations / 2, count);
   assert.equal(await page.locator('#filters').getByLabel('Kind').inputValue(), 'read');
@@ -186,11 +186,29 @@ test('a new query removes the old chart, and mistakes are told in plain words', 
   await page.locator('#problem', { hasText: 'The explorer has stopped' }).waitFor();
 });
 
+test('Draw takes the query in the box', async () => {
+  await runQuery('SELECT range AS a, 2 * range AS b FROM range(3)');
+  await page.locator('#answer th', { hasText: /^b$/ }).waitFor();
+  await page.getByLabel('SQL').fill('SELECT range AS a, 100 * range AS b FROM range(9)');
+  await page.locator('#mark').selectOption('point');
+  await page.getByRole('button', { name: 'Draw', exact: true }).click();
+  await page.locator('#drawn .mark-symbol path').nth(8).waitFor();
+  assert.equal(await page.locator('#answer tbody tr').count(), 9);
+});
+
+test('a slow query in the address does not hold up the page', async () => {
+  const sql = 'SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3';
+  await page.goto(`${server.url}&${new URLSearchParams({ sql })}`);
+  await page.waitForSelector('html[data-drawn]', { state: 'attached' });
+  await page.getByRole('button', { name: 'Stop' }).click();
+  assert.match(await waitForStableCount(page), /^[1-9]/);
+});
+
 test('a table shows infinite numbers, and its CSV has the rows that were found', async () => {
   await runQuery("SELECT range AS n, if(n = 7, 'inf'::DOUBLE, 0) AS odd FROM range(30)");
   await page.locator('#answer th', { hasText: 'odd' }).waitFor();
   await page.locator('#answer').getByRole('searchbox').fill('infinity');
-  assert.equal(await downloaded(page.locator('#answer'), 'CSV of these rows'), 'n,odd\n7,Infinity\n');
+  assert.equal(await downloaded(page.locator('#answer'), 'CSV of the 1 row shown'), 'n,odd\n7,Infinity\n');
 });
 
 test('a slow query ends with the button Stop, and with a new query', async () => {

@@ -109,7 +109,9 @@ test.for([
   ['Ann B. Lee', { 'family-names': 'Lee', 'given-names': 'Ann B.' }],
   ['García Márquez, Gabriel', { 'family-names': 'García Márquez', 'given-names': 'Gabriel' }],
   ['Guido van Rossum', { 'family-names': 'van Rossum', 'given-names': 'Guido' }],
-  ['Ada', { 'family-names': 'Ada' }],
+  ['John Smith, Jr.', { 'family-names': 'Smith', 'given-names': 'John', 'name-suffix': 'Jr.' }],
+  ['Canonical', { name: 'Canonical' }],
+  ['dqlite developers', { name: 'dqlite developers' }],
   ['{Red Hat}', { name: 'Red Hat' }],
   ['Systems Lab', { name: 'Systems Lab' }],
 ] as const)('the citation tells people from groups: %s', async ([name, author], context) => {

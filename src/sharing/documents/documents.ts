@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { type Contributor, isGroup, namesOfPerson } from '../../dataset/contributors.js';
+import { type Contributor, namesOfPerson } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { type Attachments, type DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
@@ -94,7 +94,12 @@ function authorsOf(contributors: readonly Contributor[] = []): object[] {
 function authorOf(contributor: Contributor): object {
   const { title, path } = contributor;
   const address = { [path?.startsWith('https://orcid.org/') ? 'orcid' : 'website']: path };
-  if (isGroup(contributor)) return { name: title, ...address };
-  const { family, given } = namesOfPerson(title);
-  return { 'family-names': family, 'given-names': given, ...address };
+  const names = namesOfPerson(contributor);
+  if (!names) return { name: title, ...address };
+  return {
+    'family-names': names.family,
+    'given-names': names.given,
+    'name-suffix': names.suffix,
+    ...address,
+  };
 }

@@ -17,15 +17,15 @@ interface Answer extends Tabular {
   warning?: string;
 }
 
+const sql = byId<HTMLTextAreaElement>('sql');
 const stop = byId<HTMLButtonElement>('stop');
 let running: AbortController | undefined;
 /** The query whose rows are shown. The box may have been edited since. */
-let shownQuery = '';
+let shownQuery: string | undefined;
 let spec: TopLevelSpec | undefined;
 
-/** Sets up the SQL form, and shows the query and the chart that the address names. */
-export async function startQueryForm(): Promise<void> {
-  const sql = byId<HTMLTextAreaElement>('sql');
+/** Sets up the SQL form. Its buttons run and stop the query, draw its rows, and save the spec. */
+export function setUpQueryForm(): void {
   sql.value = setting('sql') ?? INITIAL_QUERY;
   // the results of the user's own query get the width of the page
   const widen = () => byId('own').classList.add('in-use');
@@ -39,16 +39,30 @@ export async function startQueryForm(): Promise<void> {
     byId('problem').textContent = 'The query was stopped.';
   };
   byId('ask').onclick = () => {
-    keepSetting('sql', sql.value);
-    for (const id of CHART_MENUS) keepSetting(id);
-    showRows(sql.value).catch(showAt('problem'));
+    keepQuery();
+    showRows().catch(showAt('problem'));
   };
-  byId('draw').onclick = () => showChart().catch(showAt('chart-problem'));
+  byId('draw').onclick = () => {
+    keepQuery();
+    void showQuery((id) => byId<HTMLSelectElement>(id).value);
+  };
   byId('spec').onclick = () => downloadFile('figure.vl.json', JSON.stringify(spec, null, 2));
+}
 
-  await showRows(sql.value).catch(showAt('problem'));
-  if (!shownQuery || !setting('mark')) return;
-  for (const id of CHART_MENUS) byId<HTMLSelectElement>(id).value = setting(id) ?? '';
+function keepQuery(): void {
+  keepSetting('sql', sql.value);
+  for (const id of CHART_MENUS) keepSetting(id);
+}
+
+/** Shows the rows of the query in the box, and draws them if a mark is chosen. A column that they lack is not chosen. */
+export async function showQuery(choiceOf: (menu: string) => string | undefined = setting): Promise<void> {
+  const choices = new Map(CHART_MENUS.map((id) => [id, choiceOf(id)]));
+  if (shownQuery !== sql.value) await showRows().catch(showAt('problem'));
+  if (shownQuery === undefined || !choices.get('mark')) return;
+  for (const [id, choice] of choices) {
+    const menu = byId<HTMLSelectElement>(id);
+    if (choice && [...menu.options].some(({ value }) => value === choice)) menu.value = choice;
+  }
   await showChart().catch(showAt('chart-problem'));
 }
 
@@ -75,11 +89,11 @@ async function sendForJson<T>(path: string, request: object): Promise<T> {
   return JSON.parse(await (await send(path, request)).text());
 }
 
-async function showRows(query: string): Promise<void> {
+async function showRows(): Promise<void> {
+  const query = sql.value;
   clearChart();
   for (const id of ['problem', 'answer', 'x', 'y', 'color']) byId(id).replaceChildren();
-  shownQuery = '';
-  byId<HTMLButtonElement>('draw').disabled = true;
+  shownQuery = undefined;
   const answer = await sendForJson<Answer>('/rows', { sql: query });
   const { rows, total, warning } = answer;
   const toCsv = () => send('/csv', { sql: query });
@@ -88,7 +102,6 @@ async function showRows(query: string): Promise<void> {
   if (warning) byId('problem').textContent = `Warning: ${warning}.`;
   fillChartMenus(answer);
   shownQuery = query;
-  byId<HTMLButtonElement>('draw').disabled = false;
 }
 
 function fillChartMenus({ names, rows }: Tabular): void {
