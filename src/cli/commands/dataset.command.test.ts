@@ -18,7 +18,7 @@ test('the title and the author of a package are in its documents, even beside a 
   await dataset('unpack', join(folder, 'sent.tar'));
   for (const name of ['README.md', 'CITATION.cff', 'croissant.json', 'ro-crate-metadata.json']) {
     const text = readFileSync(join(folder, 'sent', name), 'utf8');
-    assert.ok(text.includes('Three runs') && text.includes('Ada Lovelace'), name);
+    assert.ok(text.includes('Three runs') && /Ada Lovelace|"Lovelace"\s+given-names: "Ada"/.test(text), name);
   }
 });
 

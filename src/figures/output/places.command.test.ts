@@ -20,7 +20,7 @@ test('the files of figures do not depend on time zone and language', async (cont
   await writeSyntheticDataset(data, { operations: 40_000 });
   const hashes: Record<string, string>[] = [];
   for (const env of PLACES) {
-    const out = join(folder, env.TZ.replace('/', '-'));
+    const out = join(folder, env.TZ.replace('/', '-'), 'figures');
     const main = packagePath('dist/src/cli/main.js');
     await execa(process.execPath, [main, 'figures', '--data', data, '--out', out], { env });
     const names = (await readdir(out)).sort();

@@ -4,6 +4,7 @@ import { type Runtime, Session } from 'node:inspector/promises';
 import { createRequire } from 'node:module';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
+import type { ZmqServer } from 'tslab/dist/jupyter.js';
 import type { ControlSettings, FromControl, ToControl } from './control.js';
 import { readRequest, replyFrames } from './wire.js';
 
@@ -13,8 +14,9 @@ const PATIENCE_MS = 300;
 const { address, key, closed, pending } = workerData as ControlSettings;
 const main = parentPort as MessagePort;
 const tellMain = (message: FromControl): void => main.postMessage(message);
-const zeromq: typeof import('zeromq') = createRequire(import.meta.resolve('tslab'))('zeromq');
-const socket = new zeromq.Router({ sendTimeout: 0 });
+// the main thread has loaded this copy of zeromq already
+const zeromq = createRequire(import.meta.resolve('tslab'))('zeromq');
+const socket: ZmqServer['control'] = new zeromq.Router({ sendTimeout: 0 });
 const isPending = (): boolean => Atomics.load(pending, 0) === 1;
 let isWatching = false;
 

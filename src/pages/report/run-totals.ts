@@ -6,6 +6,7 @@ import { formatFailed } from '../../format/tables/performance.js';
 import { cached, type Queryable } from '../../results/core/query.js';
 import { measuredSummaries } from '../../results/performance/summaries.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
+import { type SliceRate, sliceRatesByRun } from '../../results/runs/slice-rates.js';
 import { ShownNumber, type Tabular, toTabular } from './tabular.js';
 
 export interface RunTotals {
@@ -21,19 +22,22 @@ const performanceByRun = cached(async (data) => {
   return groupBy(rows, ({ run_id }) => run_id);
 });
 
-const slicesByRun = cached(async (data) => {
-  const rows = await data.query<{ run_id: string }>(
-    `SELECT run_id, round, kind, round(seconds, 3) AS "measured, s", ok AS succeeded, failed,
-       round(ok / nullif(seconds, 0), 1) AS "requests/s", leader_cores AS "CPU of the leader, cores"
-     FROM slices ORDER BY run_id, start_ns`,
-  );
-  return groupBy(rows, ({ run_id }) => run_id);
-});
-
 export async function runTotals(data: Queryable, id: string): Promise<RunTotals> {
   const totals = (await performanceByRun(data)).get(id)?.map(totalsRow);
-  const slices = (await slicesByRun(data)).get(id)?.map(({ run_id: _, ...slice }) => slice);
+  const slices = (await sliceRatesByRun(data)).get(id)?.map(sliceRow);
   return { totals: totals && toTabular(totals), slices: slices && toTabular(slices) };
+}
+
+function sliceRow({ round, kind, seconds, ok, failed, per_s, leader_cores }: SliceRate): object {
+  return {
+    round,
+    kind,
+    'measured, s': seconds,
+    succeeded: ok,
+    failed,
+    'requests/s': per_s,
+    'CPU of the leader, cores': leader_cores,
+  };
 }
 
 function totalsRow(row: PerformanceRow): object {
