@@ -19,7 +19,7 @@ export function beginWork(): <T>(start: () => T) => T {
   return (start) => workOfCaller.run(work, start);
 }
 
-/** What the cell has left running can no longer be stopped. Returns whether it was stopped. */
+/** Between cells, Interrupt has no work to stop. Returns whether the work of this cell is stopped. */
 export function endWork(): boolean {
   const wasStopped = workOfRunningCell?.isStopped ?? false;
   workOfRunningCell = undefined;
