@@ -36,6 +36,11 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
       ? machineOf(node).read((read) => diskOfVolume(volume, read))
       : machineOf(node).containerDisk();
   };
+  const findOwnDisks = async () => {
+    const owners = nodes.filter(({ name }) => disks?.volumes.has(name));
+    return new Map(await Promise.all(owners.map(async (node) => [node.name, await diskFor(node)] as const)));
+  };
+  let ownDisks: ReadonlyMap<string, string> | undefined;
   const toLocalMs = (node: Node, ms: number) => machineOf(node).remote?.clock.toLocalMs(ms) ?? ms;
   /** A node that has ended has no control group, and so no limits. */
   const change = async (node: Node, action: (cgroups: Cgroups, group: CgroupFolders) => Promise<void>) => {
@@ -132,7 +137,10 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
       return openTraceShell(machine.engine, id, options.toolsImage, label);
     },
     ...diskControls(disks),
-    usage: () => containers.usage(),
+    async usage() {
+      ownDisks ??= await findOwnDisks();
+      return containers.usage(ownDisks);
+    },
     startCpuHogs: (count, cpu) =>
       containerCpuHogs(count, cpu, {
         nodes,

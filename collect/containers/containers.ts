@@ -108,17 +108,20 @@ export class Containers {
     this.set(one, { machine, id, pid, group: pid ? await machine.groupOf(pid) : undefined });
   }
 
-  /** Concurrent calls share one reading, so that requests do not pile up on a slow machine. */
-  usage(): Promise<NodeUsage[]> {
-    this.pendingUsage ??= this.readUsage().finally(() => {
+  /**
+   * Concurrent calls share one reading, so that requests do not pile up on a slow machine.
+   * @param ownDisks the device numbers of the nodes that have a disk of their own
+   */
+  usage(ownDisks: ReadonlyMap<string, string>): Promise<NodeUsage[]> {
+    this.pendingUsage ??= this.readUsage(ownDisks).finally(() => {
       this.pendingUsage = undefined;
     });
     return this.pendingUsage;
   }
 
-  private async readUsage(): Promise<NodeUsage[]> {
+  private async readUsage(ownDisks: ReadonlyMap<string, string>): Promise<NodeUsage[]> {
     const usages = [...this.byName].map(([name, { machine, pid, group }]) =>
-      pid && group ? machine.usage(name, pid, group) : undefined,
+      pid && group ? machine.usage(name, pid, group, ownDisks.get(name)) : undefined,
     );
     return (await Promise.all(usages)).filter((one) => one !== undefined);
   }

@@ -28,8 +28,11 @@ export interface Machine {
   /** Returns what `parse` makes of the machine's files in /proc and /sys. `parse` may be called more than once. */
   read<T>(parse: (read: ReadFile) => T): Promise<T>;
   groupOf(pid: number): Promise<CgroupFolders | undefined>;
-  /** Reads a node's resource usage, with the time on this program's clock; undefined if the node has ended. */
-  usage(node: string, pid: number, group: CgroupFolders): Promise<NodeUsage | undefined>;
+  /**
+   * Reads a node's resource usage, with the time on this program's clock; undefined if the node has ended.
+   * @param disk the device number of its own disk. Default: that of the containers
+   */
+  usage(node: string, pid: number, group: CgroupFolders, disk?: string): Promise<NodeUsage | undefined>;
   /** Returns the device number of the disk on which containers store their files. */
   containerDisk(): Promise<string>;
   /** Runs a script in a subshell of the helper, and returns its output. */

@@ -4,7 +4,7 @@ import { openNetworkShell, type Shell } from '../docker/network-shell.js';
 import type { MachineFacts } from '../model/runtime.js';
 import { type CgroupFolders, cgroupOf, cgroupUsage, networkUsage, type ReadFile } from '../observe/cgroup.js';
 import { cpusByCore } from '../observe/cores.js';
-import { diskOfOwnContainer, whyNoDiskController } from '../observe/disk.js';
+import { diskOfOwnContainer, ifBlockDevice, whyNoDiskController } from '../observe/disk.js';
 import { HostClock, measureOffset, preciseUnixNs } from '../observe/host-clock.js';
 import { hostCpu } from '../observe/host-cpu.js';
 import { Agent, agentCommand } from './agent/client.js';
@@ -68,15 +68,16 @@ export class RemoteMachine {
   async forCluster(label: string, toolsImage: string): Promise<Machine> {
     const { engine, info, agent, helper } = this;
     const version = cgroupVersionOf(info);
+    const usualDisk = await agent.read((read) => ifBlockDevice(diskOfOwnContainer(read), read));
     const clock = await this.measureClock();
     return {
       engine,
       info,
       read: (parse) => agent.read(parse),
       groupOf: (pid) => agent.read((read) => cgroupOf(pid, read, version)),
-      async usage(node, pid, group) {
+      async usage(node, pid, group, disk = usualDisk) {
         const { read, sentNs, remoteNs, receivedNs } = await agent.readFiles(usagePaths(pid, group, version));
-        const usage = cgroupUsage(group, read, version);
+        const usage = cgroupUsage(group, read, version, disk);
         if (!usage) return undefined;
         clock.add(sentNs, remoteNs, receivedNs);
         return { time_ns: clock.toLocalNs(remoteNs), node, ...usage, ...networkUsage(pid, read) };

@@ -1,9 +1,10 @@
+import { existsSync } from 'node:fs';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import type { Engine } from '../docker/api.js';
 import { openNetworkShell } from '../docker/network-shell.js';
 import { cgroupOf, cgroupUsage, cgroupVersion, networkUsage } from '../observe/cgroup.js';
 import { nowNs } from '../observe/clock.js';
-import { diskOf } from '../observe/disk.js';
+import { diskOf, ifBlockDevice } from '../observe/disk.js';
 import { Cgroups } from './cgroups.js';
 import { openHelperShell } from './helper.js';
 import type { EngineInfo, Machine } from './machine.js';
@@ -25,15 +26,17 @@ export async function thisMachine(
     '',
   ]);
   const info = await engine.call<EngineInfo>('GET', '/info');
+  // a user who is not root may be unable to enter the folder above the engine's
+  const usualDisk = existsSync(info.DockerRootDir) ? ifBlockDevice(diskOf(info.DockerRootDir)) : undefined;
   return {
     engine,
     info,
     read: async (parse) => parse(readIfThere),
     containerDisk: async () => diskOf(info.DockerRootDir),
     groupOf: async (pid) => cgroupOf(pid),
-    async usage(node, pid, group) {
+    async usage(node, pid, group, disk = usualDisk) {
       const time_ns = nowNs();
-      const usage = cgroupUsage(group);
+      const usage = cgroupUsage(group, readIfThere, cgroupVersion, disk);
       return usage && { time_ns, node, ...usage, ...networkUsage(pid) };
     },
     run: runBuffered,

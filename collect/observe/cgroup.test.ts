@@ -3,10 +3,10 @@ import { test } from 'vitest';
 import { cgroupOf, cgroupUsage, networkUsage } from './cgroup.js';
 
 /** Reads the usage of process 7 from these files, by their paths below /sys/fs/cgroup. */
-function usageFrom(version: 1 | 2, membership: string, files: Record<string, string>) {
+function usageFrom(version: 1 | 2, membership: string, files: Record<string, string>, disk?: string) {
   const read = (path: string) =>
     path === '/proc/7/cgroup' ? membership : files[path.replace('/sys/fs/cgroup/', '')];
-  return cgroupUsage(cgroupOf(7, read, version)!, read, version);
+  return cgroupUsage(cgroupOf(7, read, version)!, read, version, disk);
 }
 
 const EXPECTED = {
@@ -17,11 +17,11 @@ const EXPECTED = {
   major_faults: 3,
   memory_limit_hits: 4,
   oom_kills: 1,
-  read_bytes: 110,
-  written_bytes: 220,
+  read_bytes: 100,
+  written_bytes: 200,
 };
 
-test('cgroup v2 counts in µs, and its disks are added up', () => {
+test('cgroup v2 counts in µs', () => {
   const usage = usageFrom(2, '0::/node\n', {
     'node/cpu.stat': 'usage_usec 5000\nuser_usec 4000\nnr_throttled 9\nthrottled_usec 2000\n',
     'node/memory.current': '8192\n',
@@ -58,6 +58,40 @@ test.for(['Total 0\n', '8:0 Read 0\n8:0 Write 0\nTotal 0\n'])(
     assert.deepEqual([usage?.read_bytes, usage?.written_bytes], [null, null]);
   },
 );
+
+/** A listing with these bytes read and written on each device. */
+function diskUsage(version: 1 | 2, devices: Record<string, [number, number]>, disk?: string) {
+  const lines = Object.entries(devices).map(([device, [read, written]]) =>
+    version === 2
+      ? `${device} rbytes=${read} wbytes=${written} rios=1 wios=2 dbytes=0 dios=0\n`
+      : `${device} Read ${read}\n${device} Write ${written}\n${device} Total ${read + written}\n`,
+  );
+  const files = {
+    'n/cpu.stat': 'usage_usec 1\n',
+    'n/io.stat': lines.join(''),
+    'cpuacct/n/cpuacct.usage': '1\n',
+    'blkio/n/blkio.throttle.io_service_bytes': lines.join(''),
+  };
+  const usage = usageFrom(version, '3:cpu,cpuacct,blkio:/n\n0::/n\n', files, disk);
+  return [usage?.read_bytes, usage?.written_bytes];
+}
+
+test.for<[string, Record<string, [number, number]>, string | undefined]>([
+  ['LVM on an encrypted disk', { '8:0': [30, 100], '253:0': [30, 100], '253:1': [30, 100] }, '253:1'],
+  ['a mirror', { '8:0': [30, 104], '8:16': [0, 104], '9:0': [30, 100] }, '9:0'],
+  ['a loop device, beside swapping', { '7:1': [30, 100], '7:10': [1, 1], '254:0': [900, 900] }, '7:1'],
+  ['Btrfs on an encrypted disk', { '259:0': [30, 100], '253:0': [30, 100] }, undefined],
+])('bytes count once on %s', ([, devices, disk]) => {
+  for (const version of [1, 2] as const) assert.deepEqual(diskUsage(version, devices, disk), [30, 100]);
+});
+
+test('cgroup v1 counts reads before the first write', () => {
+  assert.deepEqual(diskUsage(1, { '8:0': [30, 0] }, '8:0'), [30, 0]);
+});
+
+test('cgroup v1 has not counted a disk if it has only counted another', () => {
+  assert.deepEqual(diskUsage(1, { '8:0': [30, 100] }, '7:1'), [null, null]);
+});
 
 test('a cgroup that is gone has no usage', () => {
   for (const version of [1, 2] as const) assert.equal(usageFrom(version, '0::/node\n', {}), undefined);

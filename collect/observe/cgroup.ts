@@ -31,18 +31,28 @@ export function cgroupOf(
     : (controller) => `/sys/fs/cgroup/${controller}${paths.get(controller) ?? ''}`;
 }
 
-/** Reads a cgroup's resource usage; undefined if the cgroup no longer exists. Values that the kernel does not report are null. */
-export function cgroupUsage(folders: CgroupFolders, read = readIfThere, version = cgroupVersion) {
-  return version === 2 ? usageV2(folders('cpu'), read) : usageV1(folders, read);
+/**
+ * Reads a cgroup's resource usage; undefined if the cgroup no longer exists. Values that the kernel does not report are null.
+ * @param disk the device number of the disk that holds the node's data, if it is known
+ */
+export function cgroupUsage(
+  folders: CgroupFolders,
+  read = readIfThere,
+  version = cgroupVersion,
+  disk?: string,
+) {
+  return version === 2 ? usageV2(folders('cpu'), read, disk) : usageV1(folders, read, disk);
 }
 
-function usageV1(folders: CgroupFolders, read: ReadFile) {
+function usageV1(folders: CgroupFolders, read: ReadFile, disk: string | undefined) {
   const cpu = read(`${folders('cpuacct')}/cpuacct.usage`);
   if (cpu === undefined) return undefined;
   const memory = read(`${folders('memory')}/memory.stat`);
   const listing = read(`${folders('blkio')}/blkio.throttle.io_service_bytes`);
+  const readBytes = bytesOnDisk(listing, /^(\S+) Read (\d+)/gm, disk);
+  const writtenBytes = bytesOnDisk(listing, /^(\S+) Write (\d+)/gm, disk);
   // since Linux 6.10, cgroup v1 counts nothing on a disk until it has had a limit
-  const io = / Write [1-9]/.test(listing ?? '') ? listing : undefined;
+  const isCounted = Boolean(readBytes || writtenBytes);
   return {
     cpu_ns: BigInt(cpu.trim()),
     cpu_throttled_ns: bigintField(read(`${folders('cpu')}/cpu.stat`), 'throttled_time'),
@@ -51,12 +61,12 @@ function usageV1(folders: CgroupFolders, read: ReadFile) {
     major_faults: numberField(memory, 'total_pgmajfault'),
     memory_limit_hits: numberField(read(`${folders('memory')}/memory.failcnt`)),
     oom_kills: numberField(read(`${folders('memory')}/memory.oom_control`), 'oom_kill'),
-    read_bytes: sumMatches(io, / Read (\d+)/g),
-    written_bytes: sumMatches(io, / Write (\d+)/g),
+    read_bytes: isCounted ? readBytes : null,
+    written_bytes: isCounted ? writtenBytes : null,
   };
 }
 
-function usageV2(folder: string, read: ReadFile) {
+function usageV2(folder: string, read: ReadFile, disk: string | undefined) {
   const cpu = read(`${folder}/cpu.stat`);
   if (cpu === undefined) return undefined;
   const io = read(`${folder}/io.stat`);
@@ -69,9 +79,20 @@ function usageV2(folder: string, read: ReadFile) {
     major_faults: numberField(read(`${folder}/memory.stat`), 'pgmajfault'),
     memory_limit_hits: numberField(read(`${folder}/memory.events`), 'max'),
     oom_kills: numberField(read(`${folder}/memory.events`), 'oom_kill'),
-    read_bytes: sumMatches(io, /rbytes=(\d+)/g),
-    written_bytes: sumMatches(io, /wbytes=(\d+)/g),
+    read_bytes: bytesOnDisk(io, /^(\S+) .*\brbytes=(\d+)/gm, disk),
+    written_bytes: bytesOnDisk(io, /^(\S+) .*\bwbytes=(\d+)/gm, disk),
   };
+}
+
+/**
+ * On stacked disks, such as LVM, RAID or a loop device, the kernel lists the same bytes for each layer. So only one device
+ * counts. Btrfs and ZFS do not name theirs, and then it is the busiest.
+ * @param line captures a device number and its bytes
+ */
+function bytesOnDisk(listing: string | undefined, line: RegExp, disk: string | undefined): number | null {
+  if (listing === undefined) return null;
+  const matches = [...listing.matchAll(line)].filter(([, device]) => disk === undefined || device === disk);
+  return Math.max(0, ...matches.map(([, , bytes]) => Number(bytes)));
 }
 
 /** Reads the bytes received and sent in a process's network namespace, excluding the loopback device. */

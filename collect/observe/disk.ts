@@ -34,6 +34,11 @@ export function diskOfNode(volume: { device: string } | undefined, folder: strin
   return volume ? diskOfVolume(volume) : diskOf(folder);
 }
 
+/** Returns undefined for a device number that is of no disk, as that of Btrfs, ZFS or tmpfs. */
+export function ifBlockDevice(disk: string, read: ReadFile = readIfThere): string | undefined {
+  return read(`/sys/dev/block/${disk}/dev`) === undefined ? undefined : disk;
+}
+
 /** Returns the write limit of the cgroup in `folder` for one disk, in bytes per second; null if there is none. */
 export function diskLimitIn(folder: string, disk: string, read: ReadFile = readIfThere): number | null {
   const limits = read(`${folder}/io.max`) ?? read(`${folder}/blkio.throttle.write_bps_device`) ?? '';

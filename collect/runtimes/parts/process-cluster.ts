@@ -5,6 +5,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { execa } from 'execa';
+import { readIfThere } from '../../../src/common/read-if-there.js';
 import { Cgroups } from '../../containers/cgroups.js';
 import { diskControls } from '../../disks/disks.js';
 import { makeHostDisks, removeHostDisks } from '../../disks/host-disks.js';
@@ -17,7 +18,7 @@ import { addressOf, CLIENT, CLIENT_NODE, type Node, type NodeUsage } from '../..
 import { voterCountOf } from '../../model/node-roles.js';
 import { type CgroupFolders, cgroupUsage, cgroupVersion } from '../../observe/cgroup.js';
 import { nowNs, pollUntil } from '../../observe/clock.js';
-import { diskLimitIn, diskOfNode } from '../../observe/disk.js';
+import { diskLimitIn, diskOfNode, ifBlockDevice } from '../../observe/disk.js';
 import { allowedCpus, isStopped, processUsage } from '../../observe/process.js';
 import { hostCpuHogs } from './host-cpu-hogs.js';
 import { clientConfigJson, nodeArguments } from './node-arguments.js';
@@ -67,7 +68,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   const starts = new EventEmitter();
   const processOf = (node: Node) => processes.get(node.name)!;
   const groupOf = (node: Node) => processOf(node).folders!;
-  const diskFor = (node: Node) => diskOfNode(disks?.volumes.get(node.name), folder);
+  const diskFor = (node: Pick<Node, 'name'>) => diskOfNode(disks?.volumes.get(node.name), folder);
   const logFileOf = (node: Node) => join(folder, `${node.name}.log`);
   const [unpinnedCpuList] = allowedCpus(process.pid); // such as `0-3`
 
@@ -219,7 +220,8 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       return [...processes].flatMap(([node, { pid, folders, exitCode }]): NodeUsage[] => {
         if (exitCode !== null) return [];
         const time_ns = nowNs();
-        const usage = folders ? cgroupUsage(folders) : processUsage(pid);
+        const disk = ifBlockDevice(diskFor({ name: node }));
+        const usage = folders ? cgroupUsage(folders, readIfThere, cgroupVersion, disk) : processUsage(pid);
         return usage ? [{ received_bytes: null, sent_bytes: null, ...usage, time_ns, node }] : [];
       });
     },
