@@ -29,6 +29,12 @@ test('each system and node count gets one file, with the settings of its first c
   assert.equal(cpu_quota / cpu_period, 0.5);
 });
 
+test('the file has no version, which Compose calls obsolete', (context) => {
+  const folder = temporaryFolder(context);
+  saveComposeFile(folder, SPEC, 'image');
+  assert.deepEqual(Object.keys(savedIn(folder)), ['services', 'volumes', 'networks']);
+});
+
 test('the file has no port, no volume, no label of a campaign, and no node that runs the 2022 benchmark', (context) => {
   const folder = temporaryFolder(context);
   saveComposeFile(folder, { ...SPEC, workload: 'kvreadwrite', driver: 'raft2', volumeMB: 64 }, 'image');

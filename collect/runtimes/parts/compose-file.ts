@@ -69,7 +69,6 @@ export function composeFile(options: ComposeOptions): object {
     services[CLIENT_HOLDER] = { ...holder, labels, ...networkOf({}, spec.load.settings.tcp_retries2) };
   }
   return {
-    version: '2.4',
     services,
     volumes: Object.fromEntries([...volumes.values()].map((name) => [name, { external: true }])),
     networks: { cluster: { labels: label, ipam: { config: [{ subnet: `${subnet}.0/24` }] } } },
