@@ -4,6 +4,7 @@ title: dqlite under steady faults
 
 # Built-in databases, a build of dqlite (mine=../dqlite), or a driver (mydb.ts). Paths are relative to this file.
 systems: [dqlite]
+# Each node gets an emulated disk of its own, where a flush takes 1 ms. For the machine's disk: nodes: { flush_ms: real }
 nodes: 3
 trials: 3
 # Nodes, load generator and CPU hogs share so many physical cores. `all` lifts the limit.

@@ -14,7 +14,8 @@ import { localResources, type Resources } from '../observe/resources.js';
 import { whyNoSwap } from '../runtimes/parts/swap.js';
 import { writeCaptures } from '../study/capture.js';
 import { ClusterSlots } from '../study/clusters.js';
-import { configurationsOf, countClusters } from '../study/configurations.js';
+import { configurationsOf, countClusters, type NormalUsage } from '../study/configurations.js';
+import { storedFileOf } from '../study/cpu-budget.js';
 import { findCrashCapacity } from '../study/crash-capacity.js';
 import { repeatingIfDisturbed } from '../study/disturbed.js';
 import type { MeasuredRun } from '../study/measure-clusters.js';
@@ -26,6 +27,7 @@ import {
   type TrialStep,
 } from '../study/trial.js';
 import { type Campaign, campaignPaths, RESUME_ADVICE, STUDY_WORKLOAD, writeCampaign } from './campaign.js';
+import { mustChooseCpuBudget, setCpuBudget } from './cpu-budget.js';
 import { lowerCrashRate } from './crash-rate.js';
 import { describeRates } from './describe-run.js';
 import { requireFreeSpace } from './free-space.js';
@@ -58,6 +60,8 @@ interface StudyContext extends StudyRunOptions {
   readonly slots: ClusterSlots;
   /** How many clusters run at a time. It is chosen once, in a subject's first trial. */
   readonly maxClusters: Map<Subject, number>;
+  /** The normal usage that was measured to choose a CPU budget, if it still holds. */
+  readonly earlyUsage: Map<Subject, NormalUsage>;
   readonly madeRuns: CapturedRun[];
   /** Estimates the time until the whole campaign ends. */
   secondsLeft(): number;
@@ -89,7 +93,6 @@ export async function runStudy(
   const skipped = allTrials.flatMap(({ stored }) => stored.runIds).length;
   const trials = allTrials.filter(({ stored }) => !stored.isComplete).sort((a, b) => a.number - b.number);
   if (trials.length > 0) requireSwap(campaign, remoteMachines);
-  if (study.file) await writeFileWhole(join(capturesFolder, 'study.yml'), study.file);
 
   const context: StudyContext = {
     ...options,
@@ -99,11 +102,15 @@ export async function runStudy(
     folder,
     slots: new ClusterSlots(runtime),
     maxClusters: new Map(),
+    earlyUsage: new Map(),
     madeRuns: [],
     secondsLeft: createTimeEstimate(trials, campaign, capturesFolder),
   };
   try {
-    for (const trial of trials) await runTrialWithRetries(trial, context);
+    if (mustChooseCpuBudget(campaign)) await chooseBudget(trials, context);
+    const file = storedFileOf(study);
+    if (file) await writeFileWhole(join(capturesFolder, 'study.yml'), file);
+    for (const trial of trials) await withRetries(trial, context, () => measureTrial(trial, context));
   } finally {
     await context.slots.end();
   }
@@ -146,12 +153,26 @@ function createTimeEstimate(
   return () => systemEstimates.reduce((sum, estimate) => sum + estimate.seconds, scenarioSeconds);
 }
 
-async function runTrialWithRetries(trial: PlannedTrial, context: StudyContext): Promise<void> {
+async function chooseBudget(trials: readonly PlannedTrial[], context: StudyContext): Promise<void> {
+  const { campaign, folder, runtime, progress, earlyUsage } = context;
+  for (const trial of trials.filter(({ number }) => number === 1))
+    earlyUsage.set(trial.subject, await withRetries(trial, context, () => measureUsage(trial, context)));
+  const note = await setCpuBudget(campaign, earlyUsage, runtime);
+  if (note) progress.note(`Note: ${note}`);
+  if (campaign.study?.cpuBudget) earlyUsage.clear();
+  await writeCampaign(campaign, folder);
+}
+
+async function withRetries<T>(
+  trial: PlannedTrial,
+  context: StudyContext,
+  step: () => Promise<T>,
+): Promise<T> {
   const { folder, machine, retries, progress, signal } = context;
   for (let attempt = 1; ; attempt++) {
     await requireFreeSpace(folder, machine);
     try {
-      return await measureTrial(trial, context);
+      return await step();
     } catch (error) {
       signal.throwIfAborted();
       const cause = rethrowBugs(error);
@@ -188,15 +209,22 @@ async function measureTrial(trial: PlannedTrial, context: StudyContext): Promise
   await stored.complete();
 }
 
-async function storeNormalUsage(
-  { subject, timeLeft }: PlannedTrial,
-  options: TrialOptions,
-  { campaign, folder, progress }: StudyContext,
-): Promise<void> {
-  const { study, release } = subject;
+async function measureUsage(trial: PlannedTrial, context: StudyContext): Promise<NormalUsage> {
   const startMs = Date.now();
-  const normalUsage = await findNormalUsage(options);
-  timeLeft.record('usage', (Date.now() - startMs) / 1000);
+  const normalUsage = await findNormalUsage(trialOptionsOf(trial, context));
+  trial.timeLeft.record('usage', (Date.now() - startMs) / 1000);
+  return normalUsage;
+}
+
+async function storeNormalUsage(
+  trial: PlannedTrial,
+  options: TrialOptions,
+  context: StudyContext,
+): Promise<void> {
+  const { campaign, folder, progress, earlyUsage } = context;
+  const { subject } = trial;
+  const { study, release } = subject;
+  const normalUsage = earlyUsage.get(subject) ?? (await measureUsage(trial, context));
   const rateNote = await lowerCrashRate(campaign, subject, () => findCrashCapacity(options));
   study.usual = { ...study.usual, [release]: normalUsage };
   if (rateNote) progress.note(`Note: ${options.system.label}: ${rateNote}`);

@@ -7,17 +7,13 @@ import { textTable } from '../../src/common/table.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { voterCountOf } from '../model/node-roles.js';
 import { type System, systemOf } from '../model/system.js';
-import { describeDisks } from '../planning/disks.js';
 import { describePlan } from '../planning/plan.js';
-import {
-  configurationsOf,
-  countClusters,
-  faultKindsOf,
-  type StudyConfiguration,
-} from '../study/configurations.js';
+import { configurationsOf, countClusters, type StudyConfiguration } from '../study/configurations.js';
 import { type FaultLevel, formatFaultLevel } from '../study/fault-table.js';
+import { describeStudyDisks } from '../study/study-disks.js';
 import { interleavedConfigurations } from '../study/trial.js';
 import { type Campaign, systemsOf } from './campaign.js';
+import { mustChooseCpuBudget } from './cpu-budget.js';
 import { expectedDurationS, formatDuration } from './progress.js';
 import { clustersThatFit, estimateClusterMB, NEW_TRIAL, storingSeconds, TimeLeft } from './study-size.js';
 import { pinnedRolesOf, type Subject, subjectsOf } from './subjects.js';
@@ -36,7 +32,7 @@ export function requireMemory(campaign: Campaign, freeBytes: number): void {
 }
 
 /** The text of --dry-run: the resolved study, each system's configurations and memory, and the time. */
-export function describeCampaign(campaign: Campaign, freeBytes: number): string {
+export function describeCampaign(campaign: Campaign, freeBytes: number, isOnHosts = false): string {
   const { study, runs } = campaign;
   const wholeRunsS = expectedDurationS(runs);
   if (!study) {
@@ -57,6 +53,8 @@ export function describeCampaign(campaign: Campaign, freeBytes: number): string 
   return [
     study.file?.replace(/^#.*\n/, ''),
     ...subjects.map((subject) => describeSubject(subject, freeBytes)),
+    `Disks: ${describeStudyDisks(study, isOnHosts)}.`,
+    ...(mustChooseCpuBudget(campaign) ? ['CPUs: if writes fill them, each node gets an equal budget.'] : []),
     `Time: about ${formatDuration(totalS)} for ${counted(study.trials, 'trial')}, without building images. It is corrected as runs are timed.\n${storingS > totalS / 4 ? storingNote : ''}`,
   ].join('\n');
 }
@@ -104,9 +102,6 @@ function describeNodes(subject: Subject): string[] {
   const { nodes, can } = system;
   const parts = [counted(nodes.length, 'node')];
   if (can('more-voters')) parts.push(counted(voterCountOf(subject.nodeSettings), 'voter'));
-  const comparedFaults = faultKindsOf(system, subject.study);
-  const disks = describeDisks({ ...subject, faults: [], comparedFaults });
-  if (disks) parts.push(disks);
   const { pinned } = subject.study.design;
   for (const role of pinnedRolesOf(subject))
     parts.push(`${role} on CPU ${pinned?.[role]} (also in the baseline)`);

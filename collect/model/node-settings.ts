@@ -3,6 +3,11 @@ import { combinationsOf } from '../../src/common/combinations.js';
 import { UserError } from '../../src/common/errors.js';
 
 const logEntryCount = z.int().min(1).max(1_000_000);
+const flushMs = z.number().min(0).max(1000);
+
+/** What a file states as `flush_ms` to ask for the machine's disk. Plans and runs then have no flush time. */
+export const REAL_DISK = 'real';
+export const REAL_DISK_WITH_DELAY = `nodes.flush_ms: disk-delay cannot delay the ${REAL_DISK} disk. Give a time in ms, or leave out flush_ms`;
 
 /** Settings of nodes. The nodes of the 2022 benchmark take no settings. Most defaults come from the database. */
 export const nodeSettingsSchema = z.strictObject({
@@ -23,8 +28,8 @@ export const nodeSettingsSchema = z.strictObject({
   cpus: z.number().min(0.01).max(1024).optional(),
   /** Gives each node its own file system of this size in MiB. Default: none, or DEFAULT_VOLUME_MB if a fault needs one. */
   volume_MB: z.int().min(64).max(65_536).optional(),
-  /** Gives each node its own file system, whose flushes take this long and never reach the real disk. Default: none, or 1 with `disk-delay`. */
-  flush_ms: z.number().min(0).max(1000).optional(),
+  /** Gives each node its own file system, whose flushes take this long and never reach the real disk. Default: the machine's disk. */
+  flush_ms: flushMs.optional(),
   /**
    * What happens to a node's address when its program ends. `stays`: the host is alive and refuses
    * connections at once. `goes`: the host is gone, so connections get no answer. Default: `stays`.
@@ -42,28 +47,39 @@ export const nodeSettingsSchema = z.strictObject({
 
 export type NodeSettings = z.infer<typeof nodeSettingsSchema>;
 
+const statedSettings = { ...nodeSettingsSchema.shape, flush_ms: z.union([flushMs, z.literal(REAL_DISK)]) };
+
 /** The node settings of a scenario. Each setting may have a list of values. Each combination of values is a configuration. */
 export const scenarioNodeSettingsSchema = z.strictObject(
-  Object.fromEntries(
-    Object.entries(nodeSettingsSchema.shape).map(([name, value]) => [name, oneOrMore(value)]),
-  ),
+  Object.fromEntries(Object.entries(statedSettings).map(([name, value]) => [name, oneOrMore(value)])),
 );
 
 function oneOrMore(value: z.ZodType) {
   return z.union([value, z.array(value).min(1)]).optional();
 }
 
-/** Returns every combination of node settings. `nameParts`, such as `latency50`, tell the configurations apart in their names. */
+export function asksForRealDisk(settings: Record<string, unknown> = {}): boolean {
+  return [settings['flush_ms']].flat().includes(REAL_DISK);
+}
+
+/**
+ * Returns every combination of node settings. `stated` has its values as the file spells them. `nameParts`, such as
+ * `latency50`, tell the configurations apart in their names.
+ */
 export function nodeVariantsOf(settings: Record<string, unknown> = {}) {
   const choices = Object.entries(settings).map(([name, oneOrMany]) => {
     const values = [oneOrMany].flat();
     const label = name.replace(/_ms$|^network_|^snapshot_/g, '');
     return values.map((value) => ({ name, value, nameParts: values.length > 1 ? [`${label}${value}`] : [] }));
   });
-  return combinationsOf(...choices).map((chosen) => ({
-    nodes: Object.fromEntries(chosen.map(({ name, value }) => [name, value])) as NodeSettings,
-    nameParts: chosen.flatMap(({ nameParts }) => nameParts),
-  }));
+  return combinationsOf(...choices).map((chosen) => {
+    const entries = chosen.map(({ name, value }) => [name, value] as const);
+    return {
+      stated: Object.fromEntries(entries),
+      nodes: Object.fromEntries(entries.filter(([, value]) => value !== REAL_DISK)) as NodeSettings,
+      nameParts: chosen.flatMap(({ nameParts }) => nameParts),
+    };
+  });
 }
 
 /** @throws UserError if no cluster can have that many voters */

@@ -8,8 +8,8 @@ import { nodeLabels } from './node-labels.js';
  * settings is labelled like a system of its own.
  */
 export function withBaselines(scenario: Scenario): Scenario[] {
-  return nodeVariantsOf(scenario.nodes).flatMap(({ nodes, nameParts }) => {
-    const label = nodeLabels(scenario.nodes ?? {}, nodes, scenario.doAllVote).join(', ');
+  return nodeVariantsOf(scenario.nodes).flatMap(({ nodes, stated, nameParts }) => {
+    const label = nodeLabels(scenario.nodes ?? {}, stated, scenario.doAllVote).join(', ');
     const variant = {
       ...scenario,
       nodes,

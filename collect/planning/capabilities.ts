@@ -11,7 +11,8 @@ export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Run
   for (const [feature, capability] of runs.flatMap((run) => [...neededCapabilities(run)])) {
     if (!reasons.has(capability)) reasons.set(capability, await runtime.whyUnavailable(capability));
     const reason = reasons.get(capability);
-    if (reason) lines.add(`  "${feature}" needs ${capability}: ${reason}`);
+    const remedy = feature === 'flush_ms' ? '. Without disk-delay, nodes.flush_ms: real needs none' : '';
+    if (reason) lines.add(`  "${feature}" needs ${capability}: ${reason}${remedy}`);
   }
   for (const run of runs) {
     const { scenario, calibrates } = run;

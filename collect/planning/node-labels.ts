@@ -1,9 +1,9 @@
-import type { NodeSettings } from '../model/node-settings.js';
+import { type NodeSettings, REAL_DISK } from '../model/node-settings.js';
 
 /** Names the values that `chosen` has of the settings that `stated` lists. */
 export function nodeLabels(
   stated: Record<string, unknown>,
-  chosen: NodeSettings,
+  chosen: Record<string, unknown> & Pick<NodeSettings, 'count' | 'voters'>,
   doAllVote = false,
 ): string[] {
   const listed = Object.keys(stated).filter((name) => [stated[name]].flat().length > 1);
@@ -16,6 +16,7 @@ export function nodeLabels(
 
 /** Such as `5 nodes` or `network latency 50 ms`. */
 function nodeSettingLabel(name: string, value: unknown): string {
+  if (value === REAL_DISK) return 'real disk';
   const noun = { count: 'nodes', voters: 'voters', standbys: 'standbys', cpus: 'CPU per node' }[name];
   if (noun) return `${value} ${noun}`;
   const [, words = name, unit = ''] = /^(.*)_(ms|MB)$/.exec(name) ?? [];

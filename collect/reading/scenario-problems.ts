@@ -4,7 +4,7 @@ import { displayName, SEVERITY_LIMITS } from '../../src/vocabulary/severity-unit
 import { isTargetName, TARGET_NAMES } from '../../src/vocabulary/targets.js';
 import { isClientWorkload } from '../../src/vocabulary/workloads.js';
 import { nodeNames } from '../model/node-roles.js';
-import { nodeVariantsOf } from '../model/node-settings.js';
+import { asksForRealDisk, nodeVariantsOf, REAL_DISK_WITH_DELAY } from '../model/node-settings.js';
 import type { ScenarioFault, ScenarioFields } from './scenario.js';
 import { didYouMean } from './scenario-issue.js';
 
@@ -18,8 +18,10 @@ export function scenarioProblems(
   const unknownTargets = faults.flatMap((one, i) => targetProblems(one, faultPaths[i]!, stackNodes));
   if (unknownTargets.length > 0) return unknownTargets;
   const newcomerPaths = faultPaths.filter((_, i) => faults[i]?.target.includes('newcomer'));
+  const delaysRealDisk = asksForRealDisk(fields.nodes) && faults.some(({ kind }) => kind === 'disk-delay');
   return [
     ...workloadProblems(fields),
+    ...(delaysRealDisk ? [REAL_DISK_WITH_DELAY] : []),
     ...faults.flatMap((fault, i) => [...faultProblems(fault, faultPaths[i]!, i === 0, fields.driver)]),
     ...newcomerProblems(fields, newcomerPaths),
     ...(fields.watch_return ? returnProblems(fields, faults) : []),

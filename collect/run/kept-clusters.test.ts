@@ -20,6 +20,9 @@ function noted({ breaks = false } = {}) {
         notes.push(`${name} with ${workers}`);
         return cluster;
       },
+      nodes: [{ name: 'a' }, { name: 'crashed' }],
+      state: async (node: { name: string }) => ({ running: node.name !== 'crashed' }),
+      signal: async (node: { name: string }, signal: string) => void notes.push(`${node.name} ${signal}`),
       renew: async () => void notes.push(`${name} renewed`),
       down: async () => void notes.push(`${name} down`),
     } as unknown as Cluster;
@@ -58,6 +61,14 @@ test('each block begins with new nodes', async () => {
     for (let run = 0; run < 2; run++) await (await clusters.up(registers, 'shared')).down(true);
   }
   assert.deepEqual(notes, ['1 up', '1 with 1', '1 renewed', '1 with 1', '1 with 1']);
+});
+
+test('a cluster whose nodes were killed keeps its network for new ones', async () => {
+  const { notes, clusters } = noted();
+  await (await clusters.up(registers, 'shared')).down(true);
+  await clusters.killNodes();
+  await clusters.up(registers, 'shared');
+  assert.deepEqual(notes, ['1 up', 'a SIGKILL', '1 renewed', '1 with 1']);
 });
 
 test('the last cluster is taken down at the end', async () => {

@@ -1,12 +1,12 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { WORKLOADS } from '../../src/vocabulary/workloads.js';
-import type { Cluster, ClusterSpec } from '../model/cluster.js';
+import { type Cluster, type ClusterSpec, runningNodes } from '../model/cluster.js';
 import type { Runtime } from '../model/runtime.js';
 import type { ClusterUse } from '../planning/cluster-use.js';
 
 /** Starts a cluster for each run, or reuses the cluster of the previous run if it is intact and has the right nodes. */
 export class KeptClusters {
-  private kept: { key: string; cluster: Cluster; fromEarlierBlock?: true } | undefined;
+  private kept: { key: string; cluster: Cluster; needsNewNodes?: true } | undefined;
 
   constructor(private readonly runtime: Pick<Runtime, 'up'>) {}
 
@@ -27,7 +27,16 @@ export class KeptClusters {
 
   /** Makes the next run start with new nodes. If two blocks used the same nodes, their results would not be independent. */
   beginBlock(): void {
-    if (this.kept) this.kept.fromEarlierBlock = true;
+    if (this.kept) this.kept.needsNewNodes = true;
+  }
+
+  /** Frees the CPU time and memory of the kept nodes. Their network and disks stay, if new nodes can use them. */
+  async killNodes(): Promise<void> {
+    const cluster = this.kept?.cluster;
+    if (!this.kept || !cluster?.renew) return this.end();
+    this.kept.needsNewNodes = true;
+    const nodes = await runningNodes(cluster);
+    await Promise.all(nodes.map((node) => cluster.signal(node, 'SIGKILL')));
   }
 
   async end(): Promise<void> {
@@ -41,8 +50,8 @@ export class KeptClusters {
   }
 
   private async reuse({ load }: ClusterSpec, use: ClusterUse): Promise<Cluster | undefined> {
-    const { cluster, fromEarlierBlock } = this.kept!;
-    const needsRenewal = use === 'renewed' || fromEarlierBlock;
+    const { cluster, needsNewNodes } = this.kept!;
+    const needsRenewal = use === 'renewed' || needsNewNodes;
     if (needsRenewal && !cluster.renew) return undefined;
     try {
       if (needsRenewal) await cluster.renew!();

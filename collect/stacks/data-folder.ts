@@ -18,9 +18,10 @@ export async function requireData(engine: Engine, ids: readonly string[], folder
   const written = await Promise.all(ids.map((id) => filesInOwnLayer(engine, id)));
   const [example] = written.flatMap((files) => [...files.values()]);
   throw new Error(
-    `data: ${folder} is still empty on every node after the first writes, so disk faults would not reach the database` +
+    `data: ${folder} is still empty on every node after the first writes, so a node’s own disk would not hold the database` +
       `${example ? `. A node wrote ${example}` : ''}. Set data to the folder in which the nodes store their data, or make them store it in ${folder}. ` +
-      'If they only write there later, let their command create a file there first',
+      'If they only write there later, let their command create a file there first. ' +
+      'A study without disk faults can also share the machine’s disk, with nodes.flush_ms: real',
   );
 }
 

@@ -71,8 +71,13 @@ export class ClusterSlots {
     return this.slots[slot].up(spec, 'renewed');
   }
 
-  async end(fromSlot = 0): Promise<void> {
-    await Promise.all(this.slots.slice(fromSlot).map((slot) => slot.end().catch(rethrowBugs)));
+  /** Leaves the machine to the next cluster in the first slot. */
+  async killOtherNodes(): Promise<void> {
+    await allOrFirstError(this.slots.slice(1).map((slot) => slot.killNodes()));
+  }
+
+  async end(): Promise<void> {
+    await Promise.all(this.slots.map((slot) => slot.end().catch(rethrowBugs)));
   }
 }
 

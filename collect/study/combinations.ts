@@ -48,7 +48,7 @@ export function chooseSettings(
     );
 
   const all = combinationsOf(
-    nodeChoices(nodes, nodeCounts),
+    nodeChoices(nodeSettingsOf(nodes, nodeCounts)),
     mixChoices(client),
     sizeChoices(client),
     workerChoices(workers),
@@ -77,22 +77,26 @@ export function fractionsOf(mix: NonNullable<ClientSettings['mix']>): NonNullabl
   return { read: toFraction(read), write: toFraction(write) };
 }
 
-function nodeChoices(
+/** Spells out `nodes: 5`. The number that each system has anyway needs no setting. */
+export function nodeSettingsOf(
   nodes: StudyFile['nodes'],
   nodeCounts: readonly number[],
-): Choice<NodeSettings | undefined>[] {
-  if (typeof nodes !== 'object') {
-    const isDefault = nodes === undefined || nodeCounts.every((count) => count === nodes);
-    return [{ value: isDefault ? undefined : withAllVoting({ count: nodes }), names: [], labels: [] }];
-  }
+): Record<string, unknown> {
+  if (typeof nodes === 'object') return nodes;
+  const isDefault = nodes === undefined || nodeCounts.every((count) => count === nodes);
+  return isDefault ? {} : withAllVoting({ count: nodes });
+}
+
+function nodeChoices(nodes: Record<string, unknown>): Choice<NodeSettings | undefined>[] {
   // clusters of several sizes would otherwise all have three voters
   const doAllVote = Array.isArray(nodes['count']) && nodes['voters'] === undefined;
-  return nodeVariantsOf(nodes).map(({ nodes: settings, nameParts }) => {
+  return nodeVariantsOf(nodes).map(({ nodes: settings, stated, nameParts }) => {
     const { count = 3, voters = 3 } = settings;
     if (voters > count)
       throw new UserError(`nodes.voters: expected at most nodes.count (${count}), received ${voters}`);
-    const labels = nodeLabels(nodes, settings, doAllVote);
-    return { value: doAllVote ? withAllVoting(settings) : settings, names: nameParts, labels };
+    const labels = nodeLabels(nodes, stated, doAllVote);
+    const value = doAllVote ? withAllVoting(settings) : settings;
+    return { value: Object.keys(value).length > 0 ? value : undefined, names: nameParts, labels };
   });
 }
 

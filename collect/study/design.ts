@@ -1,4 +1,5 @@
 import { type ClientSettings, clientSchema } from '../model/client-settings.js';
+import type { SliceOrder } from '../model/load.js';
 import type { NodeSettings } from '../model/node-settings.js';
 import type { System } from '../model/system.js';
 import type { FaultLevel, Role } from './fault-table.js';
@@ -30,6 +31,12 @@ export interface Design {
   readonly pinned?: Partial<Record<Role, number>> & { readonly others?: string };
   /** Default: all keys are stored before each run. */
   readonly preload?: false;
+}
+
+/** A mixed slice is reported as reads and as writes, so it must have both. */
+export function workloadOf({ read, write }: NonNullable<StudyClient['mix']>): SliceOrder['kind'] {
+  if (read === 0) return 'write';
+  return write === 0 ? 'read' : 'mixed';
 }
 
 /** The scenarios that measure a study's outages. */

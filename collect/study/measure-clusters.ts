@@ -4,18 +4,19 @@ import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { readLogs, writeLogs } from '../capture/logs.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { Cluster } from '../model/cluster.js';
-import type { Node } from '../model/node.js';
+import { CLIENT_NODE, type Node } from '../model/node.js';
 import { voterCountOf } from '../model/node-roles.js';
 import type { System } from '../model/system.js';
 import { type HostCpu, hostCpu, otherCpuFractionBetween, ownCpuNs } from '../observe/host-cpu.js';
-import type { NormalUsage, OperationType, Study, StudyConfiguration } from './configurations.js';
+import type { CpuUse, NormalUsage, OperationType, Study, StudyConfiguration } from './configurations.js';
+import { type Design, workloadOf } from './design.js';
 import { type EndState, endStateOf } from './end-state.js';
 import type { HeldFault } from './faults.js';
 import type { Slice, SliceRunner } from './interleave.js';
 import { findRoles, type Roles } from './members.js';
 import { beginFault, type PreparedRun, prepareRun } from './prepare-run.js';
 import { type StoringListener, startSlicedLoad } from './sliced-load.js';
-import { cpuNsOf, type MeasuredSlice } from './usage.js';
+import { cpuNsOf, type MeasuredSlice, withUse } from './usage.js';
 import { type LoadedCluster, warmUpBeforeFaults, warmUpWithFaults } from './warm-up.js';
 
 /** The result of one configuration in one trial. */
@@ -89,16 +90,27 @@ export async function measureClusters(
   }
 }
 
+const CPU_USE_MS = 1500;
+
 /** Measures the CPU time and memory that a healthy cluster uses. */
 export async function measureNormalUsage(
-  started: readonly ConfiguredCluster[],
+  started: ConfiguredCluster,
   options: MeasureOptions,
 ): Promise<NormalUsage> {
-  const { study, folder } = options;
-  const clusters = await allOrFirstError(started.map((cluster) => startLoad(cluster, options)));
-  const normalUsage = await warmUpBeforeFaults(clusters, warmUpOperationType(options), study.design, true);
-  for (const cluster of clusters) await endLoad(cluster, join(folder, cluster.name));
+  const { study, system, folder } = options;
+  const ready = await startLoad(started, options);
+  const normalUsage = await warmUpBeforeFaults([ready], warmUpOperationType(options), study.design, true);
+  if (study.sharedCpus && study.kind !== 'read' && system.can('peers'))
+    normalUsage.underWrites = await measureCpuUse(ready, study.design);
+  await endLoad(ready, join(folder, ready.name));
   return normalUsage;
+}
+
+async function measureCpuUse({ cluster, load }: ReadyCluster, { client, workers }: Design): Promise<CpuUse> {
+  const kind = client.mix ? workloadOf(client.mix) : 'write';
+  const { use } = await withUse(cluster, () => load.run({ kind, workers, ms: CPU_USE_MS }));
+  const nodes = cluster.nodes.reduce((sum, node) => sum + (use.coresOf(node) ?? 0), 0);
+  return { nodes, others: use.serverCores - nodes + (use.coresOf(CLIENT_NODE) ?? 0) };
 }
 
 function warmUpOperationType({ system, study }: MeasureOptions): OperationType {

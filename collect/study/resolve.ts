@@ -109,6 +109,7 @@ export function toStudy(resolved: ResolvedStudy, environment: StudyEnvironment):
       without: [],
       design: designFor(chosen, resolved, environment),
       combination: chosen.combination,
+      sharedCpus: countSharedCpus(chosen, resolved, environment),
       hasDefaultCrashRate: resolved.crash && resolved.crash.client.rate === undefined,
     }),
   );
@@ -194,6 +195,17 @@ function resolveCrash(
     ...crash?.client,
   };
   return { ...defaults.crash, ...crash, client };
+}
+
+/** Undefined if the file or the hosts keep the nodes' CPUs apart already. */
+function countSharedCpus(
+  { nodes }: ChosenSettings,
+  { cpus, faults }: ResolvedStudy,
+  environment: StudyEnvironment,
+): number | undefined {
+  const pinsNodes = faults.flatMap(levelsOf).some(({ kind }) => kind === 'cpu-contention-pinned');
+  if (nodes?.cpus || pinsNodes || environment.isOnHosts) return undefined;
+  return cpus === 'all' ? environment.cpus.length : cpus;
 }
 
 /** Returns a list such as `0,2`, or undefined for all CPUs. */

@@ -1,12 +1,12 @@
 // One trial of a study measures each configuration once. Reads are interleaved: the configurations alternate
 // in short slices. Writes get an unbroken run on a new cluster. docs/method.md explains why.
 
+import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { counted } from '../../src/common/counted.js';
 import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { shuffled } from '../../src/common/random.js';
-import type { SliceOrder } from '../model/load.js';
 import { type ClusterOptions, type PlannedCluster, withClusters } from './clusters.js';
 import {
   configurationsOf,
@@ -16,6 +16,7 @@ import {
   type StudyConfiguration,
   slicesPerRound,
 } from './configurations.js';
+import { workloadOf } from './design.js';
 import type { RepeatIfDisturbed } from './disturbed.js';
 import { interleave } from './interleave.js';
 import {
@@ -70,7 +71,7 @@ export async function makeTrial(
   // costs, and even idle clusters take CPU time and memory.
   const unbrokenRuns = shuffled(plannedUnbrokenRuns(configurations, study), random);
   const missingRuns = unbrokenRuns.filter(({ configuration }) => !store.hasRun(configuration));
-  if (missingRuns.length > 0) await slots.end(1);
+  if (missingRuns.length > 0) await slots.killOtherNodes();
   let runNumber = unbrokenRuns.length - missingRuns.length;
   for (const planned of missingRuns) {
     runNumber++;
@@ -82,7 +83,10 @@ export async function makeTrial(
 export function findNormalUsage(options: TrialOptions): Promise<NormalUsage> {
   options.onStage('measuring normal CPU and memory use');
   const plan: PlannedCluster = { name: 'usual', configurations: [] };
-  return withClusters([plan], options, (clusters) => measureNormalUsage(clusters, options));
+  return withClusters([plan], options, ([started]) => {
+    assert(started);
+    return measureNormalUsage(started, options);
+  });
 }
 
 async function measureInterleaved(
@@ -179,12 +183,6 @@ function unbrokenSchedule(operationType: OperationType, study: Study): Schedule 
     const slices = run.fault ? await run.fault.during(applyLoad) : await applyLoad();
     return new Map([[run, slices]]);
   };
-}
-
-/** A mixed slice is reported as reads and as writes, so it must have both. */
-function workloadOf({ read, write }: Record<OperationType, number>): SliceOrder['kind'] {
-  if (read === 0) return 'write';
-  return write === 0 ? 'read' : 'mixed';
 }
 
 function measureOnNewClusters(

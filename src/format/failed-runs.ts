@@ -38,6 +38,11 @@ export function formatNoTrials(runs: Runs): string {
   return formatSystemFailures(runs) || otherCause;
 }
 
+function sharingWarning(notes: readonly string[]): string {
+  if (notes.includes(NOTES.sharedDisk)) return 'not independent';
+  return notes.some((note) => ADVICE_ON_GAIN.has(note)) ? 'nodes share a machine' : '';
+}
+
 /** What changes how a bar reads, and so stands beside it: `2 of 7 runs failed`, `85% failed` or `new leader in 3 of 5`. */
 export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'excluded' | 'notes'>): string {
   const trials = runs.rows.length;
@@ -50,8 +55,8 @@ export function formatRowWarnings(runs: Pick<ConfigurationSummary, 'rows' | 'exc
     formatFailedRequests(runs),
     replaced > 0 && `new leader in ${replaced} of ${trials}`,
     runs.notes.includes(NOTES.injector) && 'includes injector',
-    countWith(NOTES.cpusShared) > 0 && 'CPUs full: set nodes.cpus',
-    runs.notes.some((note) => ADVICE_ON_GAIN.has(note)) && 'nodes share a machine',
+    countWith(NOTES.cpusShared) + countWith(NOTES.cpusSharedWithDisks) > 0 && 'CPUs full: set nodes.cpus',
+    sharingWarning(runs.notes),
     noFlush > 0 && `no flush${noFlush < trials ? ` in ${noFlush} of ${trials}` : ''}`,
     belowLimit > 0 && `limit not reached${belowLimit < trials ? ` in ${belowLimit} of ${trials}` : ''}`,
   );

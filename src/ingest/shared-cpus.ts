@@ -1,26 +1,32 @@
 // Finds the baselines of a study whose nodes competed for CPU time. A node that a fault slows then leaves its
 // CPU time to the others, which hides the cost of the fault.
 
+import { maxCpuUse } from '../vocabulary/cpu-use.js';
+import { flushMsOf } from '../vocabulary/disks.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
+import { NOTES } from '../vocabulary/notes.js';
 import { sharesMachine } from '../vocabulary/runtimes.js';
 import type { RunToIngest } from './run.js';
 
-const MAX_USED_FRACTION = 0.9;
-
 interface CpuUse {
   nodeCount: number;
+  isWriting: boolean;
   /** The mean over the slices, as is `serverCores`. */
   loadCores: number;
   serverCores: number;
 }
 
-export function competesForCpus(run: RunToIngest, { nodeCount, loadCores, serverCores }: CpuUse): boolean {
+export function notesOnCpus(run: RunToIngest, use: CpuUse): string[] {
+  const { nodeCount, isWriting, loadCores, serverCores } = use;
   const { row } = run;
   const cpuCount = countCpus(run);
-  if (row.fault !== NO_FAULT || !sharesMachine(row) || cpuCount === null) return false;
+  if (row.fault !== NO_FAULT || !sharesMachine(row) || cpuCount === null) return [];
   const { cpus: budget }: { cpus?: number } = JSON.parse(row.node_settings ?? '{}');
-  const budgetsFit = budget !== undefined && nodeCount * budget + loadCores <= cpuCount;
-  return !budgetsFit && loadCores + serverCores > MAX_USED_FRACTION * cpuCount;
+  if (budget !== undefined && nodeCount * budget + loadCores <= cpuCount) return [];
+  const usedFraction = (loadCores + serverCores) / cpuCount;
+  if (usedFraction > maxCpuUse(false)) return [NOTES.cpusShared];
+  const usesEmulatedDisks = isWriting && flushMsOf(row) !== undefined;
+  return usedFraction > maxCpuUse(usesEmulatedDisks) ? [NOTES.cpusSharedWithDisks] : [];
 }
 
 /** The first event of a confined run lists its CPUs, as in `CPUs 0,2`. */

@@ -6,7 +6,7 @@ import { isDisturbed } from '../vocabulary/flags.js';
 import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
 import { eachPercentile } from '../vocabulary/percentiles.js';
 import type { RunToIngest } from './run.js';
-import { competesForCpus } from './shared-cpus.js';
+import { notesOnCpus } from './shared-cpus.js';
 import type { LatencyStatistics } from './slice-queries.js';
 import type { Total } from './totals/run.js';
 
@@ -87,7 +87,7 @@ function collectNotes(sliced: SlicedRun, sums: SliceSums): string[] {
   if (hasTooFewRequestsForP99(sums)) notes.push(NOTES.fewRequests);
   if (isThroughputFalling(sliced, sums)) notes.push(NOTES.falling);
   if (isLoadGeneratorSaturated(sliced, sums)) notes.push(NOTES.loadIsLimit);
-  if (areCpusSaturated(sliced, sums)) notes.push(NOTES.cpusShared);
+  notes.push(...notesOnCpuUse(sliced, sums));
   if (targetsIdleFollower(row, sums)) notes.push(NOTES.idle);
   if (isDisturbed(row)) notes.push(NOTES.disturbed);
   return notes;
@@ -145,10 +145,11 @@ function isLoadGeneratorSaturated({ isSingleThreaded }: SlicedRun, sums: SliceSu
   return fillsCore && (isSingleThreaded || sums.loadCores > 2 * sums.serverCores);
 }
 
-function areCpusSaturated({ run, nodeCount }: SlicedRun, sums: SliceSums): boolean {
+function notesOnCpuUse({ run, nodeCount }: SlicedRun, sums: SliceSums): string[] {
   const loadCores = sums.loadCores / sums.sliceCount;
   const serverCores = sums.serverCores / sums.sliceCount;
-  return competesForCpus(run, { nodeCount, loadCores, serverCores });
+  const isWriting = sums.operationType === 'write' || Boolean(clientSettings(run.row).mix?.write);
+  return notesOnCpus(run, { nodeCount, isWriting, loadCores, serverCores });
 }
 
 /** Without writes, a follower has nothing to replicate. */

@@ -5,6 +5,7 @@ import { inspectCsv } from '../dataset/csv-file.js';
 import { type Column, NOT_KNOWN } from '../dataset/schema.js';
 import { isCurrentSql, type Result } from '../results/core/result.js';
 import { BLOCK_ID_STEP } from '../results/performance/block-ids.js';
+import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
 import { TRANSLATED_VERSION } from './translated.js';
 
 export interface ComparableRows {
@@ -46,9 +47,18 @@ function missingPercentiles(folder: string, result: Result): Column[] {
 
 export function currentCell(column: string, text: string, row: Record<string, unknown>): string {
   if (column === 'label') return currentLabel(text, row);
+  if (column === 'note') return withSharedDiskNote(text, String(row[column]));
   // up to 0.9.0, every dataset numbered its blocks from 1
   const isSameBlock = column === 'block_id' && (Number(row[column]) - Number(text)) % BLOCK_ID_STEP === 0;
   return isSameBlock ? String(row[column]) : text;
+}
+
+/** Up to 0.9.0, a follower's writes on a shared disk had no note. */
+function withSharedDiskNote(stored: string, current: string): string {
+  const index = current.split(NOTE_SEPARATOR).indexOf(NOTES.sharedDisk);
+  if (index < 0) return stored;
+  const notes = stored ? stored.split(NOTE_SEPARATOR) : [];
+  return notes.toSpliced(index, 0, NOTES.sharedDisk).join(NOTE_SEPARATOR);
 }
 
 /** Up to 0.8.0, the label of an imported fault could have the name that the import made up for its scenario. */

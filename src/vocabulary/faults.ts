@@ -401,5 +401,5 @@ export function severityWords({
 
 const AMOUNT_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 15 });
 
-/** How long a flush takes on the volumes of `disk-delay` while the fault is off, unless `nodes.flush_ms` is given. */
+/** How long a flush takes on the emulated disks of a study or of `disk-delay`, unless `nodes.flush_ms` is given. */
 export const DEFAULT_FLUSH_MS = 1;

@@ -26,6 +26,9 @@ export const NOTES = {
   controlDiffers: 'the control differs from the baseline, so effects of that size are not reliable',
   cpusShared:
     'the baseline used over 90% of the CPUs: limit each node with nodes.cpus, so that slowing one does not speed up the others',
+  cpusSharedWithDisks:
+    'the baseline used over 60% of the CPUs, beside its emulated disks: limit each node with nodes.cpus, so that slowing one does not speed up the others',
+  sharedDisk: 'not independent, because the nodes shared one disk',
   machineShared: 'the gain may be an artefact, because the nodes share one machine’s CPUs and disk',
   onlyCpusShared: 'the gain may be an artefact, because the nodes share one machine’s CPUs',
 } as const;
@@ -35,5 +38,8 @@ export const ADVICE_ON_GAIN: ReadonlyMap<string, string> = new Map([
   [NOTES.machineShared, 'nodes.flush_ms gives each node a disk of its own, and nodes.cpus a CPU budget'],
   [NOTES.onlyCpusShared, 'nodes.cpus gives each node a CPU budget'],
 ]);
+
+/** The note `sharedDisk`, where it does not stand beside its ratio. */
+export const SHARED_DISK_CLAUSE = `a follower’s write ratios are ${NOTES.sharedDisk}`;
 
 export const NOTE_SEPARATOR = '; ';

@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { control, withFault, withoutFault } from '../../collect/study/configurations.js';
+import { openingOf } from '../../src/format/findings/opening.js';
+import { setupParagraph } from '../../src/format/setup/paragraph.js';
+import { setupTable } from '../../src/format/tables/setup.js';
 import { ingest } from '../../src/ingest/ingest.js';
+import { plot } from '../../src/notebook/plot/plot.js';
 import { openDataset } from '../../src/open/dataset.js';
 import { measuredSummaries } from '../../src/results/performance/summaries.js';
+import { staleTidyFiles } from '../../src/sharing/verify/tidy-files.js';
 import { NOTES } from '../../src/vocabulary/notes.js';
+import { compare } from '../../src/workflows/compare/compare.js';
 import { summarise } from '../../src/workflows/reproduce/summary.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { type MadeUpSetting, writeStudyTrial } from '../helpers/data/made-up-study.js';
@@ -50,6 +57,7 @@ async function studyOf(t: TestContext, study: MadeUpStudy) {
 }
 
 const budget = (cpus: number) => ({ node_settings: JSON.stringify({ cpus }) });
+const OWN_DISKS = { node_settings: '{"flush_ms":1}' };
 const GAIN = [7.6, 7.7, 7.8];
 
 test.for<[string, MadeUpStudy, boolean]>([
@@ -66,6 +74,16 @@ test.for<[string, MadeUpStudy, boolean]>([
 });
 
 test.for<[string, MadeUpStudy, boolean]>([
+  ['writes on 1.3 of 2 CPUs', { serverCores: 1, columns: OWN_DISKS }, true],
+  ['writes on 1.1 of 2 CPUs', { serverCores: 0.8, columns: OWN_DISKS }, false],
+  ['reads on 1.3 of 2 CPUs', { serverCores: 1, columns: OWN_DISKS, only: 'read' }, false],
+  ['writes to a real disk', { serverCores: 1 }, false],
+])('the note on CPUs that emulated disks need too, for %s', async ([, study, isNoted], t) => {
+  const { faultsWith } = await studyOf(t, study);
+  assert.deepEqual(faultsWith(NOTES.cpusSharedWithDisks), isNoted ? ['none'] : []);
+});
+
+test.for<[string, MadeUpStudy, boolean]>([
   ['a clear gain', { faultMs: GAIN }, true],
   ['a gain whose interval includes the baseline', { faultMs: [6, 8, 10], controlMs: 20 }, false],
   ['a gain that the control has too', { faultMs: GAIN, controlMs: 7.7 }, false],
@@ -76,16 +94,98 @@ test.for<[string, MadeUpStudy, boolean]>([
   assert.deepEqual(faultsWith(NOTES.machineShared), isNoted ? ['crash'] : []);
 });
 
+const MIXED = { client_settings: '{"mix":{"read":0.9,"write":0.1}}' };
+
+test.for<[string, MadeUpStudy, boolean]>([
+  ['writes on one disk', {}, true],
+  ['writes of processes', { columns: { runtime: 'process' } }, true],
+  ['the reads of a mix', { only: 'read', columns: MIXED }, true],
+  ['reads alone', { only: 'read' }, false],
+  ['emulated disks', { columns: OWN_DISKS }, false],
+  ['several hosts', { columns: { runtime: 'hosts' } }, false],
+])('whether a follower’s ratio is marked as not independent, for %s', async ([, study, isMarked], t) => {
+  const { faultsWith } = await studyOf(t, study);
+  assert.deepEqual(faultsWith(NOTES.sharedDisk), isMarked ? ['crash'] : []);
+});
+
+const LOSS = [19.9, 20, 20.1];
+
+test('a follower’s loss is a finding on independent disks, and only a remark on a shared one', async (t) => {
+  const independent = await studyOf(t, { faultMs: LOSS, columns: OWN_DISKS });
+  const shared = await studyOf(t, { faultMs: LOSS });
+  const effect = /write throughput is 50.0% of the baseline/;
+
+  assert.equal((await openingOf(independent.data)).tiles.length, 1);
+  assert.match(await captionOf(independent.data, 'follower-throughput', 'long'), effect);
+  const { tiles, text } = await openingOf(shared.data);
+  assert.deepEqual(tiles, []);
+  assert.match(text, /leaves 50.0% of the write throughput, but .* not independent/);
+  assert.doesNotMatch(await captionOf(shared.data, 'follower-throughput', 'long'), effect);
+});
+
+test('on a shared disk, the opening does not call a follower’s fault harmless', async (t) => {
+  const independent = await studyOf(t, { columns: OWN_DISKS });
+  const shared = await studyOf(t, {});
+  assert.match((await openingOf(independent.data)).text, /^No fault on a follower lowers throughput/);
+  assert.equal(
+    (await openingOf(shared.data)).text,
+    'A follower’s write ratios are not independent, because the nodes shared one disk.',
+  );
+});
+
+test.for<[MadeUpStudy, string, RegExp]>([
+  [{}, 'one real disk for all nodes', /shared.one.disk/],
+  [{ columns: OWN_DISKS }, 'independent, emulated with 1 ms per flush', /Disks: emulated/],
+  [{ columns: { runtime: 'hosts' } }, 'real, one on each host', /Disks: separate/],
+])('the setup and the captions of %j name the disks', async ([study, disks, briefly], t) => {
+  const { data } = await studyOf(t, study);
+  assert.match(await captionOf(data, 'follower-throughput', 'short'), briefly);
+  const rows = await setupTable.rows(data);
+  assert.equal(rows.find(({ item }) => item === 'Disks')?.value, disks);
+  for (const text of [await setupParagraph(data), await captionOf(data, 'follower-throughput', 'long')])
+    assert.ok(text.replace(/\s/g, ' ').includes(disks), text);
+});
+
+test('compare and a notebook’s plot of ratios warn of a shared disk', async (t) => {
+  const independent = await studyOf(t, { columns: OWN_DISKS });
+  const shared = await studyOf(t, { faultMs: LOSS });
+  const out = temporaryFolder(t);
+  const { text } = await compare([independent.data.folder, shared.data.folder], { margin: 0.1, out });
+  assert.match(text, /in B, a follower’s write ratios are not independent/);
+
+  const options = { mark: 'bar', x: 'throughput_per_s', y: 'fault', baseline: 'none' } as const;
+  const plotOf = async ({ data }: typeof shared) =>
+    JSON.stringify((await plot(await data.query('from performance'), options)).spec);
+  assert.match(await plotOf(shared), /not independent/);
+  assert.doesNotMatch(await plotOf(independent), /not independent/);
+});
+
+test('a stored table without the note on a shared disk still verifies', async (t) => {
+  const { data } = await studyOf(t, { faultMs: GAIN });
+  for (const file of ['performance.csv', 'performance_summary.csv']) {
+    const text = readFileSync(join(data.folder, file), 'utf8');
+    assert.ok(text.includes(NOTES.sharedDisk));
+    writeFileSync(join(data.folder, file), text.replaceAll(new RegExp(`; ${NOTES.sharedDisk}`, 'g'), ''));
+  }
+  assert.deepEqual(await staleTidyFiles(data.folder), []);
+});
+
 test('with a fixed flush time, the note on a gain blames only the CPUs', async (t) => {
-  const { data } = await studyOf(t, { faultMs: GAIN, columns: { node_settings: '{"flush_ms":1}' } });
+  const { data } = await studyOf(t, { faultMs: GAIN, columns: OWN_DISKS });
   const text = (await summarise(data)).replace(/\s/g, ' ');
   assert.match(text, /share one machine’s CPUs: nodes.cpus gives/);
   assert.doesNotMatch(text, /flush_ms/);
 });
 
 test.for<[string, MadeUpStudy, RegExp, RegExp]>([
-  ['busy CPUs', { serverCores: 1.55 }, /over 90% of the CPUs.*nodes\.cpus/, /set\snodes\.cpus/],
-  ['a shared machine', { faultMs: GAIN }, /artefact.*share one machine/, /share\sa\smachine/],
+  [
+    'busy CPUs',
+    { serverCores: 1.55, columns: OWN_DISKS },
+    /over 90% of the CPUs.*nodes\.cpus/,
+    /set\snodes\.cpus/,
+  ],
+  ['shared CPUs', { faultMs: GAIN, columns: OWN_DISKS }, /artefact.*share one machine/, /share\sa\smachine/],
+  ['a shared disk', {}, /not\sindependent,\sbecause\sthe\snodes\sshared\sone\sdisk/, /not\sindependent/],
 ])('the summary, the figures and their captions have the note on %s', async ([, study, note, warning], t) => {
   const { data } = await studyOf(t, study);
   assert.match(await summarise(data), note);

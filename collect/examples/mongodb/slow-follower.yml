@@ -1,7 +1,5 @@
 # Does a slow follower cost throughput? Run: npm run reproduce -- slow-follower.yml
 systems: [mongodb-majority.ts]
-# Without a budget, the leader would get the CPU time that the slowed follower leaves. This one is for two cores.
-nodes: { cpus: 0.45 }
 kind: write
 workers: 32
 write_curve: []

@@ -12,6 +12,7 @@ import {
   caveatsOn,
   remarksOnOutage,
   remarksOnRole,
+  remarksOnSharedDisk,
   remarksOnThroughput,
   remarksOnUnhealthy,
 } from './remarks.js';
@@ -47,6 +48,7 @@ export async function openingOf(data: Dataset, relabel = (text: string) => text)
     ...(await remarksOnSteps(data, subjects, words)),
     ...(await remarksOnLeader(data, subjects, words)),
     ...roles.flatMap((role) => remarksOnUnhealthy(role, words)),
+    ...roles.flatMap((role) => remarksOnSharedDisk(role, words)),
   ];
   const others = findings.slice(MAX_FINDINGS).map((finding) => briefly(finding, words));
   if (others.length > 0) remarks.push(`Also found: ${listAll(others)}.`);
@@ -69,7 +71,8 @@ async function whyNoOthers(
   // beside a drop, a mean that hides it must not call the fault harmless
   const hasDrop = findings.some(({ type }) => type === 'drop');
   const ofRoles = hasDrop ? [] : (await roleResults(data)).flatMap((result) => remarksOnRole(result, words));
-  const hasNothing = findings.length + ofRoles.length === 0;
+  const hasSharedDisk = (await roleResults(data)).some(({ objections }) => objections.has('shared disk'));
+  const hasNothing = findings.length + ofRoles.length === 0 && !hasSharedDisk;
   const hasOutage = findings.some(({ type }) => type === 'outage' || type === 'no-recovery');
   return [
     ...ofRoles,

@@ -14,7 +14,7 @@ import {
 } from '../../results/performance/summaries.js';
 import { outageByRun, type RunOutage } from '../../results/runs/run-outages.js';
 import { isFault, NO_FAULT } from '../../vocabulary/faults.js';
-import { ADVICE_ON_GAIN, NOTES } from '../../vocabulary/notes.js';
+import { ADVICE_ON_GAIN, NOTES, SHARED_DISK_CLAUSE } from '../../vocabulary/notes.js';
 import { formatFailedPercent } from '../failed-runs.js';
 import { formatMeanOutcome, formatTrials } from '../impact.js';
 import { withThreshold } from '../outage.js';
@@ -63,10 +63,20 @@ export function remarksOnUnhealthy({ unreliable }: RoleResult, words: SubjectWor
   ];
 }
 
+/** Nor are the ratios from a shared disk. */
+export function remarksOnSharedDisk({ objections, dependent }: RoleResult, words: SubjectWords): string[] {
+  if (!objections.has('shared disk')) return [];
+  if (!dependent) return [`${capitalize(SHARED_DISK_CLAUSE)}.`];
+  const { configuration } = dependent;
+  const cause = `A ${words.target(configuration)}${words.details(configuration)}`;
+  const outcome = effectWords(dependent) + words.inSystem(configuration);
+  return [`${cause} ${outcome}, but ${SHARED_DISK_CLAUSE}.`];
+}
+
 /** Says why a role has no slowdown. */
 export function remarksOnRole(result: RoleResult, words: SubjectWords): string[] {
   const { finding, effects, objections } = result;
-  if (finding || objections.has('unhealthy baseline')) return [];
+  if (finding || objections.has('unhealthy baseline') || objections.has('shared disk')) return [];
   if (effects.length > 0) {
     const alone = objections.get(undefined)?.find((summary) => isMeasured(summary) && !summary.baseline);
     return [...remarksOnUnrated(alone ? [alone] : [], words), harmlessSentence(result)];

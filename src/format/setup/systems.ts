@@ -1,6 +1,7 @@
 import { counted } from '../../common/counted.js';
 import { isOwnLoad } from '../../results/core/run-filters.js';
 import { clientLabel, distinctLabels, isStack } from '../../vocabulary/databases.js';
+import { disksOfRun } from '../../vocabulary/disks.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { RELEASES, releaseRank } from '../../vocabulary/releases.js';
 import { RUNTIMES } from '../../vocabulary/runtimes.js';
@@ -22,6 +23,7 @@ export function describeSystems(runs: readonly Run[]): Record<string, string> {
     'Nodes ran in': listValues(runs, ({ runtime }) =>
       runtime === 'unknown' ? null : RUNTIMES[runtime].label,
     ),
+    ...(runs.some(disksOfRun) && { Disks: listValues(runs, disksOfRun) }),
     Client: listValues(runs, clientOf),
   };
 }
@@ -47,7 +49,9 @@ export function systemSentence(runs: readonly Run[]): string {
   const place = runtimes.length > 0 ? ` in ${runtimes.join(' or ')}` : '';
   const client =
     clients.length > 0 ? `, with the client${clients.length > 1 ? 's' : ''} ${listAll(clients)}` : '';
-  return `${subject}${size}${place}${client}.`;
+  const disks = distinct(runs.flatMap((run) => disksOfRun(run) ?? []));
+  const diskClause = disks.length > 0 ? ` (disks: ${disks.join('; or ')})` : '';
+  return `${subject}${size}${place}${client}${diskClause}.`;
 }
 
 /** Returns `5 nodes (voters: 5)`. Empty if the number is unknown. */
@@ -66,7 +70,7 @@ function systemOf(run: Run, label: string): string {
 
 function nodesOf(run: Run): string {
   const defaultCount = run.source === 'measured' && !isStack(run) ? DEFAULT_NODE_COUNT : NOT_RECORDED;
-  const { count = defaultCount, ...settings } = JSON.parse(run.node_settings ?? '{}');
+  const { count = defaultCount, flush_ms: _, ...settings } = JSON.parse(run.node_settings ?? '{}');
   // the further nodes of dqlite are standbys, unless the run chose more voters
   const hasStandbys =
     run.source === 'measured' &&

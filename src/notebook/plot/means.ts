@@ -32,7 +32,7 @@ import {
   splitsOf,
 } from './options.js';
 import { valueAxisOf } from './panel.js';
-import { gapNotes, pairingNotes } from './summary-notes.js';
+import { gapNotes, pairingNotes, sharedDiskNotes } from './summary-notes.js';
 
 type Options = PlotOptions<DataRow>;
 
@@ -218,6 +218,7 @@ export function meanNotes(rows: DrawnRows, columns: Columns, options: Options): 
   const mixed = mixedNotes(needsMean(options) ? 'means' : 'marks', groups, columns, shown);
   const notes = averaged.flatMap(({ aggregate, grouping }) => [
     ...(aggregate === 'mean' ? pairingNotes(grouping) : []),
+    ...sharedDiskNotes(grouping),
     ...(options.interval && needsMean(options) ? noIntervalNotes(grouping, aggregate, options) : []),
     ...statisticNotes(aggregate, rows, options),
   ]);

@@ -14,7 +14,7 @@ import { type Grouping, type GroupSummary, sampleOf, spreadOf, summarizeGroups }
 import { mixedNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
 import { CENTERS, type Center, SPREADS, type Spread } from './options.js';
-import { gapNotes, pairingNotes } from './summary-notes.js';
+import { gapNotes, pairingNotes, sharedDiskNotes } from './summary-notes.js';
 
 export interface SummarizeOptions {
   /** The column of numbers to summarize. */
@@ -140,6 +140,7 @@ function notesOn(grouping: Grouping, summaries: GroupSummary[], by: string[], ce
       : []),
     ...mixedNotes(`${center}s`, groups, columns, by),
     ...(center === 'mean' ? pairingNotes(grouping) : []),
+    ...sharedDiskNotes(grouping),
     ...(atZero > 0
       ? [`No ratio for ${outOf(atZero, groups.length)} groups, whose baseline is not above 0.`]
       : []),

@@ -1,6 +1,8 @@
 // What the statistics of groups leave out, for `summarize` and `plot`.
 
+import { capitalize } from '../../common/capitalize.js';
 import { sumOf } from '../../results/core/interval.js';
+import { NOTES, SHARED_DISK_CLAUSE } from '../../vocabulary/notes.js';
 import { leavesOutTrials } from './blocks.js';
 import { type Grouping, hasInfinity, isUnbounded, sampleOf } from './group-summaries.js';
 import { outOf } from './notes.js';
@@ -26,6 +28,13 @@ export function gapNotes(
     sumOf(gaps) > 0 &&
       `Left out of the ${aggregate}: ${outOf(sumOf(gaps), groups.flat().length)} rows without ${field}.`,
   ].filter((note) => note !== false);
+}
+
+/** Passes on the note of `performance`, if a group with a ratio has it. */
+export function sharedDiskNotes({ columns, groups, baselines }: Grouping): string[] {
+  const rows = groups.filter((_, index) => baselines[index] !== undefined).flat();
+  const isShared = rows.some((row) => String(columns.get('note')?.[row]).includes(NOTES.sharedDisk));
+  return isShared ? [`${capitalize(SHARED_DISK_CLAUSE)}.`] : [];
 }
 
 export function pairingNotes({ columns, field, groups, baselines }: Grouping): string[] {

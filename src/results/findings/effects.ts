@@ -1,6 +1,7 @@
 // Decides which ratios are evidence of what a fault costs, and which of them show harm.
 
 import { CONTROL_FAULT } from '../../vocabulary/faults.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { isFurtherPercentile, PERCENTILE_COLUMNS } from '../../vocabulary/percentiles.js';
 import { cached } from '../core/query.js';
 import { isTokenDelay, isZeroLevel } from '../derived/baseline.js';
@@ -25,15 +26,16 @@ const MAX_HEALTHY_FAILURES = 0.05;
 /** The first that shows harm is reported. */
 export const LATENCIES = [...new Set(['p99_ms', 'mean_ms', ...PERCENTILE_COLUMNS] as const)];
 
+type Objection = 'no effect' | 'unhealthy baseline' | 'shared disk';
+
 /** Why the ratios of a configuration are no evidence. */
-export function objectionTo(summary: ConfigurationSummary): 'no effect' | 'unhealthy baseline' | undefined {
+export function objectionTo(summary: ConfigurationSummary): Objection | undefined {
   const missed = isMeasured(summary)
     ? summary.trials.every(({ fault_confirmed }) => fault_confirmed === false)
     : countExcluded(summary, 'unconfirmed') > 0;
   if (missed) return 'no effect';
-  return failedFraction({ rows: summary.baselineRows }) > MAX_HEALTHY_FAILURES
-    ? 'unhealthy baseline'
-    : undefined;
+  if (failedFraction({ rows: summary.baselineRows }) > MAX_HEALTHY_FAILURES) return 'unhealthy baseline';
+  return summary.notes.includes(NOTES.sharedDisk) ? 'shared disk' : undefined;
 }
 
 /** The injector alone is no fault. */

@@ -24,6 +24,8 @@ export interface RoleResult {
   effects: Effect[];
   /** The most harmful ratio to a baseline that was not healthy. */
   unreliable: Effect | undefined;
+  /** The worst harm that was measured on a shared disk. */
+  dependent: Effect | undefined;
   /** Those whose ratios are no evidence, by the reason. */
   objections: Map<ReturnType<typeof objectionTo>, ConfigurationSummary[]>;
   finding: (Finding & Slowdown) | undefined;
@@ -43,7 +45,12 @@ export async function roleResults(data: Queryable): Promise<RoleResult[]> {
     const unreliable = all.find((effect) => objectionTo(effect.configuration) === 'unhealthy baseline');
     const harmful = effects.filter((effect) => showsHarm(effect, controls));
     const finding = worstSlowdown(role, harmful, effects, faults);
-    return { role, faults, effects, unreliable, objections: groupBy(faults, objectionTo), finding };
+    const onSharedDisk = all.filter(
+      (effect) => objectionTo(effect.configuration) === 'shared disk' && showsHarm(effect, controls),
+    );
+    const dependent = onSharedDisk.find(isRate) ?? worstLatency(onSharedDisk);
+    const objections = groupBy(faults, objectionTo);
+    return { role, faults, effects, unreliable, dependent, objections, finding };
   });
 }
 

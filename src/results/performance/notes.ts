@@ -1,8 +1,9 @@
 // The column `note` of `performance`.
 
+import { sharesDisk } from '../../vocabulary/disks.js';
 import { hasFlag } from '../../vocabulary/flags.js';
 import { NOTES } from '../../vocabulary/notes.js';
-import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
+import { FILLING_WORKLOAD, SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { isBelowLimit } from '../derived/counted-runs.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
@@ -24,12 +25,25 @@ export function notesOfRun(run: Trial, row: Measured, series?: SeriesSummary): s
     isBelowLimit(run) && NOTES.belowLimit,
     run.fault === 'disk-delay' && run.fault_confirmed === false && NOTES.noFlush,
     run.target_role === 'follower' && onlyReads(run) && NOTES.idle,
+    dependsOnSharedDisk(run, row.kind) && NOTES.sharedDisk,
     hasOutage(run) && NOTES.outage,
     !hasOutage(run) && (row.late ?? 0) > MAX_LATE && NOTES.late,
     hasFlag(row, 'other_cpu') && NOTES.disturbed,
     hasFlag(row, 'load_behind') && NOTES.behind,
     lacksRows(row, series) && NOTES.missingRows,
   ].filter((note) => note !== false);
+}
+
+/**
+ * A follower that slows down leaves its flushes to the other nodes, which can hide a loss or fake a gain. In a mixed
+ * workload, the same workers also read.
+ */
+export function dependsOnSharedDisk(
+  run: Pick<Trial, 'workload' | 'target_role' | 'runtime' | 'node_settings' | 'client_settings'>,
+  kind: string | null,
+): boolean {
+  if (run.workload !== SLICED_WORKLOAD || run.target_role !== 'follower' || !sharesDisk(run)) return false;
+  return kind === 'write' || JSON.parse(run.client_settings ?? '{}').mix?.write > 0;
 }
 
 /** The totals that a load tool printed also cover the time for which its series has no rows. */

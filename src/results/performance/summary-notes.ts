@@ -2,6 +2,7 @@
 
 import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
+import { sharesDisk } from '../../vocabulary/disks.js';
 import { CONTROL_FAULT, faultDescription } from '../../vocabulary/faults.js';
 import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import { sharesMachine } from '../../vocabulary/runtimes.js';
@@ -97,6 +98,5 @@ export function notesOnGain(summary: WithRatios, all: readonly WithRatios[]): st
   const controlRatio = control?.ratios.throughput_per_s?.value ?? 1;
   const lowerBound = ratios.throughput_per_s?.low ?? 0;
   if (lowerBound <= Math.max(1, controlRatio)) return [];
-  const hasOwnDisks = JSON.parse(summary.node_settings ?? '{}').flush_ms !== undefined;
-  return [hasOwnDisks ? NOTES.onlyCpusShared : NOTES.machineShared];
+  return [sharesDisk(summary) ? NOTES.machineShared : NOTES.onlyCpusShared];
 }

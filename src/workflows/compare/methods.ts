@@ -1,14 +1,15 @@
 import type { Configuration } from '../../results/derived/configurations.js';
+import { dependsOnSharedDisk } from '../../results/performance/notes.js';
+import { flushMsOf } from '../../vocabulary/disks.js';
+import { SHARED_DISK_CLAUSE } from '../../vocabulary/notes.js';
 import type { CommonCondition } from './sides.js';
 
 /** What may differ between runs that are compared. A stored run may record neither setting. */
 const METHODS: readonly ((configuration: Configuration) => string)[] = [
   ({ client_settings }) =>
     `${JSON.parse(client_settings ?? '{}').padding ?? 'constant'} padding in its writes`,
-  ({ node_settings }) =>
-    JSON.parse(node_settings ?? '{}').flush_ms === undefined
-      ? 'flushes to the real disk'
-      : 'a fixed flush time',
+  (configuration) =>
+    flushMsOf(configuration) === undefined ? 'flushes to the real disk' : 'a fixed flush time',
 ];
 
 /** Returns a line for each way in which runs that are compared were measured differently. */
@@ -28,5 +29,13 @@ export function methodWarnings(conditions: readonly CommonCondition[]): string {
     const [a, b] = ['A', 'B'].map((side) => methodsIn(mixed, side).join(' or '));
     return `warning: A has ${a}, and B has ${b}. That alone can make them differ: measure both alike\n`;
   });
-  return warnings.join('');
+  return warnings.join('') + sharedDiskWarning(conditions);
+}
+
+function sharedDiskWarning(conditions: readonly CommonCondition[]): string {
+  const dependent = conditions
+    .flatMap(({ points }) => points)
+    .filter(({ configuration, kind }) => dependsOnSharedDisk(configuration, kind));
+  const sides = [...new Set(dependent.map(({ side }) => side))].sort().join(' and ');
+  return sides && `warning: in ${sides}, ${SHARED_DISK_CLAUSE}\n`;
 }

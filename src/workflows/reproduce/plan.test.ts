@@ -33,7 +33,7 @@ async function campaignOf(text?: string, options?: PlanOptions) {
 
 const resume = async (study: object | undefined, text?: string, options?: PlanOptions) =>
   (await planOf(text, options)).campaign(
-    { scenarios: [], faults: [] },
+    { scenarios: [], faults: [], hasOwnDisks: true },
     {
       study: study && JSON.parse(JSON.stringify(study)),
       folder: 'mine',
@@ -78,7 +78,7 @@ test('a study is confined to two physical cores, unless its file says otherwise'
 
 test('the leader crash has the nodes, keys and values of the study', async () => {
   const [crash] = (await campaignOf(MINE)).runs;
-  assert.deepEqual(crash?.nodeSettings, { count: 5, voters: 5 });
+  assert.deepEqual(crash?.nodeSettings, { count: 5, voters: 5, flush_ms: 1 });
   assert.deepEqual([crash?.client?.keys, crash?.client?.zipf, crash?.client?.value_bytes], [5000, 0.99, 100]);
 });
 

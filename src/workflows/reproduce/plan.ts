@@ -11,11 +11,13 @@ import {
   type StudyEnvironment,
   toStudy,
 } from '../../../collect/study/resolve.js';
+import { withDisks } from '../../../collect/study/study-disks.js';
 import { readStudyFile } from '../../../collect/study/study-file.js';
 import type { StudyFile } from '../../../collect/study/study-schema.js';
 import { UserError } from '../../common/errors.js';
 import { readText } from '../../common/read-text.js';
 import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
+import { planDisks } from './disks.js';
 import type { CampaignPlan, ExistingCampaign, PlanOptions, ReproductionPlan } from './plan-types.js';
 import { planScenario } from './scenario.js';
 import {
@@ -90,6 +92,7 @@ async function planStudy(
   const environment = { cpus, nodeCounts: nodeCountsOf(systems), isOnHosts: runtime === 'hosts' };
   const study = toStudy(resolved, environment);
   const { scenarios, faults } = selectionOf(study);
+  const disks = planDisks(resolved, systems, runtime);
   return {
     name: path ? nameFromFile(path) : nameFromSystems(systems),
     title: resolved.title,
@@ -97,10 +100,12 @@ async function planStudy(
     runtime,
     scenarios,
     faults,
-    notes: [...limitsOfStacks(systems, study), ...votersNotes(study)],
+    hasOwnDisks: disks.hasOwnDisks,
+    notes: [...limitsOfStacks(systems, study), ...votersNotes(study), ...disks.notes],
     campaign(possible, existing) {
-      if (!existing) return studyPlan(systems, study, possible);
-      return planResumption(existing, { file, options, resolved, systems, environment }, possible);
+      const complete = withDisks(resolved, possible.hasOwnDisks ?? false, environment.nodeCounts);
+      if (!existing) return studyPlan(systems, toStudy(complete, environment), possible);
+      return planResumption(existing, { file, options, resolved: complete, systems, environment }, possible);
     },
   };
 }

@@ -81,10 +81,11 @@ test.for([
   ['nodes: { snapshot_threshold: [512] }', { dqlite: { snapshot_threshold: 512 } }],
 ] as const)('%s sets the nodes of the baseline, the faults and the crash', async ([text, expected]) => {
   const campaign = await campaignOf(text);
+  const withDisks = Object.entries(expected).map(([label, nodes]) => [label, { ...nodes, flush_ms: 1 }]);
   for (const runs of [faultsOfStudy(campaign), campaign.runs])
     assert.deepEqual(
       Object.fromEntries(runs.map((run) => [systemOf(run).label, run.nodeSettings])),
-      expected,
+      Object.fromEntries(withDisks),
     );
 });
 

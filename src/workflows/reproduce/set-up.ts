@@ -3,6 +3,7 @@ import { MECHANICS } from '../../../collect/faults/index.js';
 import type { MachineFacts, Runtime } from '../../../collect/model/runtime.js';
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { whyNoSwap } from '../../../collect/runtimes/parts/swap.js';
+import { sharedDiskNote } from '../../../collect/study/study-disks.js';
 import { UserError } from '../../common/errors.js';
 import { Interrupted } from '../../common/interrupt.js';
 import { indent, say } from '../../common/say.js';
@@ -33,10 +34,11 @@ export async function setUpRuntime(plan: ReproductionPlan, hosts: string | undef
     try {
       await setUp(RUNTIMES[runtime].purpose);
       const options = { hosts, hasOverlay: true };
-      const { leftOut, ...possible } = await withTrialRuntime(runtime, options, (instance) =>
+      const { leftOut, diskNotice, ...possible } = await withTrialRuntime(runtime, options, (instance) =>
         findPossible(plan, instance),
       );
-      return { ...possible, runtime, notice: formatNotice(runtime, leftOut, failures[0]?.error) };
+      const notices = [formatNotice(runtime, leftOut, failures[0]?.error), diskNotice];
+      return { ...possible, runtime, notice: notices.filter(Boolean).join('\n') };
     } catch (error) {
       if (candidates.length === 1 || !(error instanceof UserError) || error instanceof Interrupted)
         throw error;
@@ -49,11 +51,15 @@ export async function setUpRuntime(plan: ReproductionPlan, hosts: string | undef
   });
 }
 
-/** Keeps the scenarios and faults that the runtime can run. `leftOut` has the reason for each other one. */
-export async function findPossible(
-  wanted: Selection,
-  runtime: Runtime,
-): Promise<Selection & Pick<Setup, 'remoteMachines'> & { leftOut: string[] }> {
+interface Possible extends Selection, Pick<Setup, 'remoteMachines'> {
+  /** The reason for each scenario or fault that cannot run. */
+  readonly leftOut: string[];
+  /** Set if the nodes cannot get the disks that were wanted. */
+  readonly diskNotice: string | undefined;
+}
+
+/** Keeps the scenarios, faults and disks that the runtime can provide. */
+export async function findPossible(wanted: Selection, runtime: Runtime): Promise<Possible> {
   const remoteMachines = (await runtime.remoteMachines?.()) ?? [];
   const { scenarios, refused: leftOut } = await scenariosRunnableBy(runtime, wanted.scenarios);
   const faults: FaultKind[] = [];
@@ -62,7 +68,10 @@ export async function findPossible(
     if (reason) leftOut.push(`${fault}: ${reason}`);
     else faults.push(fault);
   }
-  return { scenarios, faults, remoteMachines, leftOut };
+  const whyNoDisks = wanted.hasOwnDisks ? await runtime.whyUnavailable('fuse') : undefined;
+  const diskNotice = whyNoDisks && `NOTE: ${sharedDiskNote(whyNoDisks)}`;
+  const hasOwnDisks = wanted.hasOwnDisks && !whyNoDisks;
+  return { scenarios, faults, hasOwnDisks, remoteMachines, leftOut, diskNotice };
 }
 
 async function whyImpossible(fault: FaultKind, runtime: Runtime): Promise<string | undefined> {
@@ -104,6 +113,7 @@ export async function addSwapIfNeeded(setup: Selection & Pick<Setup, 'remoteMach
     loadScenario(scenario).faults.some(({ kind }) => needsSwap(kind));
   const leaveOut = (reason: string): SwapSetup => ({
     possible: {
+      ...setup,
       scenarios: scenarios.filter((name) => !limitsMemory(name)),
       faults: faults.filter((name) => !needsSwap(name)),
     },

@@ -155,7 +155,8 @@ function effectSentence(
     return `${nameOf(failed)}: ${formatFailedFraction(statistic)} of the ${failed.kind}s failed.`;
   const tested = means.flatMap((mean) => {
     const ratio = mean.ratios[statistic];
-    return ratio && ratio.low !== null ? { mean, ratio } : [];
+    const isUsable = ratio && ratio.low !== null && !mean.notes.includes(NOTES.sharedDisk);
+    return isUsable ? { mean, ratio } : [];
   });
   const direction = statistic === THROUGHPUT ? 1 : -1;
   const effects = tested

@@ -10,7 +10,8 @@ import { failedFraction } from '../../../results/performance/harm.js';
 import { percentileNotes } from '../../../results/performance/percentile-notes.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { USUAL_METRICS } from '../../../results/performance/table.js';
-import { NOTES } from '../../../vocabulary/notes.js';
+import { disksOfRun, diskTypeOf } from '../../../vocabulary/disks.js';
+import { NOTES, SHARED_DISK_CLAUSE } from '../../../vocabulary/notes.js';
 import { SLICED_WORKLOAD } from '../../../vocabulary/workloads.js';
 import type { Choices } from '../choices.js';
 import type { DrawnStatistic } from '../statistic.js';
@@ -33,6 +34,8 @@ export interface Method {
   full: string;
   /** The part of `full` that the short caption needs. Default: all of it. */
   trials?: string;
+  /** The disks of a study, for the long and the short caption. */
+  disks?: Record<'full' | 'brief', string>;
   /** For the line below the picture. */
   brief: string;
   /** If `brief` is too wide, the first of these that fits replaces it. */
@@ -74,7 +77,8 @@ export function captionsFrom<A>(
         details.some((detail) => detail.startsWith(note.replace(COUNTED_PLACES, '')));
       const otherNotes = notes.filter((note) => !isDetailed(note));
       const failed = failureSentence(failures, MAX_LISTED_FAILURES);
-      return sentences(subject, method.full, ...findings, failed, ...definitions, ...otherNotes, ...details);
+      const setup = sentences(method.full, method.disks?.full);
+      return sentences(subject, setup, ...findings, failed, ...definitions, ...otherNotes, ...details);
     },
   };
 }
@@ -98,7 +102,10 @@ function shortCaption(caption: CaptionParts, database?: string): string {
     [briefTrials, ...withoutPlaces],
     [briefTrials, withoutPlaces[0], 'Other caveats apply.'],
     [briefTrials, 'Caveats apply.'],
-  ].map((parts) => sentences(subject, failed, ...parts));
+  ].map((parts) => {
+    const namesDisks = parts.some((part) => part?.includes(NOTES.sharedDisk));
+    return sentences(subject, failed, ...parts, !namesDisks && method.disks?.brief);
+  });
   const fits = (text: string) => mentionDatabase(text, database).split(/\s/).length <= MAX_SHORT_WORDS;
   return candidates.find(fits) ?? sentences(subject, failed);
 }
@@ -158,10 +165,19 @@ export function methodSentences(
   const essential = bySystem(means).length > 1 ? capitalize(load) : systems;
   return {
     full: sentences(setupSentence(means, choices), trials),
+    disks: disksSentences(means),
     trials,
     brief: lineWith(joinWithCommas(systems, load)),
     shorter: [lineWith(essential), briefTrials],
   };
+}
+
+function disksSentences(means: readonly ConfigurationSummary[]): Method['disks'] {
+  const ofStudies = means.filter((mean) => mean.workload === SLICED_WORKLOAD && disksOfRun(mean));
+  if (ofStudies.length === 0) return undefined;
+  const listed = (describe: (mean: ConfigurationSummary) => string | undefined) =>
+    `Disks: ${[...new Set(ofStudies.map(describe))].join('; or ')}.`;
+  return { full: listed(disksOfRun), brief: listed(diskTypeOf) };
 }
 
 function trialRange(means: readonly ConfigurationSummary[], statistic?: DrawnStatistic): string {
@@ -229,6 +245,7 @@ function caveatSentence(
   if (text === NOTES.idle) return isComplete ? `${words}.` : undefined;
   // the picture shows it at its mark
   if (text === NOTES.leaderReplaced && !isComplete) return undefined;
+  if (text === NOTES.sharedDisk) return `${capitalize(SHARED_DISK_CLAUSE)}.`;
   if (text === NOTES.queued) {
     const databases = new Set(occurrences.map(({ database }) => database));
     const isOfAll = means.every(({ database }) => databases.has(database));

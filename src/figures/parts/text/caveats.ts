@@ -73,6 +73,8 @@ const INVALIDATING = [
   NOTES.missingRows,
   NOTES.controlDiffers,
   NOTES.cpusShared,
+  NOTES.cpusSharedWithDisks,
+  NOTES.sharedDisk,
   NOTES.machineShared,
   NOTES.onlyCpusShared,
 ].map(formatCaveat);

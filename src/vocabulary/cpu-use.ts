@@ -1,0 +1,8 @@
+const MAX_USE = 0.9;
+/** The servers and loop devices of emulated disks need CPU time too. docs/reference/study.md has a study of etcd at 70%. */
+const MAX_USE_BESIDE_EMULATED_DISKS = 0.6;
+
+/** The fraction of a machine's CPUs above which its nodes and load generator compete for them. */
+export function maxCpuUse(writesToEmulatedDisks: boolean): number {
+  return writesToEmulatedDisks ? MAX_USE_BESIDE_EMULATED_DISKS : MAX_USE;
+}
