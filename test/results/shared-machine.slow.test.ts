@@ -3,12 +3,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { control, withFault, withoutFault } from '../../collect/study/configurations.js';
+import { packagePath } from '../../src/common/paths.js';
 import { openingOf } from '../../src/format/findings/opening.js';
 import { setupParagraph } from '../../src/format/setup/paragraph.js';
 import { setupTable } from '../../src/format/tables/setup.js';
 import { ingest } from '../../src/ingest/ingest.js';
 import { plot } from '../../src/notebook/plot/plot.js';
-import { openDataset } from '../../src/open/dataset.js';
+import { openDataset, withDataset } from '../../src/open/dataset.js';
 import { measuredSummaries } from '../../src/results/performance/summaries.js';
 import { staleTidyFiles } from '../../src/sharing/verify/tidy-files.js';
 import { NOTES } from '../../src/vocabulary/notes.js';
@@ -158,6 +159,15 @@ test('compare and a notebook’s plot of ratios warn of a shared disk', async (t
     JSON.stringify((await plot(await data.query('from performance'), options)).spec);
   assert.match(await plotOf(shared), /not independent/);
   assert.doesNotMatch(await plotOf(independent), /not independent/);
+});
+
+test('curves of severities have one line on a shared disk', async () => {
+  const textOf = (name: string, figure: string) =>
+    withDataset(packagePath(`data/shipped/${name}`), async (data) =>
+      JSON.stringify(await specOf(data, figure)),
+    );
+  assert.equal((await textOf('severity', 'severity-levels')).match(/not independent/g)?.length, 1);
+  assert.doesNotMatch(await textOf('disks', 'disk-delay-follower-levels'), /not independent/);
 });
 
 test('a stored table without the note on a shared disk still verifies', async (t) => {

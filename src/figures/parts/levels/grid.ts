@@ -79,11 +79,9 @@ export function levelGrid(rows: readonly LevelRow[], fullWidth: number): Strip[]
       }),
     );
     const entries = legendEntries(styles, pointsIn(shown));
-    const failing = pointsIn(shown)
-      .flatMap(({ summary }) => summary ?? [])
-      .filter(formatFailedRequests);
+    const drawn = [...new Set(pointsIn(shown).flatMap(({ summary }) => summary ?? []))];
     const key = entries.length > 0 ? [legend(entries, fullWidth)] : [];
-    return [...strips, ...key, ...warningLines([...new Set(failing)], fullWidth)];
+    return [...strips, ...key, ...warningLines(drawn.filter(formatFailedRequests), fullWidth, drawn)];
   });
 }
 
