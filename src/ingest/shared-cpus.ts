@@ -1,7 +1,7 @@
 // Finds the baselines of a study whose nodes competed for CPU time. A node that a fault slows then leaves its
 // CPU time to the others, which hides the cost of the fault.
 
-import { maxCpuUse } from '../vocabulary/cpu-use.js';
+import { cpuBudgetOf, maxCpuUse } from '../vocabulary/cpu-use.js';
 import { flushMsOf } from '../vocabulary/disks.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { NOTES } from '../vocabulary/notes.js';
@@ -21,7 +21,7 @@ export function notesOnCpus(run: RunToIngest, use: CpuUse): string[] {
   const { row } = run;
   const cpuCount = countCpus(run);
   if (row.fault !== NO_FAULT || !sharesMachine(row) || cpuCount === null) return [];
-  const { cpus: budget }: { cpus?: number } = JSON.parse(row.node_settings ?? '{}');
+  const budget = cpuBudgetOf(row);
   if (budget !== undefined && nodeCount * budget + loadCores <= cpuCount) return [];
   const usedFraction = (loadCores + serverCores) / cpuCount;
   if (usedFraction > maxCpuUse(false)) return [NOTES.cpusShared];

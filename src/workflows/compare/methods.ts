@@ -1,15 +1,20 @@
 import type { Configuration } from '../../results/derived/configurations.js';
 import { dependsOnSharedDisk } from '../../results/performance/notes.js';
+import { cpuBudgetOf } from '../../vocabulary/cpu-use.js';
 import { flushMsOf } from '../../vocabulary/disks.js';
 import { SHARED_DISK_CLAUSE } from '../../vocabulary/notes.js';
 import type { CommonCondition } from './sides.js';
 
-/** What may differ between runs that are compared. A stored run may record neither setting. */
+/** What may differ between runs that are compared. A stored run may record none of these settings. */
 const METHODS: readonly ((configuration: Configuration) => string)[] = [
   ({ client_settings }) =>
     `${JSON.parse(client_settings ?? '{}').padding ?? 'constant'} padding in its writes`,
   (configuration) =>
     flushMsOf(configuration) === undefined ? 'flushes to the real disk' : 'a fixed flush time',
+  (configuration) => {
+    const budget = cpuBudgetOf(configuration);
+    return budget === undefined ? 'no CPU budget' : `nodes.cpus: ${budget}`;
+  },
 ];
 
 /** Returns a line for each way in which runs that are compared were measured differently. */

@@ -5,7 +5,9 @@ import { withoutDefaultFlush } from '../../results/core/run-filters.js';
 import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
+import { cpuBudgetOf } from '../../vocabulary/cpu-use.js';
 import { releaseOf } from '../../vocabulary/databases.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { asBaselineOf, type ComparedRun } from './compared-runs.js';
 import type { Point } from './measures.js';
 
@@ -64,8 +66,11 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
     database_label: null,
     ...(!hasCommonRelease && { database: null, debian_release: null }),
   };
-  const keyOf = ({ configuration }: ComparedRun) =>
-    configurationKey({ ...withoutLaterSettings(configuration), ...ignored });
+  const ignoresBudget = [a, b].every(isStudyWithOneBudget);
+  const keyOf = ({ configuration }: ComparedRun) => {
+    const settings = withoutLaterSettings(ignoresBudget ? withoutBudget(configuration) : configuration);
+    return configurationKey({ ...settings, ...ignored });
+  };
   const [groupsA, groupsB] = [groupBy(a.runs, keyOf), groupBy(b.runs, keyOf)];
   const restA = [...groupsA].flatMap(([key, runs]) => (groupsB.has(key) ? [] : [runs]));
   const restB = [...groupsB].flatMap(([key, runs]) => (groupsA.has(key) ? [] : [runs]));
@@ -93,6 +98,17 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
       })),
     };
   });
+}
+
+/** The same study file may get a CPU budget on one machine, and none on another. The difference gets a warning. */
+function isStudyWithOneBudget({ runs }: Side): boolean {
+  const budgets = new Set(runs.map(({ configuration }) => cpuBudgetOf(configuration)));
+  return budgets.size === 1 && runs.some(({ configuration }) => configuration.workload === SLICED_WORKLOAD);
+}
+
+function withoutBudget(configuration: Configuration): Configuration {
+  const { cpus: _, ...others } = JSON.parse(configuration.node_settings ?? '{}');
+  return { ...configuration, node_settings: Object.keys(others).length > 0 ? JSON.stringify(others) : null };
 }
 
 /** An imported run says little about its set-up, and its scenario may be a file name. It matches if what both sides state is equal. */
