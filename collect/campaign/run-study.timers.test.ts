@@ -29,7 +29,7 @@ const STACK = {
 };
 
 /** A cluster in this process, with the real load of a stack. It forgets its values when a node is killed, or from the start. */
-function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) {
+function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean, isBusy: boolean) {
   const values = new Map();
   const killed = new Set();
   const cpu = { limit: null as number | null, limitedWrites: 0 };
@@ -79,7 +79,11 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
       values.clear();
     },
     state: async ({ name }: Node) => ({ running: !killed.has(name), exitCode: 137, killedForMemory: false }),
-    usage: async () => [],
+    // each node keeps its budget busy, or else 0.7 cores
+    async usage() {
+      const cpu_ns = BigInt(Math.round(1e6 * performance.now() * (spec.nodeSettings?.cpus ?? 0.7)));
+      return isBusy ? STACK.nodes.map((node) => ({ node, cpu_ns, time_ns: 0n })) : [];
+    },
     log: async () => '',
     down: async () => {},
   };
@@ -94,6 +98,7 @@ function studyIn(
   folder: string,
   {
     isForgetful = false,
+    isBusy = false,
     allowsJobs = true,
     disturbedClusters = 0,
     losesLeader = false,
@@ -146,6 +151,7 @@ function studyIn(
   const runtime = {
     allowsJobs: () => allowsJobs,
     removeLeftovers: async () => [],
+    whyUnavailable: async () => undefined,
     async up(spec: ClusterSpec) {
       specs.push(spec);
       const number = jobs.push(spec.job);
@@ -156,7 +162,7 @@ function studyIn(
         totalNs += 1e15;
         return { totalNs, usedNs: number <= disturbedClusters ? totalNs / 2 : 0 };
       };
-      const cluster = memoryCluster(spec, join(folder, `load${number}`), isForgetful);
+      const cluster = memoryCluster(spec, join(folder, `load${number}`), isForgetful, isBusy);
       clusters.push(cluster);
       let isDeposed = false;
       const limitCpu: typeof cluster.limitCpu = async (node, cpus) => {
@@ -204,6 +210,26 @@ function studyIn(
     },
   };
 }
+
+test.for([
+  [true, [undefined, 0.5, 0.5, 0.5]],
+  [false, [undefined, undefined, undefined]],
+] as const)(
+  'busy CPUs (%s) give a budget, under which normal use is measured again',
+  async ([isBusy, budgets], context) => {
+    const folder = temporaryFolder(context);
+    const { run, specs } = studyIn(folder, { hasWrites: true, isBusy });
+    const file = 'nodes: { flush_ms: real }\n';
+    const { made } = await run(1, { usual: undefined, hasDefaultCrashRate: false, sharedCpus: 2, file });
+    assert.deepEqual(
+      specs.map(({ nodeSettings }) => nodeSettings?.cpus),
+      budgets,
+    );
+    for (const { node_settings } of made) assert.equal(node_settings, isBusy ? '{"cpus":0.5}' : null);
+    const stored = readFileSync(join(folder, 'captures/study.yml'), 'utf8');
+    assert.equal(stored, isBusy ? 'nodes: { flush_ms: real, cpus: 0.5 }\n' : file);
+  },
+);
 
 test('a lasting fault has a cluster of its own', async (context) => {
   const { run, jobs } = studyIn(temporaryFolder(context));

@@ -7,24 +7,29 @@ import { DEFAULT_FLUSH_MS } from '../../src/vocabulary/faults.js';
 import { asksForRealDisk, REAL_DISK, REAL_DISK_WITH_DELAY } from '../model/node-settings.js';
 import { nodeSettingsOf } from './combinations.js';
 import type { Study } from './configurations.js';
-import { parseFaultLevel } from './fault-table.js';
 import type { ResolvedStudy } from './resolve.js';
-import { levelsOf } from './stated-faults.js';
+import { levelsOf, type StatedFault } from './stated-faults.js';
 
 /**
  * Whether a study needs emulated disks that its file does not state.
  * @throws UserError if it states disks that its faults cannot use
  */
-export function wantsOwnDisks({ nodes, kind, faults, dqlite }: ResolvedStudy): boolean {
-  const stated = typeof nodes === 'object' ? nodes : {};
-  const levels = [...faults.flatMap(levelsOf), ...dqlite.read_faults.map(parseFaultLevel)];
-  const delaysDisks = levels.some((level) => level.kind === 'disk-delay');
-  if (delaysDisks && asksForRealDisk(stated)) throw new UserError(REAL_DISK_WITH_DELAY);
-  return stated['flush_ms'] === undefined && (kind !== 'read' || delaysDisks);
+export function wantsOwnDisks(resolved: ResolvedStudy): boolean {
+  const stated = typeof resolved.nodes === 'object' ? resolved.nodes : {};
+  if (delaysDisks(resolved) && asksForRealDisk(stated)) throw new UserError(REAL_DISK_WITH_DELAY);
+  return stated['flush_ms'] === undefined && (resolved.kind !== 'read' || delaysDisks(resolved));
+}
+
+const isDiskDelay = (fault: StatedFault): boolean =>
+  levelsOf(fault).some(({ kind }) => kind === 'disk-delay');
+
+export function delaysDisks({ faults, dqlite }: ResolvedStudy): boolean {
+  return [...faults, ...dqlite.read_faults].some(isDiskDelay);
 }
 
 /**
- * States the disks of a study that has not chosen any, so that its stored file gives the same ones.
+ * States the disks of a study that has not chosen any, so that its stored file gives the same ones. On a real disk, that
+ * file also lacks `disk-delay`, which could not be injected.
  * @param nodeCounts the default number of nodes of each system
  */
 export function withDisks(
@@ -33,8 +38,15 @@ export function withDisks(
   nodeCounts: readonly number[],
 ): ResolvedStudy {
   const nodes = nodeSettingsOf(resolved.nodes, nodeCounts);
-  const flush_ms = nodes['flush_ms'] ?? (hasOwnDisks ? DEFAULT_FLUSH_MS : REAL_DISK);
-  return { ...resolved, nodes: { ...nodes, flush_ms } };
+  if (nodes['flush_ms'] !== undefined) return resolved;
+  if (hasOwnDisks) return { ...resolved, nodes: { ...nodes, flush_ms: DEFAULT_FLUSH_MS } };
+  const { faults, dqlite } = resolved;
+  return {
+    ...resolved,
+    nodes: { ...nodes, flush_ms: REAL_DISK },
+    faults: faults.filter((fault) => !isDiskDelay(fault)),
+    dqlite: { ...dqlite, read_faults: dqlite.read_faults.filter((fault) => !isDiskDelay(fault)) },
+  };
 }
 
 /** Such as `independent, emulated with 1 ms per flush`. */

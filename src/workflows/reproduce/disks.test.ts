@@ -48,6 +48,7 @@ test.for<[string, PlanOptions, number | undefined, string]>([
   ['{ kind: read, faults: [disk-delay] }', {}, 1, '{ flush_ms: 1 }'],
   ['trials: 1', { hosts: 'hosts.yml' }, undefined, '{ flush_ms: real }'],
   ['trials: 1', { runtime: 'process' }, undefined, '{ flush_ms: real }'],
+  ['faults: [disk-delay, crash]', { hosts: 'hosts.yml' }, undefined, '{ flush_ms: real }'],
 ])('the study "%s" with %j has the flush time %s, and stores it', async ([text, options, flushMs, nodes]) => {
   const campaign = await campaignOf(text, options);
   const file = campaign.study?.file ?? '';
@@ -75,6 +76,7 @@ test.for<[string, PlanOptions, RegExp | undefined]>([
   ['kind: read', {}, undefined],
   ['nodes: { flush_ms: real }', { hosts: 'hosts.yml' }, undefined],
   ['nodes: { flush_ms: real }', {}, /not independent.*flush_ms: real/],
+  ['faults: [disk-delay, crash]', { hosts: 'hosts.yml' }, /^disk-delay is left out/],
   ['trials: 1', { runtime: 'process' }, /not independent.*--runtime process/],
 ])('the plan of "%s" with %j warns of a shared disk: %s', async ([text, options, note]) => {
   const { notes } = await planOf(text, options);
@@ -89,6 +91,10 @@ test('a driver gets its own disks if it names its data folder, and otherwise no 
   const { hasOwnDisks, notes } = await planOf('systems: [dqlite, mydb.ts]');
   assert.equal(hasOwnDisks, false);
   assert.match(notes.join(), /not independent.*mydb.ts does not say where a node keeps its data/);
+  await assert.rejects(
+    campaignOf('{ systems: [mydb.ts], faults: [disk-delay] }'),
+    /disk-delay does not work/,
+  );
 });
 
 test('a machine that cannot make the volumes says so, and stores the real disk', async () => {

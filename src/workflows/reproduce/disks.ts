@@ -2,7 +2,8 @@
 
 import { asksForRealDisk } from '../../../collect/model/node-settings.js';
 import type { ResolvedStudy } from '../../../collect/study/resolve.js';
-import { sharedDiskNote, wantsOwnDisks } from '../../../collect/study/study-disks.js';
+import { delaysDisks, sharedDiskNote, wantsOwnDisks } from '../../../collect/study/study-disks.js';
+import { UserError } from '../../common/errors.js';
 import type { StartingRuntime } from '../../vocabulary/runtimes.js';
 import type { Systems } from './study.js';
 
@@ -19,17 +20,24 @@ export function planDisks(
   runtime: StartingRuntime | undefined,
 ): DiskPlan {
   const isWanted = wantsOwnDisks(resolved);
-  if (runtime === 'hosts') return { hasOwnDisks: false, notes: [] };
-  const reason = isWanted ? whyNoOwnDisks(systems, runtime) : whyRealDisk(resolved);
-  return { hasOwnDisks: isWanted && !reason, notes: reason ? [sharedDiskNote(reason)] : [] };
+  const leftOut =
+    isWanted && delaysDisks(resolved) ? ['disk-delay is left out, because it needs emulated disks'] : [];
+  if (runtime === 'hosts') return { hasOwnDisks: false, notes: leftOut };
+  const reason = isWanted ? whyNoOwnDisks(resolved, systems, runtime) : whyRealDisk(resolved);
+  return { hasOwnDisks: isWanted && !reason, notes: reason ? [sharedDiskNote(reason), ...leftOut] : [] };
 }
 
-function whyNoOwnDisks({ stacks }: Systems, runtime: StartingRuntime | undefined): string | undefined {
+function whyNoOwnDisks(
+  resolved: ResolvedStudy,
+  { stacks }: Systems,
+  runtime: StartingRuntime | undefined,
+): string | undefined {
   if (runtime === 'process') return '--runtime process cannot emulate disks';
   const driver = Object.values(stacks).find(({ description }) => description.data === null);
-  return (
-    driver && `${driver.path} does not say where a node keeps its data. Add a field such as data: '/data'`
-  );
+  if (!driver) return undefined;
+  const reason = `${driver.path} does not say where a node keeps its data. Add a field such as data: '/data'`;
+  if (delaysDisks(resolved)) throw new UserError(`disk-delay does not work, because ${reason}`);
+  return reason;
 }
 
 function whyRealDisk({ nodes, kind }: ResolvedStudy): string | undefined {
