@@ -39,7 +39,7 @@ export const ADVICE_ON_GAIN: ReadonlyMap<string, string> = new Map([
   [NOTES.onlyCpusShared, 'nodes.cpus gives each node a CPU budget'],
 ]);
 
-/** The note `sharedDisk`, where it does not stand beside its ratio. */
-export const SHARED_DISK_CLAUSE = `a follower’s write ratios are ${NOTES.sharedDisk}`;
+/** The note `sharedDisk`, where it does not stand beside its ratio. Other runs of the dataset may have had other disks. */
+export const SHARED_DISK_CLAUSE = 'a follower’s write ratios are not independent where nodes shared a disk';
 
 export const NOTE_SEPARATOR = '; ';

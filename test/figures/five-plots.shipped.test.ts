@@ -143,7 +143,7 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.doesNotMatch(stdout, /add .*scenario/);
   assert.match(
     stdout,
-    /^The worst fault on the leader .*\n.*\n.*\n\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*errors/,
+    /^The worst fault on the leader (.+\n){3,4}\noverview .*\nbaseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n((published|latency-distribution|timeline) .*\n){3}Diagnostics: .*errors/,
   );
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
   for (const { name, source } of entries.filter(({ files }) => files.length > 0)) {

@@ -167,7 +167,7 @@ test('short captions say where reads never reach a follower, and that a token de
   assert.match(await captionIn('study', 'follower-latency'), /\. Reads never reach a follower\./);
   assert.doesNotMatch(await captionIn('study', 'follower-latency', { kind: 'write' }), /never reach/);
   assert.match(
-    await captionIn('three-systems', 'follower-throughput'),
+    await captionIn('three-systems', 'follower-throughput', { kind: 'read' }),
     /With dqlite \S+ and PostgreSQL .*, reads never reach a follower\. .*0\.001 ms measures the injector/,
   );
 });

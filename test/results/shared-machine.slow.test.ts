@@ -130,12 +130,12 @@ test('on a shared disk, the opening does not call a follower’s fault harmless'
   assert.match((await openingOf(independent.data)).text, /^No fault on a follower lowers throughput/);
   assert.equal(
     (await openingOf(shared.data)).text,
-    'A follower’s write ratios are not independent, because the nodes shared one disk.',
+    'A follower’s write ratios are not independent where nodes shared a disk.',
   );
 });
 
 test.for<[MadeUpStudy, string, RegExp]>([
-  [{}, 'one real disk for all nodes', /shared.one.disk/],
+  [{}, 'one real disk for all nodes', /Disks: shared/],
   [{ columns: OWN_DISKS }, 'independent, emulated with 1 ms per flush', /Disks: emulated/],
   [{ columns: { runtime: 'hosts' } }, 'real, one on each host', /Disks: separate/],
 ])('the setup and the captions of %j name the disks', async ([study, disks, briefly], t) => {
@@ -159,6 +159,27 @@ test('compare and a notebook’s plot of ratios warn of a shared disk', async (t
     JSON.stringify((await plot(await data.query('from performance'), options)).spec);
   assert.match(await plotOf(shared), /not independent/);
   assert.doesNotMatch(await plotOf(independent), /not independent/);
+});
+
+test('a system on emulated disks keeps its result beside one on a shared disk', async (t) => {
+  const independent = await studyOf(t, { columns: OWN_DISKS });
+  const shared = await studyOf(t, { faultMs: GAIN, columns: { database: 'etcd', campaign: 'other' } });
+  const out = join(temporaryFolder(t), 'both');
+  await ingest({ paths: [independent, shared].map(({ data }) => join(data.folder, '../captures')), out });
+  const { text } = await withDataset(out, openingOf);
+  assert.match(text, /where nodes shared a disk\. Among the usable ratios, no fault on a follower lowers/);
+});
+
+test('studies with and without a CPU budget are compared, with a warning', async (t) => {
+  const free = await studyOf(t, { columns: OWN_DISKS });
+  const limited = await studyOf(t, {
+    faultMs: LOSS,
+    columns: { node_settings: '{"flush_ms":1,"cpus":0.5}' },
+  });
+  const out = temporaryFolder(t);
+  const { text, isWorse } = await compare([free.data.folder, limited.data.folder], { margin: 0.1, out });
+  assert.match(text, /warning: A has no CPU budget, and B has nodes.cpus: 0.5/);
+  assert.ok(isWorse);
 });
 
 test('curves of severities have one line on a shared disk', async () => {
@@ -195,7 +216,7 @@ test.for<[string, MadeUpStudy, RegExp, RegExp]>([
     /set\snodes\.cpus/,
   ],
   ['shared CPUs', { faultMs: GAIN, columns: OWN_DISKS }, /artefact.*share one machine/, /share\sa\smachine/],
-  ['a shared disk', {}, /not\sindependent,\sbecause\sthe\snodes\sshared\sone\sdisk/, /not\sindependent/],
+  ['a shared disk', {}, /not\sindependent\swhere\snodes\sshared\sa\sdisk/, /not\sindependent/],
 ])('the summary, the figures and their captions have the note on %s', async ([, study, note, warning], t) => {
   const { data } = await studyOf(t, study);
   assert.match(await summarise(data), note);

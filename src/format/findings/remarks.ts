@@ -76,7 +76,9 @@ export function remarksOnSharedDisk({ objections, dependent }: RoleResult, words
 /** Says why a role has no slowdown. */
 export function remarksOnRole(result: RoleResult, words: SubjectWords): string[] {
   const { finding, effects, objections } = result;
-  if (finding || objections.has('unhealthy baseline') || objections.has('shared disk')) return [];
+  const lacksWrites =
+    objections.has('shared disk') && !effects.some(({ configuration }) => configuration.kind === 'write');
+  if (finding || objections.has('unhealthy baseline') || lacksWrites) return [];
   if (effects.length > 0) {
     const alone = objections.get(undefined)?.find((summary) => isMeasured(summary) && !summary.baseline);
     return [...remarksOnUnrated(alone ? [alone] : [], words), harmlessSentence(result)];

@@ -96,16 +96,15 @@ function shortCaption(caption: CaptionParts, database?: string): string {
     [method.full, ...definitions, ...serious],
     [trials, ...definitions, ...withoutReasons],
     [trials, definitions.find(Boolean), ...withoutReasons],
+    // a study's disks take the room of the words on its trials
+    ...(method.disks ? [[briefTrials, ...definitions, ...withoutReasons]] : []),
     [method.full, ...withoutReasons],
     [trials, ...withoutReasons],
     [trials, ...withoutPlaces],
     [briefTrials, ...withoutPlaces],
     [briefTrials, withoutPlaces[0], 'Other caveats apply.'],
     [briefTrials, 'Caveats apply.'],
-  ].map((parts) => {
-    const namesDisks = parts.some((part) => part?.includes(NOTES.sharedDisk));
-    return sentences(subject, failed, ...parts, !namesDisks && method.disks?.brief);
-  });
+  ].map((parts) => sentences(subject, failed, ...parts, method.disks?.brief));
   const fits = (text: string) => mentionDatabase(text, database).split(/\s/).length <= MAX_SHORT_WORDS;
   return candidates.find(fits) ?? sentences(subject, failed);
 }

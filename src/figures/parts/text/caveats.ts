@@ -4,7 +4,7 @@ import { isUnclear } from '../../../format/phrases.js';
 import { fewRequestsNote } from '../../../results/performance/percentile-notes.js';
 import type { ConfigurationSummary } from '../../../results/performance/summaries.js';
 import { LATENCY_STATISTICS, METRICS } from '../../../results/performance/table.js';
-import { NOTES } from '../../../vocabulary/notes.js';
+import { NOTES, SHARED_DISK_CLAUSE } from '../../../vocabulary/notes.js';
 import { PERCENTILE_COLUMNS } from '../../../vocabulary/percentiles.js';
 import { type DrawnStatistic, formatStatistic, THROUGHPUT } from '../statistic.js';
 
@@ -74,7 +74,7 @@ const INVALIDATING = [
   NOTES.controlDiffers,
   NOTES.cpusShared,
   NOTES.cpusSharedWithDisks,
-  NOTES.sharedDisk,
+  SHARED_DISK_CLAUSE,
   NOTES.machineShared,
   NOTES.onlyCpusShared,
 ].map(formatCaveat);
