@@ -36,8 +36,8 @@ test('a mixed run has a rate and a latency for its reads, and for its writes', a
       `select kind, round(throughput_per_s) as rate, mean_ms, note from performance where fault = 'crash' order by kind`,
     ),
     [
-      { kind: 'read', rate: 2700, mean_ms: 1, note: null },
-      { kind: 'write', rate: 900, mean_ms: 7, note: NOTES.fewRequests },
+      { kind: 'read', rate: 2700, mean_ms: 1, note: NOTES.sharedDisk },
+      { kind: 'write', rate: 900, mean_ms: 7, note: `${NOTES.fewRequests}; ${NOTES.sharedDisk}` },
     ],
   );
   assert.doesNotMatch(await summarise(data), /2022/);
