@@ -122,10 +122,10 @@ test('a fault on an idle follower gets a note', () => {
   assert.match(summaryOf('crash').notes.join(), /nothing to replicate/);
 });
 
-test('an ordinary short run only gets the note about its few requests', () => {
+test('an ordinary short run only gets the notes about its few requests and its disk', () => {
   assert.deepEqual(
     [summaryOf('none').notes, summaryOf('crash', 'write').notes],
-    [[NOTES.fewRequests], [NOTES.fewRequests]],
+    [[NOTES.fewRequests], [NOTES.fewRequests, NOTES.sharedDisk]],
   );
 });
 
