@@ -77,7 +77,7 @@ export function fractionsOf(mix: NonNullable<ClientSettings['mix']>): NonNullabl
   return { read: toFraction(read), write: toFraction(write) };
 }
 
-/** Spells out `nodes: 5`. The number that each system has anyway needs no setting. */
+/** Turns the short form `nodes: 5` into settings. A count that is the default of every system gives none. */
 export function nodeSettingsOf(
   nodes: StudyFile['nodes'],
   nodeCounts: readonly number[],
