@@ -103,17 +103,17 @@ test('a study file sets the nodes and the workload, and its baseline has the CPU
   assert.deepEqual(new Set(seen.values()), new Set([String(cpusByCore()[0])]));
   assert.ok(seen.size >= 3 * 6 + 1, 'five nodes and a client in each of three runs, and a hog');
   const rows = await withDataset(datasetFolder, (data) =>
-    data.query<{ run: string }>(
-      `select distinct concat_ws(' ', fault, kind, node_settings) as run
+    data.query<{ run: string; node_settings: string }>(
+      `select distinct concat_ws(' ', fault, kind) as run, node_settings
        from slices join runs using (run_id) where ok > 0 and fault <> 'healthy-control' order by all`,
     ),
   );
   assert.deepEqual(
     rows.map(({ run }) => run),
-    ['cpu-contention read', 'cpu-contention write', 'none read', 'none write'].map(
-      (run) => `${run} {"count":5,"voters":5}`,
-    ),
+    ['cpu-contention read', 'cpu-contention write', 'none read', 'none write'],
   );
+  for (const { node_settings } of rows)
+    assert.deepEqual(JSON.parse(node_settings), { count: 5, voters: 5, flush_ms: 1 });
   assert.match(readFileSync(join(datasetFolder, 'study.yml'), 'utf8'), /^cpus: 1$/m);
 });
 
