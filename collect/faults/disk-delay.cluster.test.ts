@@ -7,10 +7,9 @@ import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
+import { containerOf, startIdleCluster } from '../../test/helpers/clusters/idle-cluster.js';
 import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { CAMPAIGN_LABEL } from '../docker/containers.js';
-import { clientSchema } from '../model/client-settings.js';
-import { CLIENT_NODE } from '../model/node.js';
 import { pollUntil } from '../observe/clock.js';
 import { disksOf } from '../planning/disks.js';
 import { composeRuntime } from '../runtimes/compose.js';
@@ -28,7 +27,7 @@ async function listed(campaign: string, ...args: string[]) {
 
 /** The shortest of several, because a busy machine only adds time. `dd` counts its fdatasync. */
 async function fdatasyncMs(campaign: string, node: string) {
-  const [id = ''] = await listed(campaign, 'ps', `--filter=label=dqlite-reliability.node=${node}`);
+  const id = await containerOf(campaign, node);
   const write = `dd if=/dev/zero of=${NODE_DATA_FOLDER}/.timed bs=4k count=1 conv=notrunc,fdatasync`;
   const { stderr } = await execa('docker', ['exec', id, 'sh', '-ec', `for i in $(seq 8); do ${write}; done`]);
   const timesMs = [...stderr.matchAll(/copied, (\S+) s/g)].map(([, seconds]) => 1000 * Number(seconds));
@@ -38,14 +37,8 @@ async function fdatasyncMs(campaign: string, node: string) {
 
 test('fdatasync takes 0, 10 and 100 ms longer in the target, and in no other node', async (context) => {
   const campaign = `test-disk-delay-${process.pid}`;
-  const runtime = composeRuntime(campaign, () => {});
-  context.onTestFinished(async () => void (await runtime.removeLeftovers()));
-  const work = { workload: 'registers', workers: 1, durationS: 60 } as const;
-  const load = { ...work, settings: clientSchema.parse({ rate: 1 }), ratePerS: 1, seed: 1 };
-  await runtime.prepare('trixie', new Set([work.workload]));
-  assert.equal(await runtime.whyUnavailable('fuse'), undefined);
   const disks = disksOf({ faults: [{ kind: 'disk-delay' }], nodeSettings: { flush_ms: 3 } });
-  const cluster = await runtime.up({ ...work, ...disks, release: 'trixie', driver: CLIENT_NODE.name, load });
+  const cluster = await startIdleCluster(context, campaign, disks);
   const target = cluster.nodes[1] ?? assert.fail();
   const delayed = async (limitMs: number) => {
     const names: string[] = [];

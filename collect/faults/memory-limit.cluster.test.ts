@@ -1,11 +1,9 @@
 import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { clientSchema } from '../model/client-settings.js';
+import { containerOf, startIdleCluster } from '../../test/helpers/clusters/idle-cluster.js';
 import { usageOf } from '../model/cluster.js';
-import { CLIENT_NODE } from '../model/node.js';
 import { pollUntil } from '../observe/clock.js';
-import { composeRuntime } from '../runtimes/compose.js';
 
 const LIMIT_BYTES = 128 * 2 ** 20;
 /** Fills the container's memory, and makes the kernel choose the node as its victim. */
@@ -14,12 +12,7 @@ const EXHAUST_MEMORY =
 
 test('a node that a memory limit has killed starts again without the limit', async (context) => {
   const campaign = `test-memory-${process.pid}`;
-  const runtime = composeRuntime(campaign, () => {});
-  context.onTestFinished(async () => void (await runtime.removeLeftovers()));
-  const work = { workload: 'registers', workers: 1, durationS: 60 } as const;
-  const load = { ...work, settings: clientSchema.parse({ rate: 1 }), ratePerS: 1, seed: 1 };
-  await runtime.prepare('trixie', new Set([work.workload]));
-  const cluster = await runtime.up({ ...work, release: 'trixie', driver: CLIENT_NODE.name, load });
+  const cluster = await startIdleCluster(context, campaign);
   const node = cluster.nodes[0] ?? assert.fail();
   const limit = async () =>
     ((await usageOf(cluster, node)) ?? assert.fail('it does not run')).memory_limit_bytes;
@@ -27,10 +20,7 @@ test('a node that a memory limit has killed starts again without the limit', asy
 
   await cluster.limitMemory(node, LIMIT_BYTES);
   assert.equal(await limit(), LIMIT_BYTES);
-  const filters = [`campaign=${campaign}`, `node=${node.name}`].map(
-    (label) => `--filter=label=dqlite-reliability.${label}`,
-  );
-  const { stdout: id } = await execa('docker', ['ps', '-q', ...filters]);
+  const id = await containerOf(campaign, node.name);
   await execa('docker', ['exec', id, 'sh', '-c', EXHAUST_MEMORY], { reject: false });
   await pollUntil(async () => !(await cluster.state(node)).running, { everyMs: 100, forMs: 30_000 });
   assert.equal((await cluster.state(node)).exitCode, 137);
