@@ -47,13 +47,14 @@ export function barsIn(spec: object) {
       [];
     for (const { label, text, dy } of marksIn(panel, 'text')) {
       if (label === undefined) continue;
-      const earlier = rows.at(-1)?.dy === dy - LINE_PX ? `${rows.pop()?.text} ` : '';
+      const lineAbove = rows.at(-1)?.dy === dy - LINE_PX ? rows.pop() : undefined;
       const bar = marksIn(panel, 'rect', 'circle').find(
         (mark) => mark.label === label && Math.abs(mark.row - dy) <= LINE_PX,
       );
       rows.push({
+        ...lineAbove,
         label: plain(label),
-        text: earlier + plain(text),
+        text: lineAbove ? `${lineAbove.text} ${plain(text)}` : plain(text),
         dy,
         ...(bar && { value: bar.to, low: bar.low, high: bar.high }),
       });
