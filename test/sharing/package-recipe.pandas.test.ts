@@ -51,7 +51,7 @@ test('three lines of pandas in the sharing guide give the README’s ratio from 
     /```python\n(.*?)\n```/s.exec(readFileSync(packagePath('docs/datasets.md'), 'utf8')) ?? [];
   assert.equal(recipe.split('\n').length, 3);
   const { stdout } = await execa(await pythonWithPandas(), ['-c', recipe], { cwd: packagePath() });
-  assert.match(stdout, /CPU limit, 0\.1 CPU +0\.104/);
+  assert.match(stdout, /CPU limit, 0\.1 CPU +0\.0977/);
 });
 
 test('the README’s three lines of pandas print the bars of its picture', async () => {

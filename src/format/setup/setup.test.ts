@@ -19,7 +19,7 @@ test('the crash runs of the included study have their own workload', () => {
   const workloads = describeWorkloads(studyRuns);
   assert.match(
     workloads['Workload 1'] ?? '',
-    /workers; reads and writes measured separately; 10,000 keys, uniform distribution; 1,024-byte values$/,
+    /workers; reads and writes measured separately; 10,000 keys, uniform distribution; 1,024-byte random values$/,
   );
   assert.match(
     workloads['Workload 2'] ?? '',
@@ -63,7 +63,10 @@ test('the setup of a figure is running text', async () => {
     system ?? '',
     /^We measured dqlite \S+ \(Debian trixie\) on 3 nodes in containers .*go-dqlite/,
   );
-  assert.match(machine ?? '', /^The experiments ran on a host with 2.CPUs, .*swap space was 1\.0 GiB\.$/);
+  assert.match(
+    machine ?? '',
+    /^The experiments ran on a host with 2.CPUs, .*swap space was 1\.0 GiB and .* CPU set 0,1\.$/,
+  );
   assert.match(workload ?? '', /^The workload was a closed loop with \d+ workers? \(.*10,000.keys/);
   assert.deepEqual(others, [
     'A trial measured 2 s of reads in interleaved slices of 96 ms.',
@@ -76,7 +79,7 @@ test('the setup has no slices for unbroken writes, and the default period for a 
     withDataset(packagePath(folder), (data) => setupParagraph(data, [runId]));
   assert.match(
     await setupOf('data/shipped/study', 'cpu-limit-leader-0.1-writes-w09-t1'),
-    /measured 14 s of writes\./,
+    /measured 8\.9 s of writes\./,
   );
   assert.match(
     await setupOf('data/reference', 'cpu-limit-follower-0.05cpus-w07-t1'),

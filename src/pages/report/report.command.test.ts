@@ -83,9 +83,9 @@ test('the HTML of the study has its title, overview and ratios, and each note on
   assert.match(page, /<h1>The five plots of dqlite<\/h1>/);
   assert.match(
     page,
-    /id="main-result">.*>5\.5%<.*>7\.1\ss<.*leaves 87% .* not independent.*id="main-figure"[^>]*><figure/s,
+    /id="main-result">.*>5\.0%<.*>7\.1\ss<.*no fault on a follower.*id="main-figure"[^>]*><figure/s,
   );
-  assert.ok(page.includes('<td>10.4% (10.1 to 10.7)</td>'));
+  assert.ok(page.includes('<td>9.8% (9.4 to 10.1)</td>'));
   // the short caption of the overview has the note's first words
   assert.equal(page.match(/mostly queueing in the client, which sends/g)?.length, 1);
 });

@@ -25,8 +25,8 @@ test('a run without requests shows its totals and its slices', async () => {
     shown.map((text) => text.replace(',', '')),
     succeeded,
   );
-  // 1,391 requests in 0.095885 s
-  assert.equal(await slices!.locator('td:nth-child(6)').first().innerText(), '14,507');
+  // 2,023 requests in 0.095871 s
+  assert.equal(await slices!.locator('td:nth-child(6)').first().innerText(), '21,101.3');
   assert.deepEqual(troubles, []);
 });
 

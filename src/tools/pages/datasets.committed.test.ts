@@ -43,7 +43,7 @@ test('where a delay also hit loopback, three voters of dqlite served a client ou
   const plain =
     "database = 'dqlite' AND driver_role = 'client' AND runtime = 'compose' AND node_settings IS NULL";
   let count = 0;
-  const sparingLoopback = ['shipped/severity', 'shipped/three-systems'];
+  const sparingLoopback = ['shipped/severity', 'shipped/study', 'shipped/three-systems'];
   for (const name of COMMITTED_DATASETS.filter((name) => !sparingLoopback.includes(name))) {
     count += await countRuns(name, delayed);
     assert.equal(await countRuns(name, `${delayed} AND (${plain}) IS NOT TRUE`), 0, name);

@@ -27,10 +27,11 @@ test('the scenarios that a question names exist', () => {
 
 test.each([
   ['cpu-limit', 'leader', 'read', 1 / 10],
-  ['cpu-limit', 'leader', 'write', 1 / 4],
-  ['network-delay', 'leader', 'write', 1 / 10],
-  ['network-delay', 'follower', 'write', 7 / 8],
-  ['memory-limit', 'leader', 'read', 1 / 2],
+  ['cpu-limit', 'leader', 'write', 0.55],
+  ['cpu-limit', 'follower', 'write', 1],
+  ['network-delay', 'leader', 'write', 1 / 5],
+  ['network-delay', 'follower', 'write', 1],
+  ['memory-limit', 'leader', 'read', 1 / 3],
 ])('in the study, %s on the %s leaves a %s throughput of about %f', async (fault, role, kind, share) => {
   const least = `SELECT min(ratio) FROM performance_summary
     WHERE metric = 'throughput_per_s' AND fault = '${fault}' AND target_role = '${role}' AND kind = '${kind}'`;

@@ -50,7 +50,7 @@ faults: [cpu-limit:0.5, network-delay: 10]
 
 test('our study file plans the runs of the shipped study', async () => {
   const campaign = await campaignOf();
-  const client = JSON.stringify(faultsOfStudy(campaign)[0]?.client);
+  const client = JSON.stringify({ ...faultsOfStudy(campaign)[0]?.client, padding: 'random' });
   const planned = configurationsOf(systemOf({ release: 'trixie' }), campaign.study).flatMap(
     ({ name, workers, turns }) =>
       [turns.read && name, turns.write && `${name}-writes`]

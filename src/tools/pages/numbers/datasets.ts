@@ -18,6 +18,8 @@ export const NUMBERS_BY_DATASET: Readonly<Record<string, PageNumbers>> = {
     'leader-cores': () => cores('no-fault-w09', 'leader_cores'),
     'load-cores': () => cores('no-fault-w09', 'load_cores'),
     'follower-cores': () => cores('no-fault-w09', 'server_cores - leader_cores'),
+    'write-cores': async () =>
+      (await studyMean('no-fault-writes-w09', 'avg(leader_cores)', 'write')).toFixed(2),
     'cores-1-hog': () => cores('slow-cpu-leader-1hogs', 'leader_cores'),
     'cores-2-hogs': () => cores('slow-cpu-leader-2hogs', 'leader_cores'),
     'cores-3-hogs': () => cores('slow-cpu-leader-3hogs', 'leader_cores'),
