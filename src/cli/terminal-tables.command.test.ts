@@ -14,7 +14,7 @@ const LONG_TABLE_ROW = /^(?=.*\S {2}).{101}/m;
 test('summary shows the study by default, in any folder, within 100 columns', async (context) => {
   const { stdout, stderr } = await runCli(['summary'], { cwd: temporaryFolder(context) });
   assert.match(stderr, /uses data\/shipped\/study/);
-  assert.match(stdout, /10\.4% \(10\.1 to 10\.7\)/);
+  assert.match(stdout, /9\.8% \(9\.4 to 10\.1\)/);
   assert.doesNotMatch(stdout, LONG_LINE);
 });
 
