@@ -186,8 +186,8 @@ export function systemAndLoadNames(
   ownLabelOf?: (one: Configuration) => string | undefined,
 ): Record<'systems' | 'load', string> {
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
-  const systemOf = (one: Configuration) =>
-    (ownLabelOf?.(one) || formatVersion(one)) ?? shortDatabaseLabels(all)(one);
+  const databaseOf = shortDatabaseLabels(all);
+  const systemOf = (one: Configuration) => (ownLabelOf?.(one) || formatVersion(one)) ?? databaseOf(one);
   // several sources are named at their marks
   const [origin, ...otherOrigins] = new Set(all.map(originLabel));
   const names = new Intl.ListFormat('en-GB').format(new Set(named.map(systemOf)));
@@ -306,14 +306,26 @@ export function faultLabels(
   const settings = settingLabels(all, ['workers', 'campaign']);
   const shortLabel = (one: Configuration) => joinWithCommas(nameOf(one), settings(one));
   const keyOf = (one: Configuration) => `${one.target_role}\n${shortLabel(one)}`;
-  const byLabel = groupBy(all, keyOf);
-  return (one: Configuration) => {
-    let ties = byLabel.get(keyOf(one)) ?? [];
-    const details = TIE_BREAKERS.flatMap((detailOf) => {
-      if (new Set(ties.map(detailOf)).size < 2) return [];
-      ties = ties.filter((other) => detailOf(other) === detailOf(one));
-      return detailOf(one);
-    });
-    return joinWithCommas(shortLabel(one), ...details);
-  };
+  const detailsOf = detailsWithin(all, keyOf, TIE_BREAKERS);
+  return (one: Configuration) => joinWithCommas(shortLabel(one), ...detailsOf(one));
+}
+
+type Detail = (configuration: Configuration) => string;
+
+/** Returns a function that lists the details which tell a configuration from the others with its key. */
+function detailsWithin(
+  all: readonly Configuration[],
+  keyOf: Detail,
+  candidates: readonly Detail[],
+): (configuration: Configuration) => string[] {
+  const detailsByKey = new Map<string, (configuration: Configuration) => string[]>();
+  for (const [key, ties] of groupBy(all, keyOf)) {
+    if (ties.length < 2) continue;
+    const index = candidates.findIndex((candidate) => new Set(ties.map(candidate)).size > 1);
+    const detailOf = candidates[index];
+    if (!detailOf) continue;
+    const furtherDetailsOf = detailsWithin(ties, detailOf, candidates.slice(index + 1));
+    detailsByKey.set(key, (configuration) => [detailOf(configuration), ...furtherDetailsOf(configuration)]);
+  }
+  return (configuration) => detailsByKey.get(keyOf(configuration))?.(configuration) ?? [];
 }

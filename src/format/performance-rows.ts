@@ -12,7 +12,7 @@ import { eachStatistic, meanOverTrials } from '../results/performance/summaries.
 import type { PerformanceRow } from '../results/performance/table.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { faultLabel } from './phrases.js';
-import { detailsOf, labelsWithinGroups, withCommonAmount } from './row-labels.js';
+import { detailsOf, distinctLevels, labelsWithinGroups, withCommonAmount } from './row-labels.js';
 
 type Labels = ReadonlyMap<ConfigurationRows, string>;
 
@@ -33,11 +33,12 @@ function labelsOf(configurations: readonly ConfigurationRows[]): Labels {
     setting: hasOutage(configuration) ? undefined : configuration.setting,
     configuration,
   }));
+  const levels = distinctLevels(faults);
   const labels = new Map<ConfigurationRows, string>();
   for (const [{ configuration }, label] of labelsWithinGroups(items))
     labels.set(
       configuration,
-      faultLabel(withCommonAmount(configuration, faults)) + detailsOf(configuration, label),
+      faultLabel(withCommonAmount(configuration, levels)) + detailsOf(configuration, label),
     );
   // no figure has a row for the other points of a load curve
   for (const point of configurations.filter((configuration) => !labels.has(configuration))) {

@@ -6,7 +6,7 @@ import { systemKey } from '../results/derived/systems.js';
 import { withPlaceNames } from '../results/performance/names.js';
 import { roleOf } from '../results/performance/order.js';
 import { faultLabels } from './labels.js';
-import { faultLabel, joinWithCommas } from './phrases.js';
+import { faultLabel, formatFaultVariant, joinWithCommas } from './phrases.js';
 
 /** An outage has no bar, and so neither `setting` nor `baseline`. */
 export type RowItem = Configuration & {
@@ -30,9 +30,10 @@ export function distinctLabelsOf<T extends RowItem>(
   const partsOf = (item: T) => item.setting?.split(', ') ?? [];
   return [...groupBy(items, faultLabels(items, nameOf))].flatMap(([label, tied]) => {
     const isShared = (part: string) => tied.every((item) => partsOf(item).includes(part));
+    const sharedParts = tied.slice(0, 1).flatMap(partsOf).filter(isShared);
     return tied.map((item): [T, string] => [
       item,
-      joinWithCommas(label, ...partsOf(item).filter((part) => !isShared(part))),
+      joinWithCommas(label, ...partsOf(item).filter((part) => !sharedParts.includes(part))),
     ]);
   });
 }
@@ -43,6 +44,13 @@ export function withCommonAmount<T extends Configuration>(item: T, faults: reado
     (other) => levelKey(other) === levelKey(item) && other.severity !== item.severity,
   );
   return differs ? { ...item, severity: null } : item;
+}
+
+/** Keeps one configuration for each fault, role and level. A sweep has hundreds of configurations, but few of these. */
+export function distinctLevels<T extends Configuration>(faults: readonly T[]): T[] {
+  const keyOf = (fault: T) =>
+    [fault.fault, formatFaultVariant(fault), roleOf(fault), levelKey(fault), fault.severity].join();
+  return [...new Map(faults.map((fault) => [keyOf(fault), fault])).values()];
 }
 
 /** The same fault on the same role, at any level and in any system. */

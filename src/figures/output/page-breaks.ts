@@ -16,10 +16,16 @@ export async function renderParts(
   const parts: Rendered[] = [];
   let partCount = 1;
 
-  // For a larger font, `renderAtWidth` asks for a narrower layout. Only its last call gives the true count.
-  const nextPartSpec = (layoutPx: number): Spec => {
+  const specs = new Map<number, Spec>();
+  const wholeSpec = (layoutPx: number): Spec => {
     const spec = figure.spec(result, layoutPx);
     refuseUnknownFields(spec, figure.name);
+    return spec;
+  };
+
+  // For a larger font, `renderAtWidth` asks for a narrower layout. Only its last call gives the true count.
+  const nextPartSpec = (layoutPx: number): Spec => {
+    const spec = specs.getOrInsertComputed(layoutPx, wholeSpec);
     const pages = pagesOfSpec(spec, pageHeight(width, layoutPx));
     partCount = pages.length;
     const note = partCount > 1 && !withoutNotes ? `Part: ${parts.length + 1} of ${partCount}` : undefined;

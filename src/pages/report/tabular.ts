@@ -18,7 +18,7 @@ export class ShownNumber {
 
 /** Makes a table with a row for each object. Leaves out empty columns, nested objects and duplicate rows. */
 export function toTabular(objects: readonly object[]): Tabular {
-  const records = objects as readonly Readonly<Record<string, unknown>>[];
+  const records = [...new Set(objects)] as readonly Readonly<Record<string, unknown>>[];
   const names = [...new Set(records.flatMap(Object.keys))].filter((name) =>
     records.some((row) => toCell(row[name]) !== null),
   );

@@ -11,7 +11,9 @@ export function baselineOnSameMachine<T extends MeasuredConfiguration>(
   candidates: readonly T[],
 ): T | undefined {
   if (configuration.fault === NO_FAULT) return undefined;
-  const sameMachine = candidates.filter(({ machine }) => machine === configuration.machine);
+  const sameMachine = candidates.filter(
+    ({ fault, machine }) => fault === NO_FAULT && machine === configuration.machine,
+  );
   const sameSession = sameMachine.filter(({ session }) => session === configuration.session);
   const mostTrialsFirst = sameMachine.toSorted((a, b) => b.trials.length - a.trials.length);
   return baselineOf(configuration, sameSession) ?? baselineOf(configuration, mostTrialsFirst);

@@ -39,7 +39,7 @@ import {
   sentences,
 } from '../text/captions.js';
 import { formatCaveat } from '../text/caveats.js';
-import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
+import { NO_FAULT_NAMES, systemLabeller } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { type ChosenFaults, everyFault, type FaultItem, withBaselines } from './choice.js';
 import { rowLabels } from './labels.js';
@@ -60,12 +60,13 @@ export function faultCaption(
   const { means, outages, available, choices } = faults;
   const all = everyFault(faults);
   const labelOf = rowLabels(faults);
+  const systemOf = systemLabeller(all, choices);
   const hasSystems = bySystem(all).length > 1;
   const hasRoles = ROLES.filter((role) => all.some((item) => roleOf(item) === role)).length > 1;
   const nameOf = (item: FaultItem) => {
     const namesRole = hasRoles && ![NO_FAULT, CONTROL_FAULT, 'cpu-contention'].includes(item.fault);
     const label = namesRole ? labelOnRole(labelOf(item), targetOf(item)) : labelOf(item);
-    return joinWithCommas(label, hasSystems && systemLabel(item, all, choices));
+    return joinWithCommas(label, hasSystems && systemOf(item));
   };
   const [loss] = outages.toSorted(worstFirst);
   const findings = [

@@ -1,7 +1,7 @@
 // Load curves whose loads differ from the baseline's. Each system has a panel, whose legend compares the peaks.
 
 import { groupBy } from '../../../common/group.js';
-import { faultLabel, joinWithCommas } from '../../../format/phrases.js';
+import { joinWithCommas } from '../../../format/phrases.js';
 import { formatRatio, formatRatioValue } from '../../../format/ratio.js';
 import { bySystem } from '../../../results/derived/systems.js';
 import type { PeakComparison } from '../../../results/performance/peaks.js';
@@ -14,7 +14,7 @@ import { amountText, THROUGHPUT } from '../statistic.js';
 import { MAX_CURVES } from '../styles.js';
 import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
 import type { FaultPlot } from './choice.js';
-import { finalLabel } from './labels.js';
+import { finalLabeller } from './labels.js';
 
 interface PeakPanel {
   heading: string;
@@ -56,7 +56,8 @@ function peakPanels(plot: FaultPlot): PeakPanel[] {
     .sort(
       (a, b) => a.peak.systemNumber - b.peak.systemNumber || means.indexOf(a.peak) - means.indexOf(b.peak),
     );
-  const nameOf = ({ peak }: PeakComparison) => finalLabel(peak, faultLabel(peak), plot);
+  const labelOf = finalLabeller(plot);
+  const nameOf = ({ peak }: PeakComparison) => labelOf(peak);
   const names = [...new Set(comparisons.map(nameOf))];
 
   const byBaseline = [...groupBy(comparisons, ({ baselinePoints }) => baselinePoints).values()];

@@ -39,19 +39,18 @@ export function faultRows(faults: ChosenFaults, labelOf: Labeller, withRoleHeadi
       ...rows.map((row) => ({ ...row, isUnderNoBaseline: true })),
     ];
   });
-  return allRows.map((row) => ({
-    ...row,
-    atOtherLoads: row.items.flatMap((item) => atOtherLoads(item, faults.inDataset ?? [])),
-  }));
+  const atOtherLoads = otherLoadFinder(faults.inDataset ?? []);
+  return allRows.map((row) => ({ ...row, atOtherLoads: row.items.flatMap(atOtherLoads) }));
 }
 
-function atOtherLoads(item: FaultItem, all: readonly ConfigurationSummary[]): ConfigurationSummary[] {
-  if (isRemark(item)) return [];
+function otherLoadFinder(all: readonly ConfigurationSummary[]): (item: FaultItem) => ConfigurationSummary[] {
   const keyOf = (summary: ConfigurationSummary) =>
     [faultName(summary), summary.kind, summary.workload, variantOf(summary)].join();
-  const key = keyOf(item);
-  const otherLoads = all.filter((other) => isMeasured(other) && loadOf(other) !== loadOf(item));
-  return otherLoads.filter((other) => keyOf(other) === key);
+  const atAllLoads = groupBy(all.filter(isMeasured), keyOf);
+  return (item) => {
+    if (isRemark(item)) return [];
+    return atAllLoads.get(keyOf(item))?.filter((other) => loadOf(other) !== loadOf(item)) ?? [];
+  };
 }
 
 interface BaselineGroup {

@@ -8,7 +8,7 @@ import { roleOf } from '../../../results/performance/order.js';
 import { type ConfigurationSummary, isMeasured } from '../../../results/performance/summaries.js';
 import { type Choices, relabel } from '../choices.js';
 import { baselinesOf } from '../faults/choice.js';
-import { NO_FAULT_NAMES, systemLabel } from '../text/names.js';
+import { NO_FAULT_NAMES, systemLabeller } from '../text/names.js';
 import { withoutRareWrites } from '../text/operation-types.js';
 import { type LoadSeries, variantOf, withDistinctLabels } from './panels.js';
 
@@ -27,8 +27,9 @@ export function faultSweeps(faults: readonly ConfigurationSummary[], choices: Ch
     const label = relabel(choices, faultLabel(point));
     return roleOf(point) === 'control' ? label : labelOnRole(label, targetOf(point));
   };
+  const systemOf = systemLabeller(points, choices);
   const labelOf = (point: ConfigurationSummary) =>
-    joinWithCommas(hasSystems && systemLabel(point, points, choices), hasVariants && variantOf(point));
+    joinWithCommas(hasSystems && systemOf(point), hasVariants && variantOf(point));
   return [...groupBy(points, headingOf)].map(([heading, own]) => {
     const curves = groupByCurve(bySystem(own).flat(), false);
     const series = curves.flatMap((curve) => (curve[0] ? { label: labelOf(curve[0]), points: curve } : []));

@@ -13,7 +13,7 @@ import { valueAxis } from '../layout/value-axis.js';
 import { type LevelRow, MIN_LEVELS } from '../levels/grid.js';
 import { warningsOf } from '../levels/warnings.js';
 import type { DrawnStatistic } from '../statistic.js';
-import { systemLabel } from '../text/names.js';
+import { systemLabeller } from '../text/names.js';
 import { kindsIn } from '../text/operation-types.js';
 import { loadText } from './panels.js';
 
@@ -41,9 +41,10 @@ export function parameterSweep(
   const hasSystems = bySystem(means).length > 1;
   const hasFaults = new Set(means.map(faultLabel)).size > 1;
   const hasLoads = new Set(means.map(loadOf)).size > 1;
+  const systemOf = systemLabeller(means, choices);
   const prefixOf = (mean: ConfigurationSummary) =>
     joinWithCommas(
-      hasSystems && systemLabel(mean, means, choices),
+      hasSystems && systemOf(mean),
       hasFaults && faultLabelOf(mean),
       hasLoads && loadOf(mean) > 0 && loadText(mean),
     );

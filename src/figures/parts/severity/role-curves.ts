@@ -1,7 +1,7 @@
 // Which faults on one role are drawn as curves against their severity or a parameter, and which stay bars.
 
 import { uncapitalize } from '../../../common/capitalize.js';
-import { faultLabel, formatFault, joinWithCommas } from '../../../format/phrases.js';
+import { formatFault, joinWithCommas } from '../../../format/phrases.js';
 import { formatRatio, ratioUnitOf } from '../../../format/ratio.js';
 import { isOwnLoad } from '../../../results/core/run-filters.js';
 import { isZeroLevel } from '../../../results/derived/baseline.js';
@@ -11,7 +11,7 @@ import type { ConfigurationSummary } from '../../../results/performance/summarie
 import { CONTROL_FAULT } from '../../../vocabulary/faults.js';
 import { asksForBars, labelFor, type Names, relabel } from '../choices.js';
 import { everyFault, type FaultPlot, withBaselines } from '../faults/choice.js';
-import { finalLabel } from '../faults/labels.js';
+import { finalLabeller } from '../faults/labels.js';
 import { faultCurves } from '../faults/peak-curves.js';
 import { faultStrips } from '../faults/plot.js';
 import type { Strip } from '../layout/layout.js';
@@ -51,7 +51,14 @@ export function roleStrips(plot: RolePlot, width: number): Strip[] {
   return [...grid, ...faultStrips(bars, width), ...warningLines(onLoadCurves, width)];
 }
 
+/** The picture, its heading, its numbers and both captions each ask for the curves. */
+const curvesByPlot = new WeakMap<RolePlot, RoleCurves | undefined>();
+
 export function roleCurves(plot: RolePlot): RoleCurves | undefined {
+  return curvesByPlot.getOrInsertComputed(plot, findCurves);
+}
+
+function findCurves(plot: RolePlot): RoleCurves | undefined {
   const { choices, means, levelsOf } = plot;
   const refersToBars = asksForBars(choices) || choices.xRange || labelFor(choices, means.flatMap(levelNames));
   if (refersToBars || (!levelsOf && faultCurves(plot).length > 0)) return undefined;
@@ -72,7 +79,7 @@ function severityCurves(plot: RolePlot): RoleCurves | undefined {
 
 function parameterCurves(plot: RolePlot): RoleCurves | undefined {
   const { choices, statistic } = plot;
-  const labelOf = (summary: ConfigurationSummary) => finalLabel(summary, faultLabel(summary), plot);
+  const labelOf = finalLabeller(plot);
   const sweep =
     parameterSweep(plot.means, choices) && parameterSweep(withBaselines(plot.means), choices, labelOf);
   if (!sweep) return undefined;
