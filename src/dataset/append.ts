@@ -6,7 +6,7 @@ import type { Column } from './schema.js';
 const { DuckDBDataChunk, DuckDBDataChunkWriter, JSToDuckDBValueConverter } = duckdb;
 
 interface WithColumns {
-  readonly columns: readonly Pick<Column, 'name' | 'type'>[];
+  readonly columns: readonly { readonly name: string; readonly type: string }[];
 }
 
 export async function createTable(
@@ -51,7 +51,9 @@ export function appendNumbers(appender: DuckDBAppender, columns: readonly Number
   // one chunk is reused for all rows, because Node is slow to free the memory of old chunks
   const chunk = DuckDBDataChunk.create(columns.map((_, i) => appender.columnType(i)));
   for (let from = 0; from < columns[0]!.length; from += MAX_CHUNK_ROWS) {
-    chunk.rowCount = Math.min(MAX_CHUNK_ROWS, columns[0]!.length - from);
+    const rowCount = Math.min(MAX_CHUNK_ROWS, columns[0]!.length - from);
+    // setting it makes the chunk allocate its vectors again
+    if (chunk.rowCount !== rowCount) chunk.rowCount = rowCount;
     for (const [i, values] of columns.entries()) {
       // `setColumns` would copy the numbers one by one, which takes longer than parsing them
       const vector = chunk.getColumnVector(i) as unknown as NumberVector;

@@ -51,22 +51,23 @@ export interface RunToRead {
 
 /**
  * Starts to read the table `requests` for some runs, in one pass. `filter` is SQL that selects the runs. DuckDB reads ahead on its own
- * threads. The returned function gives the kinds that each run has, and must be called before any other query.
+ * threads. The returned function gives the kinds that each run has, and must be called before any other query. It
+ * overwrites the arrays that it is given, because V8 collects all garbage after every few megabytes of new ones.
  */
 export async function startReadingRequests(
   { connection }: Duck,
   runs: readonly RunToRead[],
   filter: string,
-): Promise<() => Promise<RequestArrays[][]>> {
+): Promise<(spare: RequestArrays[]) => Promise<RequestArrays[][]>> {
   const statement = await connection.prepare(requestsSql(runs, filter));
   const streaming = statement.stream();
   streaming.catch(() => {}); // thrown below
-  return async () => {
+  return async (spare) => {
     try {
       const arrays: RequestArrays[][] = runs.map(() => []);
       using result = await streaming;
       for (let chunk = await result.fetchChunk(); chunk?.rowCount; chunk = await result.fetchChunk()) {
-        addChunk(chunk, runs, arrays);
+        addChunk(chunk, runs, arrays, spare);
         chunk.reset(); // Node is slow to free the memory of old chunks
       }
       if (result.returnType !== INVALID_RESULT) return arrays.map((kinds) => kinds.filter(Boolean));
@@ -100,7 +101,12 @@ function requestsSql(runs: readonly RunToRead[], filter: string): string {
 }
 
 /** Skips the rows whose run is -1. */
-function addChunk(chunk: DuckDBDataChunk, runs: readonly RunToRead[], arrays: RequestArrays[][]): void {
+function addChunk(
+  chunk: DuckDBDataChunk,
+  runs: readonly RunToRead[],
+  arrays: RequestArrays[][],
+  spare: RequestArrays[],
+): void {
   const integers = (column: number) => numbersOf(chunk.getColumnVector(column)) as Int32Array;
   const doubles = (column: number) => numbersOf(chunk.getColumnVector(column)) as Float64Array;
   const [run, kind, outcome, client, attempts] = [
@@ -115,7 +121,7 @@ function addChunk(chunk: DuckDBDataChunk, runs: readonly RunToRead[], arrays: Re
   for (let i = 0, rows = chunk.rowCount; i < rows; i++) {
     if (run[i]! < 0) continue;
     const kinds = arrays[run[i]!]!;
-    kinds[kind[i]!] ??= emptyArrays(REQUEST_KINDS[kind[i]!]!, runs[run[i]!]!.capacity);
+    kinds[kind[i]!] ??= emptyArrays(REQUEST_KINDS[kind[i]!]!, runs[run[i]!]!.capacity, spare);
     const to = kinds[kind[i]!]!;
     const at = to.length++;
     to.due[at] = due[i]!;
@@ -141,7 +147,15 @@ function causeReader(chunk: DuckDBDataChunk): (i: number, causes: Cause[]) => nu
 }
 
 /** Places that stay unused take no memory, because the system provides a page when it is first written. */
-function emptyArrays(kind: RequestKind, capacity: number): RequestArrays {
+function emptyArrays(kind: RequestKind, capacity: number, spare: RequestArrays[]): RequestArrays {
+  const causes = [{ reason: null, error_class: null }];
+  const index = spare.findIndex((arrays) => arrays.kind === kind && arrays.due.length >= capacity);
+  const [used] = index < 0 ? [] : spare.splice(index, 1);
+  if (used) {
+    used.outcome.fill(OK, 0, used.length);
+    used.cause.fill(0, 0, used.length);
+    return { ...used, length: 0, causes };
+  }
   return {
     kind,
     length: 0,
@@ -152,6 +166,6 @@ function emptyArrays(kind: RequestKind, capacity: number): RequestArrays {
     attempts: new Int32Array(capacity),
     outcome: new Uint8Array(capacity),
     cause: new Uint16Array(capacity),
-    causes: [{ reason: null, error_class: null }],
+    causes,
   };
 }

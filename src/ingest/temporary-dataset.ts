@@ -40,6 +40,7 @@ export async function temporaryDataset(
       out: folder,
       signal,
       selects: true,
+      isTemporary: true,
     });
     const { selecting = [] } = report;
     const failedRuns = report.runs.filter(({ status }) => status === 'failed');

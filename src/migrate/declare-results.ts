@@ -6,7 +6,7 @@ import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ONLY_TOTALS } from '../results/core/run-filters.js';
 import { RESULTS } from '../results/index.js';
 import { withSilentSeconds } from '../results/seconds.js';
-import { RESULT_TABLES } from '../results/store/tables.js';
+import { MAY_READ_REQUESTS, RESULT_TABLES } from '../results/store/tables.js';
 import { completedImpactSql, declareDisruptionOfSeconds, OUTDATED_OWN_LOADS } from './impact-1.js';
 import { declareCorrectedWindows, withCorrectedWindows } from './overrun-windows.js';
 import { defineResultsOfFormat1 } from './results-1.js';
@@ -16,6 +16,11 @@ import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 /** The full name finds all runs, even if a temporary table hides those of other databases. */
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
   AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AND NOT ${ONLY_TOTALS}`;
+
+function completedSql(result: Result, sql: string): string {
+  if (result === RESULTS.service_levels) return withCorrectedWindows(sql);
+  return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
+}
 
 /**
  * Declares the results of a dataset. Their rows are stored, or computed from requests, or converted from the tables of older datasets.
@@ -49,8 +54,10 @@ export function declareResults(
     const outdatedRows = `stored_${name} WHERE NOT ${isCurrentSql(result)} AND definition <> ${TRANSLATED_VERSION}`;
     const isCurrent = isStored(result) && (isUpToDate || !(await hasRows(catalog, outdatedRows)));
     // Runs with requests get freshly computed rows, and the other runs keep their stored rows.
-    if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
+    const isPartial = isStored(result) && mayMixVersions && !(hasNewTables && isCurrent);
+    if (isPartial || (result.replacesRequests && format > 1))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
+    if (result === RESULTS.outage_intervals && !isCurrent) return computed;
     if (result === RESULTS.impact && (!isCurrent || (await hasRows(catalog, OUTDATED_OWN_LOADS))))
       return completedImpactSql(computed);
     if (isCurrent || (isStored(result) && from === 'requests' && (await lacksRequests()))) return stored;
@@ -61,10 +68,11 @@ export function declareResults(
   for (const result of RESULT_TABLES) {
     if (result === RESULTS.impact) declareDisruptionOfSeconds(catalog);
     if (result === RESULTS.service_levels) declareCorrectedWindows(catalog, sourceOf);
-    catalog.declareView(result.name, async () => {
+    // a list of all tables must not read the requests
+    const declare = MAY_READ_REQUESTS.includes(result) ? catalog.declareHelper : catalog.declare;
+    declare(result.name, async (earlier) => {
       const sql = recomputed.includes(result) ? rowsSql(result) : await sourceOf(result);
-      if (result === RESULTS.service_levels) return withCorrectedWindows(sql);
-      return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
+      await earlier.query(`CREATE VIEW ${result.name} AS ${completedSql(result, sql)}`);
     });
   }
 }

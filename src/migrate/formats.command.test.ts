@@ -40,6 +40,7 @@ const RESULT_FILES = [
   'latencies.parquet',
   'latency_heat.parquet',
   'node_usage.csv',
+  'outage_intervals.csv',
   'recovery.csv',
   'seconds.parquet',
   'service_levels.csv',

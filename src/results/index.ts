@@ -3,6 +3,7 @@ import { impact } from './impact.js';
 import { latencies } from './latencies.js';
 import { latencyHeat } from './latency-heat.js';
 import { nodeUsage } from './node-usage.js';
+import { outageIntervals } from './outage-intervals.js';
 import { recovery } from './recovery.js';
 import { seconds } from './seconds.js';
 import { serviceLevels } from './service-levels.js';
@@ -19,4 +20,5 @@ export const RESULTS = {
   service_levels: serviceLevels,
   timelines,
   impact,
+  outage_intervals: outageIntervals,
 } as const;

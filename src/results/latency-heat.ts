@@ -20,6 +20,7 @@ export const latencyHeat = result({
   key: ['time_s', 'from_ms'],
   large: true,
   mayMixVersions: true, // no figure compares runs in this table
+  replacesRequests: true,
   columns: [
     amount('time_s', 's', 'Start of the span, from the start of the workload'),
     amount('width_s', 's', 'Length of the span: 0.5 s, or 1 s if the run is longer than 40 s'),
@@ -30,6 +31,9 @@ export const latencyHeat = result({
   digests: [CELLS],
   perRun: `SELECT *, 10 ** (range / ${RANGES_PER_DECADE}.0) AS from_ms, 10 ** ((range + 1) / ${RANGES_PER_DECADE}.0) AS to_ms FROM digest_heat`,
 });
+
+/** The rows in the dataset's file. A query of `latency_heat` also computes those of the other runs, from all their requests. */
+export const STORED_HEAT = 'stored_latency_heat';
 
 function countCells({ kinds, duration_s }: RunRequests): object[] {
   const width_s = duration_s > 40 ? 1 : 0.5;

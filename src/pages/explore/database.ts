@@ -5,7 +5,7 @@ import { UserError } from '../../common/errors.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import type { Duck } from '../../dataset/duck.js';
 import { createFlatTables, type FlatCounts, restrictFiles } from '../../dataset/flat.js';
-import { type Dataset, INVALID_RESULT, openTables } from '../../dataset/open.js';
+import { type Dataset, type Definitions, INVALID_RESULT, openTables } from '../../dataset/open.js';
 import { defineDataset } from '../../open/dataset.js';
 import type { Tabular } from '../report/tabular.js';
 
@@ -28,13 +28,12 @@ export async function openExplorerData(
   let additions!: Omit<ExplorerData, keyof Dataset>;
   const data = await openTables(folder, async (duck, path, queue) => {
     const definitions = await defineDataset(duck, path, database);
-    // nothing can be defined once the files are restricted
     await definitions.catalog.defineAll();
     const { resources } = await readDataPackage(path);
     const counts = await createFlatTables(duck, maxOperations);
     additions = {
       ...counts,
-      select: (sql, signal) => queue.enqueue(() => select(duck, definitions.rewrite(sql)), signal),
+      select: (sql, signal) => queue.enqueue(() => select(definitions, sql), signal),
     };
     const files = resources.map((one) => join(path, one.path));
     await restrictFiles(duck, path, files);
@@ -47,7 +46,10 @@ export async function openExplorerData(
   return { ...data, ...additions, close };
 }
 
-async function select(duck: Duck, sql: string): Promise<Tabular> {
+async function select({ catalog, rewrite }: Definitions, userSql: string): Promise<Tabular> {
+  const { duck } = catalog;
+  const sql = rewrite(userSql);
+  if (sql === userSql) await catalog.defineNamed(sql);
   await requireSelect(duck, sql);
   using reader = await orUserError(duck.connection.streamAndReadUntil(sql, MAX_ROWS + 1));
   // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error

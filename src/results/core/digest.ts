@@ -21,7 +21,7 @@ export interface RunRequests
 export interface Digest<Input = never> {
   readonly name: string;
   /** All but `run_id`, which is added. */
-  readonly columns: readonly Pick<Column, 'name' | 'type'>[];
+  readonly columns: readonly { readonly name: string; readonly type: string }[];
   /** A query with a column `run_id`. `rowsOf` gets the rows of its run. */
   readonly inputs?: string;
   rowsOf(run: RunRequests, inputs: readonly Input[]): readonly object[];

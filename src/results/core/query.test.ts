@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
-import { cached, MissingData } from './query.js';
+import { cached, cachedQuery, MissingData } from './query.js';
 
 const data = { query: async () => [] };
 
@@ -18,4 +18,25 @@ test('missing data is not looked for again', async () => {
   await assert.rejects(answer(data), MissingData);
   await assert.rejects(answer(data), MissingData);
   assert.equal(query.mock.calls.length, 1);
+});
+
+test('a cached query runs once for each dataset and each set of values, and its rows can be changed', async () => {
+  const asked = [];
+  const datasetOf = (name) => ({
+    async query(_sql, { start }) {
+      asked.push([name, start]);
+      return [{ start }];
+    },
+  });
+  const [a, b] = [datasetOf('a'), datasetOf('b')];
+  const [row] = await cachedQuery(a, 'select $start', { start: 1n });
+  row.start = 0;
+  assert.deepEqual(await cachedQuery(a, 'select $start', { start: 1n }), [{ start: 1n }]);
+  await cachedQuery(a, 'select $start', { start: 2n });
+  await cachedQuery(b, 'select $start', { start: 1n });
+  assert.deepEqual(asked, [
+    ['a', 1n],
+    ['a', 2n],
+    ['b', 1n],
+  ]);
 });

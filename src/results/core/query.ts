@@ -33,3 +33,18 @@ export function cached<A>(query: (data: Queryable) => Promise<A>): (data: Querya
     return answer;
   };
 }
+
+const queriesOf = cached(async () => new Map<string, (data: Queryable) => Promise<object[]>>());
+
+/** Runs a query once for each dataset. It is for those that read all requests of a run, because pages draw a figure up to three times. */
+export async function cachedQuery<R extends object>(
+  data: Queryable,
+  sql: string,
+  values?: Record<string, string | number | bigint>,
+): Promise<R[]> {
+  const queries = await queriesOf(data);
+  const key = JSON.stringify([sql, values], (_, value) => (typeof value === 'bigint' ? `${value}n` : value));
+  const query = queries.getOrInsertComputed(key, () => cached(() => data.query(sql, values)));
+  // a caller may change its rows
+  return (await query(data)).map((row) => ({ ...row }) as R);
+}

@@ -1,6 +1,5 @@
 import { groupBy } from '../../common/group.js';
 import { cached } from '../core/query.js';
-import { OUTAGE_INTERVALS } from '../outage/outage.js';
 
 /** Times are in seconds from the start of the load. */
 export interface OutageInterval {
@@ -10,8 +9,10 @@ export interface OutageInterval {
   fault_s: number;
 }
 
-/** Returns the intervals of the runs whose requests are stored. */
+/** Returns the intervals by run. Before format 6, they were lost when a run's requests were left out. */
 export const outageIntervals = cached(async (data): Promise<ReadonlyMap<string, OutageInterval[]>> => {
-  const intervals = await data.query<OutageInterval>(`FROM ${OUTAGE_INTERVALS.name} ORDER BY run_id, from_s`);
+  const intervals = await data.query<OutageInterval>(
+    'SELECT run_id, from_s, to_s, fault_s FROM outage_intervals ORDER BY run_id, from_s',
+  );
   return groupBy(intervals, ({ run_id }) => run_id);
 });

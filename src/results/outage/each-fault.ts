@@ -1,5 +1,5 @@
 import { type Digest, digestColumns } from '../core/digest.js';
-import { OUTAGE } from './outage.js';
+import { OUTAGE, OUTAGE_COLUMNS } from './outage.js';
 import { HEALTHY } from './rules.js';
 import { windowOf } from './window.js';
 
@@ -11,7 +11,7 @@ interface Fault {
 /** The disruption after each of the stated faults of an imported run that has several. Each is told as if it were a run of its own. */
 export const EACH_FAULT: Digest<{ workers: number | null; faults: string }> = {
   name: 'digest_each_fault',
-  columns: [...digestColumns({ fault_no: 'INTEGER', inject_at_s: 'DOUBLE' }), ...OUTAGE.columns],
+  columns: [...digestColumns({ fault_no: 'INTEGER', inject_at_s: 'DOUBLE' }), ...OUTAGE_COLUMNS],
   inputs: `SELECT run_id, workers::INTEGER AS workers, faults FROM runs WHERE source = 'imported' AND faults IS NOT NULL`,
   rowsOf(run, inputs) {
     const faults: Fault[] = inputs[0] ? JSON.parse(inputs[0].faults) : [];

@@ -14,41 +14,32 @@ import { sustainedErrors } from './sustained.js';
 import { windowOf } from './window.js';
 
 /** The columns of `impact` that tell for how long a run was disrupted, how deeply, and how that ended. */
+export const OUTAGE_COLUMNS = digestColumns({
+  disruption_s: 'DOUBLE',
+  reads_hit: 'DOUBLE',
+  writes_hit: 'DOUBLE',
+  requests_hit: 'DOUBLE',
+  longest_down_s: 'DOUBLE',
+  back_s: 'DOUBLE',
+  recovered: 'BOOLEAN',
+  healthy_before: 'BOOLEAN',
+  until_lift: 'BOOLEAN',
+  ending: 'VARCHAR',
+  share_before: 'DOUBLE',
+  share_after: 'DOUBLE',
+  latency_before_ms: 'DOUBLE',
+  latency_after_ms: 'DOUBLE',
+});
+
 export const OUTAGE: Digest<{ workers: number | null; return_at_s?: number | null }> = {
   name: 'digest_disruption',
-  columns: digestColumns({
-    disruption_s: 'DOUBLE',
-    reads_hit: 'DOUBLE',
-    writes_hit: 'DOUBLE',
-    requests_hit: 'DOUBLE',
-    longest_down_s: 'DOUBLE',
-    back_s: 'DOUBLE',
-    recovered: 'BOOLEAN',
-    healthy_before: 'BOOLEAN',
-    until_lift: 'BOOLEAN',
-    ending: 'VARCHAR',
-    share_before: 'DOUBLE',
-    share_after: 'DOUBLE',
-    latency_before_ms: 'DOUBLE',
-    latency_after_ms: 'DOUBLE',
-  }),
+  columns: [...OUTAGE_COLUMNS, { name: 'intervals', type: 'STRUCT(from_s DOUBLE, to_s DOUBLE)[]' }],
   inputs: 'SELECT run_id, workers::INTEGER AS workers, return_at_s FROM runs',
   rowsOf(run, [input]) {
     const returnS = input?.return_at_s;
     const ofFault = returnS ? { ...windowOf(run, 0, returnS * 1e9), liftNs: null } : run;
     const load = withoutRoutineStalls(loadOf(ofFault, input?.workers ?? null));
     return load.cells.length === 0 ? [] : [outageOf(load)];
-  },
-};
-
-/** When each part of the disruption was. It is not stored. */
-export const OUTAGE_INTERVALS: typeof OUTAGE = {
-  ...OUTAGE,
-  name: 'digest_outage_intervals',
-  columns: digestColumns({ from_s: 'DOUBLE', to_s: 'DOUBLE', fault_s: 'DOUBLE' }),
-  rowsOf(run, inputs) {
-    const [{ intervals = [] } = {}] = OUTAGE.rowsOf(run, inputs) as OutageRow[];
-    return intervals.map((interval) => ({ ...interval, fault_s: (run.faultNs ?? 0) / 1e9 }));
   },
 };
 

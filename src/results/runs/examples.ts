@@ -6,6 +6,7 @@ import { cached, MissingData, type Queryable } from '../core/query.js';
 import { mainSetup, USABLE } from '../core/run-filters.js';
 import { isZeroLevel } from '../derived/baseline.js';
 import { outageS, type RunImpact, worstRunFirst } from '../derived/impacts.js';
+import { STORED_HEAT } from '../latency-heat.js';
 import { allRuns } from './run.js';
 
 interface Candidate
@@ -77,7 +78,7 @@ async function candidates(data: Queryable): Promise<Candidate[]> {
     `SELECT impact.*, scenario, fault, severity, target_role, database, database_label, arrivals,
        concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,
        run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests,
-       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM latency_heat) AS can_draw
+       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM ${STORED_HEAT}) AS can_draw
      FROM runs JOIN impact USING (run_id)
      WHERE ${USABLE} OR lost_writes > 0
      ORDER BY campaign = $campaign DESC, debian_release = $debian_release DESC, trial, run_id`,

@@ -5,6 +5,7 @@ import type { RequestKind } from '../../vocabulary/attempts.js';
 import { LATE_SECONDS_SQL } from '../core/late-seconds.js';
 import { cached, type Queryable } from '../core/query.js';
 import { impactByRun } from '../derived/impacts.js';
+import { STORED_HEAT } from '../latency-heat.js';
 import { isHarmlessSql } from './request-points.js';
 import type { Mark } from './run.js';
 
@@ -85,7 +86,7 @@ export async function runsOverTime(
     (id) => stored.has(id) && impacts.get(id)?.lost_writes,
   );
   const heat = await rowsOf<RunOverTime['heat'][number]>(
-    `SELECT run_id, time_s, width_s, from_ms, to_ms, operations::DOUBLE AS operations FROM latency_heat
+    `SELECT run_id, time_s, width_s, from_ms, to_ms, operations::DOUBLE AS operations FROM ${STORED_HEAT}
      WHERE ${IS_CHOSEN} ORDER BY run_id, from_ms, time_s`,
     (id) => !stored.has(id),
   );

@@ -1,6 +1,7 @@
 import { checkedWritesSql } from '../../dataset/checked-writes.js';
 import type { RequestKind } from '../../vocabulary/attempts.js';
-import { MissingData, type Queryable } from '../core/query.js';
+import { cachedQuery, MissingData, type Queryable } from '../core/query.js';
+import { STORED_HEAT } from '../latency-heat.js';
 import type { RunDetails } from './run.js';
 
 export interface RequestPoint {
@@ -27,7 +28,8 @@ export const isHarmlessSql = (dueS: string, lengthS: string): string =>
  * The top cell of a column gives its slowest. The others give an arbitrary one, because their slowest would line up in bands.
  */
 export async function requestPoints(data: Queryable, run: RunDetails): Promise<RequestPoint[]> {
-  const points = await data.query<RequestPoint>(
+  const points = await cachedQuery<RequestPoint>(
+    data,
     `WITH waits AS (
        SELECT kind, (due_ns - $start::BIGINT) / 1e9 AS due_s, if(outcome = 'ok', greatest(done_ns - due_ns, 1000) / 1e6, NULL) AS wait_ms
        FROM requests WHERE run_id = $run AND (${isHarmlessSql('(due_ns - $start::BIGINT) / 1e9', '$length')}) IS NOT TRUE
@@ -60,7 +62,7 @@ export async function requestPoints(data: Queryable, run: RunDetails): Promise<R
 
 export function heatCells(data: Queryable, { run_id }: RunDetails) {
   return data.query<Record<'time_s' | 'width_s' | 'from_ms' | 'to_ms' | 'operations', number>>(
-    `SELECT time_s, width_s, from_ms, to_ms, operations::DOUBLE AS operations FROM latency_heat
+    `SELECT time_s, width_s, from_ms, to_ms, operations::DOUBLE AS operations FROM ${STORED_HEAT}
      WHERE run_id = $run ORDER BY time_s, from_ms`,
     { run: run_id },
   );

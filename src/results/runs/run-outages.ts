@@ -65,7 +65,7 @@ function costS(impact: RunImpact): number | null {
   return impact.disruption_s === null && outageS(impact) <= LATE_AFTER_S ? 0 : outageS(impact);
 }
 
-/** If the requests are not stored, all time until the recovery stands in. */
+/** If the intervals are not known, all time until the recovery stands in. */
 async function periodsOf(data: Queryable, run: Row<'runs'>, { back_s }: RunImpact): Promise<Pause[]> {
   const faultS = run.inject_at_s ?? 0;
   const whole = { from_s: faultS, to_s: back_s === null ? run.duration_s : faultS + back_s };

@@ -1,7 +1,7 @@
 // What became of the requests that were due at each time of a run.
 
 import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
-import type { Queryable } from '../core/query.js';
+import { cachedQuery, type Queryable } from '../core/query.js';
 import type { AlignedRun, TimeRange } from './time-series.js';
 
 export interface SentBin {
@@ -36,7 +36,7 @@ export async function sentRequests(
   stepS: number,
 ): Promise<SentBin[]> {
   const values = { run: run.run_id, zero: String(zeroS), first: String(fromS), last: String(toS) };
-  const ofRequests = await data.query<SentBin>(`FROM (${OF_REQUESTS}) WHERE ${IN_RANGE}`, {
+  const ofRequests = await cachedQuery<SentBin>(data, `FROM (${OF_REQUESTS}) WHERE ${IN_RANGE}`, {
     ...values,
     step: String(stepS),
   });

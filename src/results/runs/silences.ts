@@ -1,7 +1,7 @@
 // When the longest time without a response began and ended. The table `impact` has only its length.
 
 import { hasFlag } from '../../vocabulary/flags.js';
-import type { Queryable } from '../core/query.js';
+import { cachedQuery, type Queryable } from '../core/query.js';
 import type { AlignedRun, TimeRange } from './time-series.js';
 
 /** A shorter time without a response also occurs in healthy runs. */
@@ -36,7 +36,7 @@ export async function silenceOf(
   if (lengthS < MIN_SILENCE_S || hasFlag(run, 'whole_seconds')) return undefined;
   const times = { zero: zeroS, first: faultS, last: run.duration_s - zeroS, length: lengthS };
   const values = Object.fromEntries(Object.entries(times).map(([name, seconds]) => [name, String(seconds)]));
-  const [gap] = await data.query<Record<'fromS' | 'toS', number>>(SILENCE_SQL, {
+  const [gap] = await cachedQuery<Record<'fromS' | 'toS', number>>(data, SILENCE_SQL, {
     ...values,
     run: run.run_id,
   });

@@ -4,7 +4,7 @@ import { groupBy } from '../../common/group.js';
 import { literal } from '../../dataset/duck.js';
 import type { Row } from '../../dataset/schema.js';
 import { hasFlag } from '../../vocabulary/flags.js';
-import { cached, type Queryable } from '../core/query.js';
+import { cached, cachedQuery, type Queryable } from '../core/query.js';
 import { impactByRun } from '../derived/impacts.js';
 import { type Bin, downsample, EPSILON_S, mergeBins, sumOfBins } from './bins.js';
 
@@ -150,7 +150,8 @@ async function queryBins(
   });
   // the list of names lets DuckDB skip the other runs as it reads
   const names = binnings.map(({ run }) => literal(run.run_id));
-  const rows = await data.query<Bin & { binning: number }>(
+  const rows = await cachedQuery<Bin & { binning: number }>(
+    data,
     `WITH binnings (binning, run_id, zero_s, from_s, to_s, fine_s) AS (VALUES ${values.join(', ')})
      FROM (${sql}) WHERE run_id IN (${names.join(', ')}) ORDER BY binning, "fromS"`,
   );

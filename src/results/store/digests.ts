@@ -1,26 +1,38 @@
 import { groupBy } from '../../common/group.js';
 import { appendRows, createTable } from '../../dataset/append.js';
 import { batchesOf } from '../../dataset/batches.js';
-import { type Catalog, hasRows, untilSuccess } from '../../dataset/catalog.js';
+import { type Catalog, hasRows } from '../../dataset/catalog.js';
 import { KEYED_ATTEMPTS, writeCountsSql } from '../../dataset/checked-writes.js';
 import { type RequestArrays, startReadingRequests } from '../../dataset/request-arrays.js';
 import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
 import { DEFAULT_LATENESS, type Lateness, lateAfterNsOf } from '../core/lateness.js';
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
+import type { Result } from '../core/result.js';
 import { EACH_FAULT } from '../outage/each-fault.js';
-import { OUTAGE_INTERVALS } from '../outage/outage.js';
+import { OUTAGE } from '../outage/outage.js';
 import { createSeriesSummary, SERIES_SUMMARY } from '../series/summary-table.js';
 import { RESULT_TABLES } from './tables.js';
 
-const DIGESTS: readonly Digest<object>[] = [...new Set(RESULT_TABLES.flatMap(({ digests = [] }) => digests))];
+const digestsOf = (results: readonly Result[]): Digest<object>[] => [
+  ...new Set(results.flatMap(({ digests = [] }) => digests)),
+];
+
+/** Whoever needs one of these usually needs all, so they share one pass over the requests. */
+const USUAL_DIGESTS = digestsOf(RESULT_TABLES.filter(({ replacesRequests }) => !replacesRequests));
 
 /** Declares the tables that the SQL of results reads in place of the requests. */
 export function declareDigests(catalog: Catalog, lateness = DEFAULT_LATENESS): void {
-  const createAll = untilSuccess(() => createDigests(catalog, DIGESTS, lateness));
-  for (const { name } of DIGESTS) catalog.declareHelper(name, createAll);
-  for (const digest of [EACH_FAULT, OUTAGE_INTERVALS])
-    catalog.declareHelper(digest.name, () => createDigests(catalog, [digest], lateness));
+  const created = new Set<Digest<object>>();
+  for (const digest of [...digestsOf(RESULT_TABLES), EACH_FAULT])
+    catalog.declareHelper(digest.name, async () => {
+      if (created.has(digest)) return;
+      // a dataset that stores all results but `outage_intervals` needs no other digest
+      const isAlone = digest === OUTAGE || !USUAL_DIGESTS.includes(digest);
+      const missing = isAlone ? [digest] : USUAL_DIGESTS.filter((usual) => !created.has(usual));
+      await createDigests(catalog, missing, lateness);
+      for (const done of missing) created.add(done);
+    });
   catalog.declare(SERIES_SUMMARY.name, createSeriesSummary);
   catalog.declareHelper('digest_writes', createWriteCounts);
   catalog.declareHelper('digest_leaders', (earlier) =>
@@ -64,8 +76,8 @@ async function createDigests(
   for (const batch of [...batches, undefined]) {
     const finishReading = batch && (await startReadingRequests(duck, batch.runs, batch.filter));
     const summed = tables.map((table) => ({ ...table, rows: digestRows(table, previous) }));
-    previous = []; // frees its memory
-    if (batch && finishReading) previous = withRequests(batch.runs, await finishReading(), lateness);
+    const spare = previous.splice(0).flatMap(({ kinds }) => kinds);
+    if (batch && finishReading) previous = withRequests(batch.runs, await finishReading(spare), lateness);
     for (const { digest, columns, rows } of summed) await appendRows(duck, { columns }, digest.name, rows);
   }
 }

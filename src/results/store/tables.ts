@@ -10,10 +10,14 @@ export const RUN_TABLES: readonly TableDef[] = [...Object.values(TABLES), ...RES
 /** The inputs of other results. They are stored and can be queried, but neither the manual nor a list of tables shows them. */
 const INTERNAL_TABLES: readonly TableDef[] = [
   RESULTS.latency_heat,
+  RESULTS.outage_intervals,
   RESULTS.recovery,
   RESULTS.service_levels,
   RESULTS.timelines,
 ];
+
+/** A dataset may not store these for its runs with requests, so a query that names one may read all requests. */
+export const MAY_READ_REQUESTS: readonly Result[] = [RESULTS.latency_heat, RESULTS.outage_intervals];
 
 export const isDocumented = ({ name }: Pick<TableDef, 'name'>): boolean =>
   !INTERNAL_TABLES.some((table) => table.name === name);
