@@ -26,7 +26,7 @@ test('the summary of totals has their shares, and says what they cannot show', a
 });
 
 test('their README invents no latency, length or year', async () => {
-  const page = await packedPage(data, new Map());
+  const page = await withDataset(data, (opened) => packedPage(opened, new Map()));
   assert.ok(page.includes('| 25% | not measured | 3.0× |'));
   assert.ok(page.includes('| Run length | not recorded |'));
   assert.doesNotMatch(page, /1970/);

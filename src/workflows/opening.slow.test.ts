@@ -283,5 +283,5 @@ test('a new page starts with its answer, also in a package', async (context) => 
   await ingest({ paths: [join(folder, 'runs.csv')], out });
   const answer = /<!-- \/title -->\n\n<!-- answer -->\n.* leader .* leaves 40% .* follower .* leaves 80% /;
   assert.match((await pageFromData(out)).after, answer);
-  assert.match(await packedPage(out, new Map()), answer);
+  assert.match(await withDataset(out, (opened) => packedPage(opened, new Map())), answer);
 });

@@ -26,8 +26,8 @@ export async function withPaper(makeReadme: Writer, file: string, folder: string
   await confineIfReceived(paper);
   await requireSameResults(paper, folder);
   const files = filesOf(paper);
-  return async (source, attachments, filesFolder) => {
-    const readme = (await makeReadme(source, attachments, filesFolder)).replace(EARLIER_SECTION, '');
+  return async (data, attachments, filesFolder) => {
+    const readme = (await makeReadme(data, attachments, filesFolder)).replace(EARLIER_SECTION, '');
     for (const [name, content] of files) attachments.set(name, content);
     const [name] = files.keys();
     const links = [...files.keys()].map((path) => `[${path}](${path})`).join(', ');

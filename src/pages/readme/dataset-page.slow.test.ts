@@ -51,7 +51,7 @@ test('a page with a legend links to the explanations, but its package has them, 
   assert.ok(made.includes('| Crash, 50 % |') && !made.includes(FINDINGS_TABLES.recovery.about));
 
   writeFileSync(join(client.folder, 'README.md'), made);
-  const packed = await packedPage(client.folder, new Map());
+  const packed = await packedPage(client, new Map());
   assert.ok(packed.startsWith('See the other, [dqlite](https://dqlite.io) and `[code](../x)`.'));
   assert.ok(packed.includes(FINDINGS_TABLES.recovery.about));
   assert.ok(packed.includes('| Crash | 0 | 3 |') && !made.includes('| Crash | 0 | 3 |'));
@@ -136,7 +136,9 @@ test('a stored page keeps its picture of an unknown figure', async () => {
 
 test('a figure that only some datasets have is found', async () => {
   const attachments = new Map();
-  const packed = await packedPage(packagePath('data/shipped/severity'), attachments);
+  const packed = await withDataset(packagePath('data/shipped/severity'), (opened) =>
+    packedPage(opened, attachments),
+  );
   assert.match(packed, /<img src="figure-severity-levels\.png"/);
 });
 

@@ -9,7 +9,6 @@ import { sweepFigureName } from '../../figures/faults.js';
 import { FIVE_PLOTS } from '../../figures/index.js';
 import { mainFigureNames } from '../../figures/output/main-figure.js';
 import { FINDINGS_TABLES } from '../../format/tables/index.js';
-import { openDataset } from '../../open/dataset.js';
 import { orEmpty } from '../../results/core/query.js';
 import { PERFORMANCE_SUMMARY } from '../../results/performance/summary-table.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
@@ -39,17 +38,15 @@ const DOTS_PER_PX = 2;
  * @param filesFolder has those files
  */
 export async function packedPage(
-  folder: string,
+  data: Dataset,
   attachments: Attachments,
-  filesFolder = folder,
+  filesFolder = data.folder,
 ): Promise<string> {
+  const { folder } = data;
   const own = readPage(folder).replace(MARKED_NUMBER, '$2');
   const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
   const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
-  const data = await openDataset(folder, { threads: '1' }); // so that the same dataset gives the same bytes
-  const page = await datasetPage(data, before)
-    .then((text) => withPictures(text, data, attachments))
-    .finally(() => data.close());
+  const page = await withPictures(await datasetPage(data, before), data, attachments);
   const dataPackage = await readDataPackage(folder);
   const tables = [
     PERFORMANCE.file,

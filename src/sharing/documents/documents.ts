@@ -7,6 +7,7 @@ import type { DataPackage } from '../../dataset/datapackage.js';
 import { dayOf } from '../../dataset/date.js';
 import { type Attachments, type DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import { knownLicence, licenceAddress } from '../../dataset/licence.js';
+import type { Dataset } from '../../dataset/open.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
 import { PANDAS_RECIPE, packedDictionary } from '../dictionary.js';
 import { croissant } from './croissant.js';
@@ -15,10 +16,10 @@ import { roCrate } from './ro-crate.js';
 
 export type DocumentName = (typeof DOCUMENTS)[number] | typeof PAGE_FILE;
 
-/** Makes a document about the dataset in a folder. It adds the files that the document needs to `attachments`. */
-export type Writer = (folder: string, attachments: Attachments, filesFolder?: string) => Promise<string>;
+/** Makes a document about a dataset. It adds the files that the document needs to `attachments`. */
+export type Writer = (data: Dataset, attachments: Attachments, filesFolder?: string) => Promise<string>;
 
-export type PageWriter = (folder: string) => Promise<string>;
+export type PageWriter = (data: Dataset) => Promise<string>;
 
 const DICTIONARY: DocumentName = 'DICTIONARY.md';
 const HOW_TO_OPEN = `[${DICTIONARY}](${DICTIONARY}) explains how to open the files, and what each column means.`;

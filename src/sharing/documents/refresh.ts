@@ -5,6 +5,7 @@ import { readIfThere } from '../../common/read-if-there.js';
 import { say } from '../../common/say.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
 import { type Attachments, PAGE_FILE } from '../../dataset/files.js';
+import { withRepeatableSums } from '../../open/dataset.js';
 import { attach } from './attach.js';
 import { documentsOf, type PageWriter, type Writer } from './documents.js';
 
@@ -16,9 +17,11 @@ export async function refreshDocuments(
 ): Promise<void> {
   const sums = readIfThere(join(folder, 'SHA256SUMS'));
   if (!sums?.includes('  ro-crate-metadata.json\n')) return;
-  const page = sums.includes(`  ${PAGE_FILE}\n`) ? await makePage(folder) : undefined;
   const attachments: Attachments = new Map();
-  const readme = await makeReadme(folder, attachments);
+  const { readme, page } = await withRepeatableSums(folder, async (data) => ({
+    readme: await makeReadme(data, attachments),
+    page: sums.includes(`  ${PAGE_FILE}\n`) ? await makePage(data) : undefined,
+  }));
   const dataPackage = await attach(folder, await readDataPackage(folder), attachments);
   const documents = documentsOf(folder, dataPackage, readme, page);
   for (const [name, text] of documents) {

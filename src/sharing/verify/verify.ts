@@ -35,12 +35,6 @@ export async function verify(folder: string): Promise<Problem[]> {
   return problems.some(affectsResults) ? problems : [...problems, ...(await checkResults(path, migration))];
 }
 
-/** Accepts a dataset whose tidy tables are stale or changed, for a caller that computes them again. */
-export async function requireValid(folder: string): Promise<void> {
-  const problems = (await verify(folder)).filter(affectsResults);
-  if (problems.length > 0) throw new UserError(`${folder} has errors:\n${describeProblems(problems)}`);
-}
-
 export async function requireValidAndCurrent(folder: string): Promise<void> {
   const damage = await verify(folder);
   const problems = damage.length > 0 ? damage : await staleTidyFiles(folder);

@@ -7,6 +7,7 @@ import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { assertTells } from '../../../test/helpers/facts.js';
 import { brokenLinks } from '../../../test/runner/links.js';
 import { packagePath } from '../../common/paths.js';
+import { withDataset } from '../../open/dataset.js';
 import { readPage } from '../../pages/readme/dataset-page.js';
 import { MARKED_NUMBER } from '../../pages/readme/markdown.js';
 import { packedPage } from '../../pages/readme/packed-page.js';
@@ -32,7 +33,7 @@ test('the page of a package has the generated numbers without their markers', as
   const folder = packagePath('data/silent-loss');
   const numbers = [...readPage(folder).matchAll(MARKED_NUMBER)].map(([, , number = '']) => number);
   assert.ok(numbers.length > 0);
-  const packed = await packedPage(folder, new Map());
+  const packed = await withDataset(folder, (opened) => packedPage(opened, new Map()));
   assertTells(packed, ...numbers);
   assert.doesNotMatch(packed, /<!--[=/]/);
 });
