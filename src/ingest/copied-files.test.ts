@@ -42,6 +42,12 @@ test('equal rows, a file that is given twice, and equal failures are no copies',
   );
 });
 
+test('long logs that only differ in their last row are no copies', async (context) => {
+  const start = `sent_s,latency_ms\n${Array.from({ length: 20_000 }, (_, i) => `${i / 1000},4\n`).join('')}`;
+  const paths = [writeFiles(context, { 'a.csv': `${start}20,5\n`, 'b.csv': `${start}20,6\n` })];
+  assert.equal((await discoverRuns({ paths, fault: 'none' })).runs.length, 2);
+});
+
 test('the published results of 2022 may have a run twice', async (context) => {
   const folder = temporaryFolder(context);
   for (const name of ['baseline/9_thread', 'memory-level/leader-30mb'])

@@ -21,10 +21,11 @@ export async function requireNoCopies(
   const inputs = queryFiles?.map((file) => [file]) ?? measured.flatMap(inputsOf);
   const distinct = new Map(inputs.map((files) => [files.map((file) => resolve(file)).join(), files]));
   const bySize = groupBy([...distinct.values()], (files) => files.map((file) => statSync(file).size).join());
-  for (const sameSize of bySize.values()) {
-    if (sameSize.length < 2) continue;
+  // only files of the same size and the same beginning have to be read whole
+  const suspects = withSeveral(bySize).flatMap((sameSize) => withSeveral(groupBy(sameSize, beginningOf)));
+  for (const similar of suspects) {
     const originals = new Map<string, string>();
-    for (const files of sameSize.filter((own) => own.some(hasContent))) {
+    for (const files of similar.filter((own) => own.some(hasContent))) {
       const [file = ''] = files;
       const content = (await Promise.all(files.map(checksum))).map(({ sha256 }) => sha256).join();
       const original = originals.get(content);
@@ -46,5 +47,11 @@ function inputsOf({ log, benchmarkFiles, folder }: RunToIngest): string[][] {
   }
   return log ? log.files.map(({ path }) => [path]) : [[folder]];
 }
+
+const withSeveral = (groups: ReadonlyMap<string, string[][]>): string[][][] =>
+  [...groups.values()].filter((group) => group.length > 1);
+
+const beginningOf = (files: readonly string[]): string =>
+  files.flatMap((file) => readHead(file).lines).join();
 
 const hasContent = (file: string): boolean => readHead(file).lines.some((line) => line.trim());

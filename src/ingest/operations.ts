@@ -5,6 +5,7 @@ import { copyToParquet } from '../dataset/write-table.js';
 import { type BenchmarkOutput, readBenchmarkFile } from '../evaluation-2022/benchmark-file.js';
 import { classifyError, outcomeOfError } from '../evaluation-2022/classify.js';
 import type { Flag } from '../vocabulary/flags.js';
+import { OPS, OUTCOMES } from '../vocabulary/outcomes.js';
 import { completeRun, type RequestFacts } from './complete-run.js';
 import type { BenchmarkFile } from './find-runs.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
@@ -14,6 +15,9 @@ type Operation = Row<'operations'>;
 /** To save memory, an operation holds only the index of its file, and that of its ending: an outcome with its error. */
 type StagedFile = Pick<Operation, 'run_id' | 'worker' | 'op'> & { firstRow: number };
 type Ending = Pick<Operation, 'outcome' | 'error' | 'error_class'>;
+
+/** Parquet stores an ENUM as text, but DuckDB need not hash it for each row. With one for `run_id`, row groups would lose their ranges. */
+const enumSql = (values: readonly string[]): string => `ENUM(${values.map(literal).join(', ')})`;
 
 /** Builds the table `operations`. It looks files and endings up in lists, because a join would reorder the rows. */
 function operationsSql(files: readonly StagedFile[], endings: readonly Ending[]): string {
@@ -26,17 +30,17 @@ function operationsSql(files: readonly StagedFile[], endings: readonly Ending[])
       'file',
     );
   // most operations succeed, and need no look-up
-  const ofEnding = (name: keyof Ending, ifOk: string) =>
-    `if(ending = 0, ${ifOk}, ${lookUp(
+  const ofEnding = (name: keyof Ending, ifOk: string, type = 'VARCHAR') =>
+    `if(ending = 0, ${ifOk}::${type}, ${lookUp(
       endings.map((ending) => ending[name]),
-      'VARCHAR',
+      type,
       'ending',
     )}) AS ${name}`;
   return `
-    SELECT ${ofFile('run_id', 'VARCHAR')} AS run_id, ${ofFile('worker', 'INTEGER')} AS worker, ${ofFile('op', 'VARCHAR')} AS op,
+    SELECT ${ofFile('run_id', 'VARCHAR')} AS run_id, ${ofFile('worker', 'INTEGER')} AS worker, ${ofFile('op', enumSql(OPS))} AS op,
       (rowid - ${ofFile('firstRow', 'BIGINT')})::INTEGER AS seq, seconds::BIGINT * 1000000000 + nanoseconds AS start_ns,
       if(ending = 0, latency::BIGINT, NULL) AS latency_ns,
-      ${ofEnding('outcome', "'ok'")}, ${ofEnding('error', 'NULL')}, ${ofEnding('error_class', 'NULL')}
+      ${ofEnding('outcome', "'ok'", enumSql(OUTCOMES))}, ${ofEnding('error', 'NULL')}, ${ofEnding('error_class', 'NULL')}
     FROM raw_operations`;
 }
 

@@ -8,7 +8,7 @@ import { meansFailed } from '../totals/status.js';
 
 export interface Column {
   heading: string;
-  cells: string[];
+  cells: readonly string[];
 }
 
 export interface Cells {
@@ -40,8 +40,15 @@ export const hasNoNumber = (cell: string): boolean =>
 export const isNumber = (cell: string): boolean =>
   /^[-+]?[.,]?\d[\d.,'’ ]*(e[-+]?\d+)? ?(%|\p{L}{0,3}\/?s|[KMGT]i?B)?$/iu.test(cell);
 
+/** Many rules ask about the same column, which may have a million cells. */
+const isNumericByCells = new WeakMap<readonly string[], boolean>();
+
 /** Whether most cells that are not missing have a number. */
 export function isNumeric({ cells }: Column): boolean {
+  return isNumericByCells.getOrInsertComputed(cells, hasMostlyNumbers);
+}
+
+function hasMostlyNumbers(cells: readonly string[]): boolean {
   const filled = cells.filter((cell) => !hasNoNumber(cell));
   return filled.filter(isNumber).length > filled.length / 2;
 }

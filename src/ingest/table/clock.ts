@@ -10,7 +10,7 @@ import { headingNamed } from '../totals/headings.js';
 import { instantSql, shiftedSql } from '../values-sql.js';
 import type { Cells, Column } from './cells.js';
 import { measureOfSeries, unitOfCells } from './measures.js';
-import { Selection } from './select.js';
+import { Selection, UNIT_LETTERS } from './select.js';
 
 export interface Clock {
   column: Column;
@@ -107,7 +107,7 @@ export async function readClock(table: Cells, column: Column, told: Told): Promi
   const duration = `regexp_replace(${cell}, '^(\\d+):(\\d\\d(\\.\\d+)?)$', '\\1m\\2s')`;
   const part = (pattern: string) =>
     `coalesce(TRY_CAST(regexp_extract(${duration}, '${pattern}', 1) AS DOUBLE), 0)`;
-  const rest = `${part('([\\d.]+) ?\\pL+$')} * unit_ns(${duration}) / 1e9`;
+  const rest = `${part(`([\\d.]+) ?${UNIT_LETTERS}$`)} * unit_ns(${duration}) / 1e9`;
   const seconds = `3600 * ${part('^(\\d+)h')} + 60 * ${part('(\\d+)m\\d')} + ${rest}`;
   return {
     column,

@@ -12,7 +12,7 @@ export function fillMergedCells(table: Cells, { described }: Roles, leading: rea
   const merged = table.columns.filter(looksMerged);
   // an empty fault means the baseline, unless the table has a word for that
   const namesBaseline = [...new Set(fault?.cells)].some((cell) => cell !== '' && meansNoFault(cell));
-  const filled = new Set<string>();
+  const filled = new Map<Column, string[]>();
   for (const row of rowsOf(table)) {
     const continuesFault = namesBaseline && !fault?.cells[row];
     const firstFilled = table.columns.findIndex(({ cells }) => cells[row]);
@@ -23,13 +23,13 @@ export function fillMergedCells(table: Cells, { described }: Roles, leading: rea
       return merged.includes(column) && (isOuter || column === workers || column === workload);
     };
     for (const [position, column] of table.columns.entries()) {
-      const above = column.cells[row - 1];
+      const above = (filled.get(column) ?? column.cells)[row - 1];
       if (column.cells[row] || !above || !continues(column, position)) continue;
-      column.cells[row] = above;
-      filled.add(column.heading);
+      filled.getOrInsertComputed(column, () => [...column.cells])[row] = above;
     }
   }
-  return [...filled];
+  for (const [column, cells] of filled) column.cells = cells;
+  return [...filled.keys()].map(({ heading }) => heading);
 }
 
 /** Whether a column has several values, and an empty cell between any two. */

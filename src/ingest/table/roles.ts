@@ -152,9 +152,9 @@ const EXPERIMENT = /scenario|experiment|condition|case|test|label|name|setting/i
 function withFaults(roles: Roles, { values: { baseline } }: Told): Roles {
   const { extras, described, parameters = [] } = roles;
   const hasBaseline = ({ heading, cells }: Column) => {
+    if (baseline ? described.severity : !EXPERIMENT.test(heading)) return false;
     const names = [...new Set(cells)].filter(Boolean).map((cell) => withoutTrial(cell).toLowerCase());
-    if (baseline) return !described.severity && names.some((name) => baseline.includes(name));
-    return EXPERIMENT.test(heading) && names.some(meansNoFault);
+    return names.some((name) => (baseline ? baseline.includes(name) : meansNoFault(name)));
   };
   const named = baseline ? NAMING.flatMap((role) => described[role] ?? []) : [];
   const faults = [...extras, ...named].find((column) => !parameters.includes(column) && hasBaseline(column));

@@ -18,12 +18,16 @@ const UNIT_CASES = Object.entries(UNIT_WORDS).map(
   ([unit, words]) => `WHEN regexp_matches(word, ${literal(words.source)}) THEN ${UNIT_NS[unit as Unit]}`,
 );
 
+/** The class of all letters takes DuckDB milliseconds to compile, each time that a macro repeats it. */
+export const UNIT_LETTERS = '(?i:[a-zµμ]+)';
+
 /** A file has one decimal mark, which only decides where a number fits both. Without `printf`, 719 µs would be 0.7190000000000001 ms. */
 const MACROS = `
   CREATE MACRO with_point(text) AS TRY_CAST(${plainNumberSql('text')} AS DOUBLE);
   CREATE MACRO with_comma(text) AS TRY_CAST(${plainNumberSql('text', true)} AS DOUBLE);
   CREATE MACRO ns_of_unit(word) AS CASE ${UNIT_CASES.join(' ')} END;
-  CREATE MACRO unit_ns(cell) AS ns_of_unit(translate(lower(regexp_extract(cell, '\\d ?(\\pL+)$', 1)), 'µμ', 'uu'));
+  CREATE MACRO is_plain(cell) AS TRY_CAST(cell AS DOUBLE) IS NOT NULL;
+  CREATE MACRO unit_ns(cell) AS if(is_plain(cell), NULL, ns_of_unit(translate(lower(regexp_extract(cell, '\\d ?(${UNIT_LETTERS})$', 1)), 'µμ', 'uu')));
   CREATE MACRO scaled(number, factor) AS if(factor = 1, number, printf('%.14g', number::DOUBLE * factor)::DOUBLE)`;
 
 let sharedDuck: Promise<Duck> | undefined;
@@ -31,7 +35,9 @@ let sharedDuck: Promise<Duck> | undefined;
 /** A folder may have hundreds of tables, and opening DuckDB takes longer than reading one. */
 async function openWithMacros(): Promise<Duck> {
   const duck = await openDuck({ threads: '1' });
-  await duck.connection.run(MACROS);
+  // it would run the regular expressions in a `coalesce` for all cells, and not only for the few that are no plain numbers
+  const optimizers = `${duck.settings['disabled_optimizers']},common_subexpressions`;
+  await duck.connection.run(`SET disabled_optimizers = ${literal(optimizers)}; ${MACROS}`);
   return duck;
 }
 
@@ -91,8 +97,8 @@ export class Selection {
     const isTime = isLatency(measure) || /^(seconds|outage_s|failover_s)$/.test(role);
     const cell = this.text(column);
     const amount = isTime
-      ? `if(unit_ns(${cell}) IS NULL, ${cell}, regexp_replace(${cell}, ' ?\\pL+$', ''))`
-      : `regexp_replace(${cell}, '${isFailedShare(measure) ? ' ?%$' : RATE_SUFFIX}', '')`;
+      ? `if(unit_ns(${cell}) IS NULL, ${cell}, regexp_replace(${cell}, ' ?${UNIT_LETTERS}$', ''))`
+      : `if(is_plain(${cell}), ${cell}, regexp_replace(${cell}, '${isFailedShare(measure) ? ' ?%$' : RATE_SUFFIX}', ''))`;
     if (!COUNTS.test(role)) this.requireClearMark(column);
     const number = this.number(amount, COUNTS.test(role));
     const wrong = this.refuse((row) => this.wrongCell(column, row));
@@ -140,10 +146,11 @@ export class Selection {
   async run(select: string, ifNull: number | null): ReturnType<typeof readColumns> {
     sharedDuck ??= openWithMacros();
     const { connection } = await sharedDuck;
-    const lists = this.columns.map(
-      (_, i) => `, nullif(unnest(string_split($${i + 1}, chr(0))), '') AS cell_${i}`,
-    );
-    const cells = `SELECT unnest(range(${this.table.lines.length}))::INTEGER AS row_no ${lists.join('')}`;
+    const lists = this.columns.map((_, i) => `, unnest(string_split($${i + 1}, chr(0))) AS text_${i}`);
+    const split = `SELECT unnest(range(${this.table.lines.length}))::INTEGER AS row_no ${lists.join('')}`;
+    // around `unnest` itself, `nullif` would take several times as long
+    const withNulls = this.columns.map((_, i) => `, nullif(text_${i}, '') AS cell_${i}`);
+    const cells = `SELECT row_no ${withNulls.join('')} FROM (${split})`;
     const texts = this.columns.map((column) =>
       column.cells.map(column === this.clockColumn ? asTime : asWritten).join('\0'),
     );

@@ -186,9 +186,10 @@ function requireClearFailures(table: SeriesTable, throughput: ReadColumn, failed
 /** A run has one fault. Returns a question if a column says that it changes within these rows. */
 export function askAboutFault({ path, lines, roles }: SeriesTable, rows: Rows): TotalsRun['faultQuestion'] {
   const { fault, fault_label, severity } = roles.described;
-  const faults = [fault, fault_label].filter((own) =>
-    rows.some((row) => !meansNoFault(own?.cells[row] ?? '')),
-  );
+  const faults = [fault, fault_label].filter((own) => {
+    const names = new Set(rows.map((row) => own?.cells[row] ?? ''));
+    return !names.values().every(meansNoFault);
+  });
   const column =
     faults.length > 0 && [...faults, severity].find((own) => own && changesIn(own, rows).length > 0);
   if (!column) return undefined;
