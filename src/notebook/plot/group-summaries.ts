@@ -36,11 +36,11 @@ export interface GroupSummary {
 
 export function summarizeGroups(grouping: Grouping, center: Center): GroupSummary[] {
   const { columns, field, groups, baselines } = grouping;
-  const samples = groups.map((group) => sampleOf(columns, field, group));
-  const hasNegatives = samples.flat().some(({ value }) => value < 0);
+  const valuesByGroup = groups.map((group) => valuesOf(columns, field, group));
+  const hasNegatives = valuesByGroup.some((values) => values.some((value) => value < 0));
   const meanOf = hasNegatives ? unclippedMean : meanEstimate;
   const estimates = groups.map((group, index) => {
-    const values = samples[index]?.map(({ value }) => value) ?? [];
+    const values = valuesByGroup[index] ?? [];
     if (values.length === 0 || isUnbounded(columns, field, group)) return null;
     if (center === 'median') return medianEstimate(values);
     return values.every(Number.isFinite) ? meanOf(values) : null;
@@ -53,7 +53,9 @@ export function summarizeGroups(grouping: Grouping, center: Center): GroupSummar
     if (baseline === index || center === 'median')
       return { estimate, ratio: { value: estimate.value / divisor, low: null, high: null, p: null } };
 
-    const [dividends = [], divisors = []] = [samples[index], samples[baseline]];
+    const [dividends = [], divisors = []] = [groups[index], groups[baseline]].map((group = []) =>
+      sampleOf(columns, field, group),
+    );
     requireSameBlocks(columns, dividends, divisors);
     const ratio = ratioOfMeans(dividends, divisors);
     const { value, high } = ratio;
@@ -64,8 +66,8 @@ export function summarizeGroups(grouping: Grouping, center: Center): GroupSummar
 }
 
 /** The standard deviation is that of a sample, as in pandas. A single value has none. */
-export function spreadOf(sample: readonly BlockValue[]): Record<'sd' | 'min' | 'max', number> {
-  const values = sample.map(({ value }) => value).sort((a, b) => a - b);
+export function spreadOf(unsorted: readonly number[]): Record<'sd' | 'min' | 'max', number> {
+  const values = unsorted.toSorted((a, b) => a - b);
   const [min = Number.NaN, max = Number.NaN] = [values[0], values.at(-1)];
   return { sd: values.length > 1 ? Math.sqrt(moments(values).variance) : Number.NaN, min, max };
 }
@@ -76,7 +78,13 @@ export const SPREAD_NAMES: Record<Spread, string> = {
   range: 'minimum to maximum',
 };
 
-/** The values that a group has, each with its block. Infinity is one: it stands for a trial that never recovered. */
+/** The values that a group has. Infinity is one: it stands for a trial that never recovered. */
+export function valuesOf(columns: Columns, field: string, group: Group): number[] {
+  const values = columns.get(field) ?? [];
+  return group.map((row) => numberOf(values[row])).filter((value) => !Number.isNaN(value));
+}
+
+/** Like `valuesOf`, with the block of each value. Only a ratio needs that. */
 export function sampleOf(columns: Columns, field: string, group: Group): BlockValue[] {
   const values = columns.get(field) ?? [];
   const all = group.map((row) => ({ value: numberOf(values[row]), block: blockKey(columns, row) }));
@@ -84,7 +92,7 @@ export function sampleOf(columns: Columns, field: string, group: Group): BlockVa
 }
 
 export function hasInfinity(columns: Columns, field: string, group: Group): boolean {
-  return sampleOf(columns, field, group).some(({ value }) => !Number.isFinite(value));
+  return valuesOf(columns, field, group).some((value) => !Number.isFinite(value));
 }
 
 /** Whether these are rows of `performance` in which a percentile fell on failed requests. The mean of the others would be too low. */

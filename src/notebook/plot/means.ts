@@ -16,9 +16,9 @@ import {
   hasInfinity,
   isUnbounded,
   SPREAD_NAMES,
-  sampleOf,
   spreadOf,
   summarizeGroups,
+  valuesOf,
 } from './group-summaries.js';
 import { mixedNotes, repeatedRunNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
@@ -140,7 +140,7 @@ function cellsOf(
   if (!shown || !options.interval) return cells;
   const { spread = 'ci' } = options;
   if (spread === 'ci') return { ...cells, [low]: shown.low, [high]: shown.high };
-  const { sd, min, max } = spreadOf(sampleOf(columns, field, group));
+  const { sd, min, max } = spreadOf(valuesOf(columns, field, group));
   const margin = sd / Number(divisor);
   const ends =
     spread === 'sd'
@@ -237,7 +237,7 @@ function statisticNotes(aggregate: string, rows: DrawnRows, { center, spread }: 
 function noIntervalNotes(grouping: Grouping, aggregate: string, { spread = 'ci' }: Options): string[] {
   if (spread !== 'ci') {
     const { columns, field, groups } = grouping;
-    const samples = groups.map((group) => sampleOf(columns, field, group)).filter(({ length }) => length > 0);
+    const samples = groups.map((group) => valuesOf(columns, field, group)).filter(({ length }) => length > 0);
     const count = samples.filter((sample) => !Number.isFinite(spreadOf(sample).sd)).length;
     return count > 0
       ? [`No spread: ${count} of ${samples.length} marks have one value, or an infinite one.`]

@@ -10,7 +10,7 @@ import { holmPValues } from '../../results/core/holm.js';
 import type { Frame } from '../data/frame.js';
 import { nearestColumn } from '../data/nearest-column.js';
 import { type Columns, columnsByAnyName, type DataRow, type TableLike } from '../data/rows.js';
-import { type Grouping, type GroupSummary, sampleOf, spreadOf, summarizeGroups } from './group-summaries.js';
+import { type Grouping, type GroupSummary, spreadOf, summarizeGroups, valuesOf } from './group-summaries.js';
 import { mixedNotes, requireTrials } from './mixed-means.js';
 import { outOf } from './notes.js';
 import { CENTERS, type Center, SPREADS, type Spread } from './options.js';
@@ -58,12 +58,12 @@ export function summarize(table: TableLike, options: SummarizeOptions): Frame {
   const summaries = summarizeGroups(grouping, center);
   const corrected = holmPValues(summaries.map(({ ratio }) => ratio?.p ?? null));
   const rows = summaries.map(({ estimate, ratio }, index) => {
-    const sample = sampleOf(columns, field, groups[index] ?? []);
+    const values = valuesOf(columns, field, groups[index] ?? []);
     const numbers: Record<string, number | null | undefined> = {
       [center]: estimate?.value,
       ci_low: estimate?.low,
       ci_high: estimate?.high,
-      ...(estimate && spreadOf(sample)),
+      ...(estimate && spread !== 'ci' && spreadOf(values)),
       ratio: ratio?.value,
       ratio_ci_low: ratio?.low,
       ratio_ci_high: ratio?.high,
@@ -71,7 +71,7 @@ export function summarize(table: TableLike, options: SummarizeOptions): Frame {
       p_holm: corrected[index],
     };
     const key = by.map((name) => keys[index]?.[name]);
-    return [...key, sample.length, ...numberNames.map((name) => numbers[name] ?? Number.NaN)];
+    return [...key, values.length, ...numberNames.map((name) => numbers[name] ?? Number.NaN)];
   });
 
   for (const note of notesOn(grouping, summaries, by, center)) say(`note: ${note}`);
@@ -130,7 +130,7 @@ function baselinesOf(
 
 function notesOn(grouping: Grouping, summaries: GroupSummary[], by: string[], center: string): string[] {
   const { columns, field, groups, baselines } = grouping;
-  const emptyRows = groups.filter((group) => sampleOf(columns, field, group).length === 0).flat().length;
+  const emptyRows = groups.filter((group) => valuesOf(columns, field, group).length === 0).flat().length;
   const alone = baselines.filter((index) => index === undefined).length;
   const atZero = baselines.filter((index) => Number(summaries[index ?? -1]?.estimate?.value) <= 0).length;
   return [

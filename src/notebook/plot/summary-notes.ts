@@ -4,7 +4,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { sumOf } from '../../results/core/interval.js';
 import { NOTES, SHARED_DISK_CLAUSE } from '../../vocabulary/notes.js';
 import { leavesOutTrials } from './blocks.js';
-import { type Grouping, hasInfinity, isUnbounded, sampleOf } from './group-summaries.js';
+import { type Grouping, hasInfinity, isUnbounded, sampleOf, valuesOf } from './group-summaries.js';
 import { outOf } from './notes.js';
 
 /**
@@ -18,7 +18,7 @@ export function gapNotes(
 ): string[] {
   const unbounded = omitsUnbounded ? groups.filter((rows) => isUnbounded(columns, field, rows)) : [];
   const gaps = groups.map((rows) => {
-    const known = sampleOf(columns, field, rows).length;
+    const known = valuesOf(columns, field, rows).length;
     return known > 0 && !unbounded.includes(rows) ? rows.length - known : 0;
   });
   const lacksMean = aggregate === 'mean' && groups.some((rows) => hasInfinity(columns, field, rows));
@@ -38,6 +38,7 @@ export function sharedDiskNotes({ columns, groups, baselines }: Grouping): strin
 }
 
 export function pairingNotes({ columns, field, groups, baselines }: Grouping): string[] {
+  if (baselines.length === 0) return [];
   const samples = groups.map((group) => sampleOf(columns, field, group));
   const isPartial = samples.some((own, index) => leavesOutTrials(own, samples[baselines[index] ?? -1] ?? []));
   return isPartial ? ['Ratios use only the blocks that the baseline has too.'] : [];
