@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { madeUpClient } from '../../../test/helpers/data/made-up-client.js';
 import { writeCapture } from '../../../test/helpers/data/made-up-runs.js';
-import { compareCommands, ownCommand, PYTHON, reportMetric, type Usage } from './measure-commands.js';
+import { compareCommands, ownCommand, PYTHON, reportMetric } from './measure-commands.js';
 
 const RUNS = 90;
 const MAX_RATIO_TO_PANDAS = 2.5;
@@ -26,12 +26,11 @@ export async function compareWithPandas(
   script: string,
   maxRatio?: number,
   ...options: string[]
-): Promise<Usage> {
+): Promise<void> {
   const usage = await compareCommands(
     ownCommand('ingest', folder, '--out', `${folder}-data`, ...options),
     { pandas: [PYTHON, '-c', script, folder] },
     maxRatio,
   );
   reportMetric('memory of ingest', usage.peak_MB, 'MB', MAX_MB);
-  return usage;
 }

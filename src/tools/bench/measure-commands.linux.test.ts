@@ -16,6 +16,17 @@ test('peak memory is in MB of 2^20 bytes, like memory limits', async (t) => {
   assert.ok(Math.abs(peak_MB - expected) < 3, `${peak_MB} MB, expected ${expected}`);
 });
 
+test('CPU time is that which the command counts itself, without its waiting', async (t) => {
+  const file = join(temporaryFolder(t), 'cpu');
+  const script = `
+    const cpuS = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;
+    while (cpuS() < 0.5);
+    setTimeout(() => fs.writeFileSync(process.argv[1], String(cpuS())), 500);`;
+  const { cpu_s } = await measureCommand([process.execPath, '--eval', script, file]);
+  const expected = Number(readFileSync(file, 'utf8'));
+  assert.ok(Math.abs(cpu_s - expected) < 0.1, `${cpu_s} s, expected ${expected}`);
+});
+
 test('a peer that fails in any round is left out, and is named', async (t) => {
   const marker = join(temporaryFolder(t), 'marker');
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});

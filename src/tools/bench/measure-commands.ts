@@ -9,6 +9,8 @@ export type Command = readonly [string, ...string[]];
 export interface Usage {
   /** The duration, including the start of the program. */
   s: number;
+  /** Of all its threads and processes. */
+  cpu_s: number;
   /** In units of 2^20 bytes, like all memory in this project. */
   peak_MB: number;
 }
@@ -33,7 +35,7 @@ export async function compareCommands(
   subject: Command,
   peers: Readonly<Record<string, Command>> = {},
   maxTimeRatio?: number,
-): Promise<Usage> {
+): Promise<Omit<Usage, 'cpu_s'>> {
   const commands = new Map(Object.entries({ 'dqlite-reliability': subject, ...peers }));
   const usages = new Map<string, Usage[]>();
   for (let round = 0; round < ROUNDS; round++)
@@ -58,6 +60,7 @@ export async function compareCommands(
 
 export async function measureCommand([program, ...args]: Command, options: Options = {}): Promise<Usage> {
   const start = performance.now();
+  const cpuBeforeS = cpuOfEndedChildrenS();
   const child = execa(program, args, options);
   let peak_MB = 0;
   const poller = setInterval(() => {
@@ -68,7 +71,16 @@ export async function measureCommand([program, ...args]: Command, options: Optio
     } catch {} // the process has ended
   }, POLL_MS);
   await child.finally(() => clearInterval(poller));
-  return { s: (performance.now() - start) / 1000, peak_MB };
+  return { s: (performance.now() - start) / 1000, cpu_s: cpuOfEndedChildrenS() - cpuBeforeS, peak_MB };
+}
+
+const TICKS_PER_S = 100;
+
+/** Adds the fields `cutime` and `cstime` of proc_pid_stat(5). */
+function cpuOfEndedChildrenS(): number {
+  const stat = readFileSync('/proc/self/stat', 'utf8');
+  const fieldsFromThird = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return (Number(fieldsFromThird[13]) + Number(fieldsFromThird[14])) / TICKS_PER_S;
 }
 
 /** Prints a number with its limit, if there is one. If the number is above the limit, the exit code becomes 1. */
