@@ -4,7 +4,7 @@ import type { Catalog } from '../dataset/catalog.js';
 import { runId } from '../dataset/schema.js';
 import { impact } from '../results/impact.js';
 import type { Cell, Load } from '../results/outage/load.js';
-import { OUTAGE, outageOf } from '../results/outage/outage.js';
+import { OUTAGE, OUTAGE_COLUMNS, outageOf } from '../results/outage/outage.js';
 import { LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
@@ -39,7 +39,7 @@ export function completedImpactSql(computed: string): string {
   };
   const columns = [
     ...KEPT.map((name) => `coalesce(c.${name}, s.${name}) AS ${name}`),
-    ...OUTAGE.columns.map(({ name }) => `if(d.run_id IS NULL, c.${name}, ${sourceOf(name)}) AS ${name}`),
+    ...OUTAGE_COLUMNS.map(({ name }) => `if(d.run_id IS NULL, c.${name}, ${sourceOf(name)}) AS ${name}`),
   ];
   return `WITH judged AS (
       SELECT run_id, s.definition = 2 AND met_locks AS counted_locks, arrivals IS DISTINCT FROM 'open' AS is_closed,
@@ -83,6 +83,6 @@ export function declareDisruptionOfSeconds(catalog: Catalog): void {
         run_id,
         ...outageOf({ ...run, cells: byRun.get(run_id)!, requests: [], longestGapS: () => gap_s }),
       }));
-    await createTable(earlier.duck, { columns: [runId, ...OUTAGE.columns] }, 'disruption_of_seconds', rows);
+    await createTable(earlier.duck, { columns: [runId, ...OUTAGE_COLUMNS] }, 'disruption_of_seconds', rows);
   });
 }

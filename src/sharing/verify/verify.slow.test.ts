@@ -104,12 +104,22 @@ test('verify finds a changed byte, and a file cut short', async (context) => {
   assert.match(said, /samples.parquet: has 900 bytes, but datapackage.json says/);
 });
 
-test('pack refuses a dataset with errors', async (context) => {
+test('pack refuses a dataset that was changed', async (context) => {
   const { data } = await madeUpDataset(context);
   replaceInFile(join(data, 'runs.csv'), 'crash-1,', 'crash-2,');
   await assertUserError(
     pack(data, `${data}.tar`, async () => ''),
-    /runs.csv: was changed/,
+    /runs.csv was changed/,
+  );
+});
+
+test('pack refuses a column that it does not know, and so cannot clear of private text', async (context) => {
+  const { data } = await madeUpDataset(context);
+  replaceInFile(join(data, 'events.csv'), /^(.+)$/gm, '$1,password');
+  await writeDataPackage(data, await readDataPackage(data), STORED_TABLES);
+  await assertUserError(
+    pack(data, `${data}.tar`, async () => ''),
+    /does not know.*\n {2}the column password of events.csv/,
   );
 });
 

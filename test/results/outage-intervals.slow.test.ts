@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { writeFiles } from '../../test/helpers/data/logs.js';
-import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
-import { replaceInFile } from '../../test/helpers/replace-in.js';
-import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
-import { ingest } from '../ingest/ingest.js';
-import { withDataset, withLateness } from '../open/dataset.js';
-import { STORED_TABLES } from '../open/tables.js';
-import { openExplorerData } from '../pages/explore/database.js';
-import { subset } from '../sharing/rewrite/subset.js';
-import { verify } from '../sharing/verify/verify.js';
-import { outageByRun } from './runs/run-outages.js';
+import { readDataPackage, writeDataPackage } from '../../src/dataset/datapackage.js';
+import { ingest } from '../../src/ingest/ingest.js';
+import { withDataset, withLateness } from '../../src/open/dataset.js';
+import { STORED_TABLES } from '../../src/open/tables.js';
+import { openExplorerData } from '../../src/pages/explore/database.js';
+import { outageByRun } from '../../src/results/runs/run-outages.js';
+import { subset } from '../../src/sharing/rewrite/subset.js';
+import { verify } from '../../src/sharing/verify/verify.js';
+import { writeFiles } from '../helpers/data/logs.js';
+import { temporaryFolder } from '../helpers/data/made-up-runs.js';
+import { replaceInFile } from '../helpers/replace-in.js';
 
 const FILE = 'results/outage_intervals.csv';
 const OUTAGES = [

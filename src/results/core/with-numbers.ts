@@ -1,6 +1,6 @@
 import type { Catalog } from '../../dataset/catalog.js';
 import { readColumns, toRows } from '../../dataset/columns.js';
-import type { Queryable } from '../core/query.js';
+import type { Queryable } from './query.js';
 
 export function withNumbers(catalog: Catalog): Queryable {
   const toNumber = (value: unknown) => (typeof value === 'bigint' ? Number(value) : value);
