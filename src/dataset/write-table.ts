@@ -1,7 +1,13 @@
 import { join } from 'node:path';
+import { OPS, OUTCOMES } from '../vocabulary/outcomes.js';
 import { createTable } from './append.js';
 import { type Duck, literal, PARQUET_OPTIONS, SAME_BYTES, withSettings } from './duck.js';
 import type { TableDef } from './schema.js';
+
+const enumSql = (values: readonly string[]): string => `ENUM(${values.map(literal).join(', ')})`;
+
+/** The types in which two columns of `operations` are written. Parquet stores an ENUM as text, but DuckDB need not hash it for each row. */
+export const OPERATION_ENUMS = { op: enumSql(OPS), outcome: enumSql(OUTCOMES) };
 
 /** Writes the file of a table, in the order of `sortedBy`. `source` is what follows FROM in SQL: a table or a subquery. */
 export async function writeTable(

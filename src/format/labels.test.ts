@@ -65,6 +65,15 @@ test('a label has the fault, its severity, and the settings that differ', () => 
   ]);
 });
 
+test('a label gets further details until it differs, but only those that it needs', () => {
+  const all = [group({ workers: 4 }), group({ lift_at_s: 9 }), group({ lift_at_s: 9, workers: 4 })];
+  assert.deepEqual(named(all), [
+    'Crash, to the end',
+    'Crash, for 4 s, 8 workers',
+    'Crash, for 4 s, 4 workers',
+  ]);
+});
+
 test('a label names the release of the clients, if it is not that of the nodes', () => {
   const client_settings = JSON.stringify({ release: 'sid' });
   assert.deepEqual(named([group({}), group({ client_settings })]), [

@@ -1,11 +1,10 @@
 import { appendNumbers } from '../dataset/append.js';
 import { type Duck, literal, REQUESTS_PARQUET_OPTIONS, withSettings } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
-import { copyToParquet } from '../dataset/write-table.js';
+import { copyToParquet, OPERATION_ENUMS } from '../dataset/write-table.js';
 import { type BenchmarkOutput, readBenchmarkFile } from '../evaluation-2022/benchmark-file.js';
 import { classifyError, outcomeOfError } from '../evaluation-2022/classify.js';
 import type { Flag } from '../vocabulary/flags.js';
-import { OPS, OUTCOMES } from '../vocabulary/outcomes.js';
 import { completeRun, type RequestFacts } from './complete-run.js';
 import type { BenchmarkFile } from './find-runs.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
@@ -15,9 +14,6 @@ type Operation = Row<'operations'>;
 /** To save memory, an operation holds only the index of its file, and that of its ending: an outcome with its error. */
 type StagedFile = Pick<Operation, 'run_id' | 'worker' | 'op'> & { firstRow: number };
 type Ending = Pick<Operation, 'outcome' | 'error' | 'error_class'>;
-
-/** Parquet stores an ENUM as text, but DuckDB need not hash it for each row. With one for `run_id`, row groups would lose their ranges. */
-const enumSql = (values: readonly string[]): string => `ENUM(${values.map(literal).join(', ')})`;
 
 /** Builds the table `operations`. It looks files and endings up in lists, because a join would reorder the rows. */
 function operationsSql(files: readonly StagedFile[], endings: readonly Ending[]): string {
@@ -37,10 +33,10 @@ function operationsSql(files: readonly StagedFile[], endings: readonly Ending[])
       'ending',
     )}) AS ${name}`;
   return `
-    SELECT ${ofFile('run_id', 'VARCHAR')} AS run_id, ${ofFile('worker', 'INTEGER')} AS worker, ${ofFile('op', enumSql(OPS))} AS op,
+    SELECT ${ofFile('run_id', 'VARCHAR')} AS run_id, ${ofFile('worker', 'INTEGER')} AS worker, ${ofFile('op', OPERATION_ENUMS.op)} AS op,
       (rowid - ${ofFile('firstRow', 'BIGINT')})::INTEGER AS seq, seconds::BIGINT * 1000000000 + nanoseconds AS start_ns,
       if(ending = 0, latency::BIGINT, NULL) AS latency_ns,
-      ${ofEnding('outcome', "'ok'", enumSql(OUTCOMES))}, ${ofEnding('error', 'NULL')}, ${ofEnding('error_class', 'NULL')}
+      ${ofEnding('outcome', "'ok'", OPERATION_ENUMS.outcome)}, ${ofEnding('error', 'NULL')}, ${ofEnding('error_class', 'NULL')}
     FROM raw_operations`;
 }
 

@@ -27,7 +27,7 @@ export interface TemporaryDataset {
 /** Ingests a file or a folder of results into a dataset of the same name. A query needs no path. @internal */
 export async function temporaryDataset(
   path: string | undefined,
-  options: ResultsOptions & Pick<IngestOptions, 'title' | 'onStep'>,
+  options: ResultsOptions & Pick<IngestOptions, 'title' | 'onStep' | 'withoutTidyFiles'>,
   signal?: AbortSignal,
 ): Promise<TemporaryDataset> {
   const { path: scratch, [Symbol.dispose]: remove } = await scratchFolder();
@@ -40,7 +40,6 @@ export async function temporaryDataset(
       out: folder,
       signal,
       selects: true,
-      isTemporary: true,
     });
     const { selecting = [] } = report;
     const failedRuns = report.runs.filter(({ status }) => status === 'failed');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { figures } from '../../src/figures/index.js';
-import { renderAtWidth } from '../../src/figures/render/render.js';
+import { renderParts } from '../../src/figures/output/page-breaks.js';
 import { smallestFontPx, svgSize } from '../../src/figures/render/svg.js';
 import { afterFile } from '../helpers/after-file.js';
 import type { MadeUpLoad } from '../helpers/data/made-up-client.js';
@@ -28,7 +28,7 @@ test('only the figure “published” has the values of 2022', async () => {
 test('a font size scales the text at a constant figure width', async () => {
   for (const name of ['leader-latency', 'outage-anatomy']) {
     const answer = await named(name).query(data, {});
-    const { svg } = await renderAtWidth((px) => named(name).spec(answer, px), { width: 400, fontSize: 9 });
+    const [{ svg }] = await renderParts(named(name), answer, { width: 400, fontSize: 9 });
     const [, drawnPx] = /viewBox="0 0 ([\d.]+)/.exec(svg)!;
     assert.ok(Math.abs(svgSize(svg)[0] - 400) < 2, svg.slice(0, 300));
     assert.ok(Math.abs((0.75 * smallestFontPx(svg) * svgSize(svg)[0]) / Number(drawnPx) - 9) < 0.1, name);

@@ -46,6 +46,10 @@ async function removeFile(folder) {
 test('the parts of an outage are read from their file, and verify recomputes them', async (context) => {
   const folder = await datasetOfLog(context);
   assert.deepEqual(await withDataset(folder, periodsOf), OUTAGES);
+  const faults = await withDataset(folder, (data) =>
+    data.query('select distinct fault_s from outage_intervals'),
+  );
+  assert.deepEqual(faults, [{ fault_s: 10 }]);
   assert.deepEqual(await verify(folder), []);
 
   replaceInFile(join(folder, FILE), /^a,2,30/m, 'a,2,29');

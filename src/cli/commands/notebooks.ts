@@ -48,11 +48,11 @@ export const notebooks: DefineCommand = (program) => {
 
 /** Returns the dataset that --data or $DATASET names. Without either, returns undefined, and each notebook uses its own default. */
 export async function notebookData(options: DataOptions): Promise<ChosenData | undefined> {
-  if (options.data === ONLY_QUERY) return chooseData(options);
+  if (options.data === ONLY_QUERY) return chooseData({ ...options, isForNotebooks: true });
   const name = options.data || process.env['DATASET'];
   const data = name ? (await import('../../notebook/data/open-data.js')).resolveData(name) : undefined;
   const fileOption = logOptions().find((option) => option.attributeName() in options);
   if (fileOption && !isLog(data))
     throw new UserError(`${fileOption.long} describes a results file: name one with --data, or leave it out`);
-  return data === undefined ? undefined : chooseData({ ...options, data });
+  return data === undefined ? undefined : chooseData({ ...options, data, isForNotebooks: true });
 }

@@ -8,26 +8,44 @@ import { readColumnTypes } from '../../dataset/views.js';
 import { migrationOf } from '../../migrate/index.js';
 import { EXPORTED_TABLES, PACKED_TABLES } from '../../open/tables.js';
 
+const ADVICE = 'Nothing was written. Install the version that made the dataset, or a newer one';
+
 /** @throws UserError if a dataset has a table or a column that this version does not know, and so would not copy */
 export async function requireKnownContent(folder: string): Promise<void> {
+  const { tables, columns } = await unknownContent(folder);
+  const unknown = [...tables, ...columns];
+  if (unknown.length > 0)
+    throw new UserError(
+      `${folder} has data that this version does not know, and would lose:\n  ${unknown.join('\n  ')}\n${ADVICE}`,
+    );
+}
+
+/** For a package, which takes an unknown table as it is. @throws UserError if a known table has an unknown column */
+export async function requireKnownColumns(folder: string): Promise<void> {
+  const { columns } = await unknownContent(folder);
+  if (columns.length > 0)
+    throw new UserError(
+      `${folder} has columns that this version does not know, and could not unpack:\n  ${columns.join('\n  ')}\n${ADVICE}`,
+    );
+}
+
+async function unknownContent(folder: string): Promise<Record<'tables' | 'columns', string[]>> {
   const { description, replacedTables } = await migrationOf(folder);
   using duck = await openDuck();
-  const unknown: string[] = [];
+  const tables: string[] = [];
+  const columns: string[] = [];
   for (const { name, path } of description.resources) {
     const table = replacedTables.find(({ file }) => file === path) ?? tableNamed(name);
     if (!table) {
-      unknown.push(`the table ${path}`);
+      tables.push(`the table ${path}`);
       continue;
     }
     if (EXPORTED_TABLES.includes(table)) continue; // computed again, whatever its file has
     const known = new Set(table.columns.map((column) => column.name));
     for (const column of await columnsInFile(duck, folder, { ...table, file: path }))
-      if (!known.has(column)) unknown.push(`the column ${column} of ${path}`);
+      if (!known.has(column)) columns.push(`the column ${column} of ${path}`);
   }
-  if (unknown.length > 0)
-    throw new UserError(
-      `${folder} has data that this version does not know, and would lose:\n  ${unknown.join('\n  ')}\nNothing was written. Install the version that made the dataset, or a newer one`,
-    );
+  return { tables, columns };
 }
 
 function tableNamed(name: string): TableDef | undefined {

@@ -113,7 +113,7 @@ test('pack refuses a dataset that was changed', async (context) => {
   );
 });
 
-test('pack refuses a column that it does not know, and so cannot clear of private text', async (context) => {
+test('pack refuses a column that it does not know', async (context) => {
   const { data } = await madeUpDataset(context);
   replaceInFile(join(data, 'events.csv'), /^(.+)$/gm, '$1,password');
   await writeDataPackage(data, await readDataPackage(data), STORED_TABLES);
