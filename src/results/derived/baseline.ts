@@ -3,7 +3,7 @@ import { SETUP_COLUMNS, withoutDefaultFlush } from '../core/run-filters.js';
 import type { Configuration } from './configurations.js';
 
 const SHARED_COLUMNS = SETUP_COLUMNS.filter((name) => name !== 'client_settings');
-const COMPARED_COLUMNS = [...SHARED_COLUMNS, 'workers'] as const;
+const COMPARED_COLUMNS = ['workers', ...SHARED_COLUMNS] as const;
 
 /**
  * Finds the configuration without a fault that a fault is compared with. It has the same client settings, or else a client that makes the

@@ -49,9 +49,11 @@ export const measuredConfigurations = cached(async (data): Promise<MeasuredConfi
 
 /** The runs that count, and whose results come from requests. They are in the order of run_id. */
 export const trials = cached(async (data): Promise<Trial[]> => {
+  const withRequests = await queryTrials(data, SHOWS_REQUESTS);
+  if (withRequests.length === 0) return [];
   const counted = (await measuredConfigurations(data)).flatMap((configuration) => configuration.trials);
   const countedIds = new Set(counted.map((run) => run.run_id));
-  return (await queryTrials(data, SHOWS_REQUESTS)).filter((run) => countedIds.has(run.run_id));
+  return withRequests.filter((run) => countedIds.has(run.run_id));
 });
 
 /** The configurations of `trials`. Outages and error rates need no baseline, so they pool all sessions. */

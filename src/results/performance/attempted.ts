@@ -1,7 +1,7 @@
 // Groups the rows of `performance`, and the runs without a row, by configuration and operation type.
 
 import { addTo, groupBy } from '../../common/group.js';
-import type { Queryable } from '../core/query.js';
+import { cached, type Queryable } from '../core/query.js';
 import { configurationKey } from '../derived/configurations.js';
 import { type MeasuredConfiguration, measuredConfigurations } from '../derived/counted-runs.js';
 import { statedOutageByRun } from '../derived/impacts.js';
@@ -38,7 +38,7 @@ export async function attemptedConfigurations(data: Queryable): Promise<Attempte
   return all.filter((configuration) => !hasOnlyOutages(configuration)).flatMap(splitByOperationType);
 }
 
-export async function namedConfigurations(data: Queryable): Promise<NamedConfiguration[]> {
+export const namedConfigurations = cached(async (data): Promise<readonly NamedConfiguration[]> => {
   const excludedByConfiguration = await groupExcludedRuns(data);
   const configurations = [...excludedByConfiguration.keys()];
   const originOf = sourceNames(configurations);
@@ -62,7 +62,7 @@ export async function namedConfigurations(data: Queryable): Promise<NamedConfigu
       excluded,
     };
   });
-}
+});
 
 async function rowsWithSuccesses(data: Queryable): Promise<MeasuredRow[]> {
   const measurements = await rowMeasurements(data);

@@ -15,6 +15,8 @@ export function baselineOnSameMachine<T extends MeasuredConfiguration>(
     ({ fault, machine }) => fault === NO_FAULT && machine === configuration.machine,
   );
   const sameSession = sameMachine.filter(({ session }) => session === configuration.session);
+  const ofSession = baselineOf(configuration, sameSession);
+  if (ofSession) return ofSession;
   const mostTrialsFirst = sameMachine.toSorted((a, b) => b.trials.length - a.trials.length);
-  return baselineOf(configuration, sameSession) ?? baselineOf(configuration, mostTrialsFirst);
+  return baselineOf(configuration, mostTrialsFirst);
 }

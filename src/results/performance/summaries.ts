@@ -2,7 +2,7 @@
 // take them from here.
 
 import { groupBy } from '../../common/group.js';
-import { CONTROL_FAULT } from '../../vocabulary/faults.js';
+import { CONTROL_FAULT, NO_FAULT } from '../../vocabulary/faults.js';
 import { NOTES } from '../../vocabulary/notes.js';
 import { isFurtherPercentile, isPercentile, PERCENTILE_FACTS } from '../../vocabulary/percentiles.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
@@ -46,8 +46,9 @@ export const configurationSummaries = cached(async (data): Promise<Configuration
   const matches = new Map<string, MatchedBaseline>();
   for (const match of await matchedBaselines(data))
     for (const { run_id } of match.fault.trials) matches.set(run_id, match);
+  const withoutFault = summaries.filter(({ fault }) => fault === NO_FAULT);
   for (const summary of summaries) {
-    const baseline = findBaseline(summary, summaries);
+    const baseline = findBaseline(summary, withoutFault);
     if (baseline) addRatios(summary, baseline, rowsInWindow(summary, baseline, matches));
   }
   for (const summary of summaries)
