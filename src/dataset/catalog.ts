@@ -13,6 +13,8 @@ interface Entry {
 export interface Catalog {
   readonly duck: Duck;
   names(): string[];
+  /** Returns a catalog of what has been declared so far. */
+  snapshot(): Catalog;
   declare(name: string, define: Define): void;
   /** Declares a table that `defineAll` leaves out, unless another table needs it. */
   declareHelper(name: string, define: Define): void;
@@ -26,12 +28,13 @@ export interface Catalog {
 
 export function createCatalog(duck: Duck, entries: Entry[] = []): Catalog {
   const add = (name: string, define: Define, isHelper: boolean) => {
-    const earlier = createCatalog(duck, [...entries]);
+    const earlier = catalog.snapshot();
     entries.push({ name, isHelper, define: untilSuccess(() => define(earlier)) });
   };
   const catalog: Catalog = {
     duck,
     names: () => entries.map(({ name }) => name),
+    snapshot: () => createCatalog(duck, [...entries]),
     declare: (name, define) => add(name, define, false),
     declareHelper: (name, define) => add(name, define, true),
     declareView(name, sql) {
