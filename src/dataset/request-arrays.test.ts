@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createTable } from './append.js';
 import { openDuck } from './duck.js';
-import { REQUEST_OUTCOMES, startReadingRequests } from './request-arrays.js';
+import { REQUEST_OUTCOMES, type RequestArrays, startReadingRequests } from './request-arrays.js';
 import { TABLES } from './schema.js';
 
 const OUTCOMES = { first: ['fail', 'fail', 'ok'], shorter: ['ok', 'ok'], longer: ['ok', 'fail', 'ok', 'ok'] };
@@ -27,14 +27,14 @@ test('arrays that are used again keep nothing of their earlier run', async () =>
   await createTable(duck, TABLES.attempts, 'attempts', attempts);
   await createTable(duck, TABLES.operations, 'operations');
 
-  let spare = [];
+  let spare: RequestArrays[] = [];
   for (const [run_id, outcomes] of Object.entries(OUTCOMES)) {
     const run = { run_id, start_ns: 0n, end_ns: 100n, capacity: outcomes.length };
     const finishReading = await startReadingRequests(duck, [run], `run_id = '${run_id}'`);
-    [spare] = await finishReading(spare);
-    const [{ length, outcome, cause, causes }] = spare;
+    spare = (await finishReading(spare)).flat();
+    const { length, outcome, cause, causes } = spare[0]!;
     assert.deepEqual(
-      Array.from({ length }, (_, i) => [REQUEST_OUTCOMES[outcome[i]], causes[cause[i]].reason]),
+      Array.from({ length }, (_, i) => [REQUEST_OUTCOMES[outcome[i]!], causes[cause[i]!]!.reason]),
       outcomes.map((expected) => [expected, expected === 'ok' ? null : 'busy']),
     );
   }

@@ -28,7 +28,8 @@ test('only the figure “published” has the values of 2022', async () => {
 test('a font size scales the text at a constant figure width', async () => {
   for (const name of ['leader-latency', 'outage-anatomy']) {
     const answer = await named(name).query(data, {});
-    const [{ svg }] = await renderParts(named(name), answer, { width: 400, fontSize: 9 });
+    const [picture] = await renderParts(named(name), answer, { width: 400, fontSize: 9 });
+    const { svg } = picture!;
     const [, drawnPx] = /viewBox="0 0 ([\d.]+)/.exec(svg)!;
     assert.ok(Math.abs(svgSize(svg)[0] - 400) < 2, svg.slice(0, 300));
     assert.ok(Math.abs((0.75 * smallestFontPx(svg) * svgSize(svg)[0]) / Number(drawnPx) - 9) < 0.1, name);

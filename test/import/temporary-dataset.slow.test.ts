@@ -15,7 +15,7 @@ test.for([undefined, 'workers = 4'])(
     const opened = await openDataset(file, { where });
     context.onTestFinished(() => opened.close());
     using chosen = await notebookData({ data: file, where });
-    for (const folder of [opened.folder, chosen.data])
+    for (const folder of [opened.folder, chosen!.data])
       assert.match(readFileSync(join(folder, 'performance.csv'), 'utf8'), /,123\.0,/);
   },
 );

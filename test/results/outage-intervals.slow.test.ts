@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { readDataPackage, writeDataPackage } from '../../src/dataset/datapackage.js';
+import type { Dataset } from '../../src/dataset/open.js';
 import { ingest } from '../../src/ingest/ingest.js';
 import { withDataset, withLateness } from '../../src/open/dataset.js';
 import { STORED_TABLES } from '../../src/open/tables.js';
@@ -11,17 +12,17 @@ import { outageByRun } from '../../src/results/runs/run-outages.js';
 import { subset } from '../../src/sharing/rewrite/subset.js';
 import { verify } from '../../src/sharing/verify/verify.js';
 import { writeFiles } from '../helpers/data/logs.js';
-import { temporaryFolder } from '../helpers/data/made-up-runs.js';
+import { type Cleanup, temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { replaceInFile } from '../helpers/replace-in.js';
 
 const FILE = 'results/outage_intervals.csv';
 const OUTAGES = [
   [10, 13],
   [30, 32],
-];
+] as const;
 
 /** Requests fail during `OUTAGES`, and take 0.6 s from second 20 to 24. */
-async function datasetOfLog(context) {
+async function datasetOfLog(context: Cleanup) {
   const lines = Array.from({ length: 5000 }, (_, i) => {
     const sentS = i / 100;
     const isDown = OUTAGES.some(([fromS, toS]) => sentS >= fromS && sentS < toS);
@@ -33,12 +34,12 @@ async function datasetOfLog(context) {
   return out;
 }
 
-async function periodsOf(data) {
-  const [{ periods }] = (await outageByRun(data)).values();
-  return periods.map(({ fromS, toS }) => [Math.round(fromS), Math.round(toS)]);
+async function periodsOf(data: Dataset) {
+  const [outage] = (await outageByRun(data)).values();
+  return outage!.periods.map(({ fromS, toS }) => [Math.round(fromS), Math.round(toS)]);
 }
 
-async function removeFile(folder) {
+async function removeFile(folder: string) {
   rmSync(join(folder, FILE));
   await writeDataPackage(folder, await readDataPackage(folder), STORED_TABLES);
 }

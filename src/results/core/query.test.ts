@@ -21,22 +21,15 @@ test('missing data is not looked for again', async () => {
 });
 
 test('a cached query runs once for each dataset and each set of values, and its rows can be changed', async () => {
-  const asked = [];
-  const datasetOf = (name) => ({
-    async query(_sql, { start }) {
-      asked.push([name, start]);
-      return [{ start }];
-    },
-  });
-  const [a, b] = [datasetOf('a'), datasetOf('b')];
-  const [row] = await cachedQuery(a, 'select $start', { start: 1n });
-  row.start = 0;
-  assert.deepEqual(await cachedQuery(a, 'select $start', { start: 1n }), [{ start: 1n }]);
-  await cachedQuery(a, 'select $start', { start: 2n });
-  await cachedQuery(b, 'select $start', { start: 1n });
-  assert.deepEqual(asked, [
-    ['a', 1n],
-    ['a', 2n],
-    ['b', 1n],
-  ]);
+  const [a, b] = [vi.fn(), vi.fn()].map((query) => ({
+    query: query.mockImplementation(async (_sql, values) => [{ ...values }]),
+  }));
+  const ask = (dataset: typeof a, start: bigint) =>
+    cachedQuery<{ start: bigint }>(dataset!, 'select $start', { start });
+  const [row] = await ask(a, 1n);
+  row!.start = 0n;
+  assert.deepEqual(await ask(a, 1n), [{ start: 1n }]);
+  assert.deepEqual(await ask(a, 2n), [{ start: 2n }]);
+  await ask(b, 1n);
+  assert.deepEqual([a!.query.mock.calls.length, b!.query.mock.calls.length], [2, 1]);
 });
