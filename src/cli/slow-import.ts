@@ -26,5 +26,5 @@ export function adviceToSave(
   });
   const out = `${path ? parse(path.replace(/\.gz$/, '')).name : 'query'}-dataset`;
   const args = [...(path ? [path] : []), ...words, '--out', out].map(shellWord).join(' ');
-  return `note: to skip this import next time, save it, and then pass --data ${shellWord(out)}:\n  npm run ingest -- ${args}`;
+  return `note: to skip this import next time, save it, and then name ${shellWord(out)} in its place:\n  npm run ingest -- ${args}`;
 }

@@ -1,6 +1,7 @@
 import { capitalize } from '../../common/capitalize.js';
 import { isMissing } from '../../frames/values.js';
 import { PERCENTILE_LABELS } from '../../vocabulary/percentiles.js';
+import { displayName } from '../../vocabulary/severity-units.js';
 import type { Columns } from '../data/rows.js';
 
 /** The default titles of the main columns of a dataset. */
@@ -32,7 +33,7 @@ export function severityTitle(field: string | undefined, columns: Columns): stri
   if (field !== 'severity') return undefined;
   const units = new Set(columns.get('severity_unit')?.filter((_, row) => columns.get(field)?.[row]));
   const [unit] = units;
-  return units.size === 1 && !isMissing(unit) ? `Severity (${unit})` : undefined;
+  return units.size === 1 && !isMissing(unit) ? `Severity (${displayName(String(unit))})` : undefined;
 }
 
 /** Undefined for other columns and aggregates. The figures draw means under these titles, so a mean is not named. */

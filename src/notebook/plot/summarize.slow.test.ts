@@ -230,6 +230,7 @@ test('an axis of severities has their unit, if they share one', async () => {
   ];
   const options = { mark: 'line', x: 'severity', y: 'tput' } as const;
   assert.ok((await textsOf(plot(rows('ms'), options))).includes('Severity (ms)'));
+  assert.ok((await textsOf(plot(rows('burners'), options))).includes('Severity (CPU hogs)'));
   for (const unit of ['%', null]) assert.ok((await textsOf(plot(rows(unit), options))).includes('severity'));
   const counts = { mark: 'bar', x: { field: 'severity', aggregate: 'count' }, y: 'severity_unit' } as const;
   assert.ok((await textsOf(plot(rows('ms'), counts))).includes('count of severity'));
