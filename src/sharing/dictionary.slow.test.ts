@@ -18,8 +18,8 @@ test('data/README.md describes the current tables', () => {
   assert.equal(stored, dictionary(), 'update it with: npm run readme');
 });
 
-test('the dictionary has every column', () => {
-  const text = dictionary();
+test('the dictionary of a package has every column', () => {
+  const text = packedDictionary(Object.values(TABLES).map(({ name, file }) => ({ name, path: file })));
   for (const { name, columns } of Object.values(TABLES)) {
     assert.ok(text.includes(`## ${name}\n`));
     for (const column of columns)
@@ -31,7 +31,7 @@ test('the dictionary has every column', () => {
 });
 
 test('the inputs of other tables are only in the dictionary of a package that has their files', () => {
-  assert.doesNotMatch(dictionary(), /^## (recovery|service_levels|timelines|latency_heat)$/m);
+  assert.doesNotMatch(dictionary(), /^## (recovery|service_levels|timelines|latency_heat|run_totals)$/m);
   assert.match(packedDictionary([{ name: 'recovery', path: 'results/recovery.csv' }]), /^## recovery$/m);
 });
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { closeCommitted, openCommitted, queryNumber } from '../../../test/helpers/data/committed-datasets.js';
-import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit, versions, withSlowDisk } from './numbers/readme.js';
+import { DQLITE_FAILOVERS, STUDY_CRASHES, underCpuLimit, withSlowDisk } from './numbers/readme.js';
 
-// Checks the claims of README.md that are not generated.
+// Checks the claims of README.md and the datasets' pages that are not generated.
 
 afterAll(closeCommitted);
 
@@ -48,9 +48,4 @@ test('the outage after a crash is the mean of three trials that recovered', asyn
 test('under leader faults, every write of dqlite was read again', async () => {
   const others = `SELECT sum(lost_writes + unverified_writes) ${DQLITE_FAILOVERS}`;
   assert.equal(await queryNumber('shipped/failover', others), 0);
-});
-
-test('the releases whose clients hung are those with the known weaknesses', async () => {
-  const isDqlite = "database = 'dqlite'";
-  assert.equal(await versions('silent-loss', isDqlite), await versions('known-bugs', isDqlite));
 });

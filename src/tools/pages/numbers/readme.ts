@@ -24,13 +24,8 @@ export const SLOW_DISK_NUMBERS: PageNumbers = {
 };
 
 export const README_NUMBERS: PageNumbers = {
-  ...SLOW_DISK_NUMBERS,
   studied: () => versions(STUDY, IS_DQLITE),
   compared: () => versions('shipped/failover', IS_DQLITE),
-  postgres: () => versions('shipped/three-systems', "database = 'postgres-sync'"),
-  etcd: () => versions('shipped/severity', "database = 'etcd'"),
-  releases: () => versions('known-bugs', IS_DQLITE),
-  losing: () => versions('known-bugs', 'run_id IN (SELECT run_id FROM impact WHERE lost_writes > 0)'),
   limit: async () => CPU_LIMIT,
   reads: async () => `${await studyPercent('ratio', 'leader', 'read', 1)}%`,
   writes: async () => `${await studyPercent('ratio', 'leader', 'write')}%`,
@@ -38,12 +33,8 @@ export const README_NUMBERS: PageNumbers = {
   interval: async () =>
     `${await studyPercent('ratio_ci_low', 'follower', 'write')} to ${await studyPercent('ratio_ci_high', 'follower', 'write')}%`,
   trials: () => underCpuLimit(STUDY, 'trials', IS_DQLITE),
-  flush: async () => FLUSH_MS,
-  'slow-disk': async () => ratioText(await withSlowDisk('dqlite', 'leader', FLUSH_MS)),
   crash: async () => `${Math.round(await queryNumber(STUDY, `SELECT avg(disruption_s) ${STUDY_CRASHES}`))} s`,
   crashes: () => queryNumber(STUDY, `SELECT count(*) ${STUDY_CRASHES}`),
-  cut: () => timesACrash('cut-off'),
-  freeze: () => timesACrash('frozen'),
   kept: () => queryNumber('shipped/failover', `SELECT sum(verified_writes) ${DQLITE_FAILOVERS}`),
   runs: () => queryNumber('shipped/failover', `SELECT count(*) ${DQLITE_FAILOVERS}`),
   hang: async () =>
@@ -94,18 +85,11 @@ async function studyPercent(column: string, role: string, kind: string, decimals
 }
 
 /** Lists the versions of the runs that `where` selects, without Debian's revision. */
-export async function versions(dataset: string, where: string): Promise<string> {
+async function versions(dataset: string, where: string): Promise<string> {
   const data = await openCommitted(dataset);
   const rows = await data.query<{ version: string }>(
     `SELECT DISTINCT split_part(coalesce(database_version, dqlite_version), '-', 1) AS version
      FROM runs WHERE ${where} ORDER BY version`,
   );
   return new Intl.ListFormat('en-GB').format(rows.map(({ version }) => version));
-}
-
-/** Returns dqlite's mean outage in a scenario, as a rounded multiple of that after a crash. */
-async function timesACrash(scenario: string): Promise<number> {
-  const meanOutage = (name: string) =>
-    queryNumber('shipped/failover', `SELECT avg(disruption_s) ${DQLITE_FAILOVERS} AND scenario = '${name}'`);
-  return Math.round((await meanOutage(scenario)) / (await meanOutage('killed')));
 }
