@@ -230,7 +230,8 @@ test('an axis of severities has their unit, if they share one', async () => {
   ];
   const options = { mark: 'line', x: 'severity', y: 'tput' } as const;
   assert.ok((await textsOf(plot(rows('ms'), options))).includes('Severity (ms)'));
-  assert.ok((await textsOf(plot(rows('burners'), options))).includes('Severity (CPU hogs)'));
+  const hogs = rows('ms').map((row) => ({ ...row, severity_unit: 'burners' }));
+  assert.ok((await textsOf(plot(hogs, options))).includes('Severity (CPU hogs)'));
   for (const unit of ['%', null]) assert.ok((await textsOf(plot(rows(unit), options))).includes('severity'));
   const counts = { mark: 'bar', x: { field: 'severity', aggregate: 'count' }, y: 'severity_unit' } as const;
   assert.ok((await textsOf(plot(rows('ms'), counts))).includes('count of severity'));
