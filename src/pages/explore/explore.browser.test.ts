@@ -172,6 +172,20 @@ test('a reload restores the query, its chart, the filters and the run', async ()
   assert.deepEqual(troubles, []);
 });
 
+test('the count is marked as busy until a slow update has ended', async () => {
+  await page.getByRole('button', { name: 'Show all again' }).click();
+  const before = await waitForStableCount(page);
+  const { promise: isReleased, resolve: release } = Promise.withResolvers<void>();
+  await page.route('**/*', (route) => isReleased.then(() => route.fallback()));
+  await page.locator('#filters').getByLabel('Kind').selectOption('write');
+  assert.equal(await page.locator('#count').getAttribute('aria-busy'), 'true');
+  release();
+  assert.ok(numberIn(await waitForStableCount(page)) < numberIn(before));
+  await page.unroute('**/*');
+  await page.locator('#filters').getByLabel('Kind').selectOption('');
+  assert.equal(await waitForStableCount(page), before);
+});
+
 test('a new query removes the old chart, and mistakes are told in plain words', async () => {
   await runQuery('SELECT 1 AS a, unnest([1, 2]) AS b');
   await page.locator('#answer th', { hasText: /^b$/ }).waitFor();

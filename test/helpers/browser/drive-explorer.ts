@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core';
 
-/** Waits until the explorer's count of operations no longer changes, and returns the text of the count. */
+/** Waits until the explorer's count of operations no longer changes and no update is under way, and returns the text of the count. */
 export async function waitForStableCount(page: Page): Promise<string> {
   await page.waitForFunction(() => / operations$/.test(document.getElementById('count')!.textContent!));
   let previous = '';
   for (;;) {
-    const current = (await page.locator('#count').textContent())!;
+    const current = (await page.locator('#count:not([aria-busy="true"])').textContent())!;
     if (current === previous) return current;
     previous = current;
     await page.waitForTimeout(300);

@@ -127,11 +127,16 @@ function setFilter(name: string, values: readonly unknown[]): void {
 let lastWork = Promise.resolve();
 
 function enqueue(work: () => Promise<void>): void {
-  lastWork = lastWork.then(work).then(
+  byId('count').ariaBusy = 'true';
+  const done = lastWork.then(work).then(
     () => byId('filter-problem').replaceChildren(),
     ({ message }: Error) => {
       byId('filter-problem').textContent = message;
       for (const id of ['count', 'overview']) byId(id).replaceChildren();
     },
   );
+  lastWork = done;
+  void done.then(() => {
+    if (lastWork === done) byId('count').ariaBusy = 'false';
+  });
 }
