@@ -28,6 +28,7 @@ test('after a slow import, the printed command saves the same data', async (cont
   const { stderr } = await runCli(['summary', '--data', join(folder, 'log.csv'), ...options]);
   clock.mockRestore();
 
+  assert.match(stderr, /save it, and then name log-dataset in its place/);
   const [, args = ''] = /npm run ingest -- (.*) --out log-dataset$/m.exec(stderr) ?? [];
   const out = join(folder, 'saved');
   assert.equal(
