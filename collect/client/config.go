@@ -9,7 +9,15 @@ import (
 	"os"
 )
 
-// Config says which requests the client sends, and how. docs/reference/client.md explains each field.
+// Config says which requests the client sends, and how. Most fields are the client settings of
+// docs/reference/scenarios.md, with times in ms. Of the others:
+//   - Addresses are the nodes, in the order in which the client asks them for the leader.
+//   - DurationMs is how long operations begin, and DrainMs how long the client then waits for those in flight.
+//   - The final reads wait up to FinalWaitMs for SIGUSR1. They give up after FinalTimeoutMs without a success, or after
+//     FinalLimitMs in all.
+//   - FollowLeader sends all requests of etcd to its leader.
+//   - Values rise by 1 from FirstValue, so that none is written twice.
+//   - A list is replaced by an empty one after ListLength appends.
 type Config struct {
 	Addresses      []string          `json:"addresses"`
 	Database       string            `json:"database"`
@@ -44,7 +52,8 @@ type SetupConfig struct {
 	TimeoutMs int64 `json:"timeout_ms"`
 }
 
-// ArrivalsConfig says when operations begin.
+// ArrivalsConfig says when operations begin. Kind is open, closed or slices. An open loop drops an operation while
+// InFlight others are under way. With slices, the client reads each Slice as a line of JSON from stdin.
 type ArrivalsConfig struct {
 	Kind     string  `json:"kind"`
 	RatePerS float64 `json:"rate_per_s"`

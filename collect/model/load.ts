@@ -48,7 +48,7 @@ export const FINAL_READS_PER_LOAD = 15;
 /** At most this many requests wait for an answer at once. Beyond that, the client records requests as dropped instead of sending them. */
 const MAX_IN_FLIGHT = 10_000;
 
-/** Returns the client's configuration, which `docs/reference/client.md` describes. */
+/** Returns the client's configuration, which `collect/client/config.go` describes. */
 export function clientConfig(load: Load, addresses: readonly string[]): object {
   const { workload, settings, workers, durationS, ratePerS, seed } = load;
   const { mix = (WORKLOADS[workload] as { mix?: object }).mix, zipf } = settings;

@@ -1,24 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../common/paths.js';
 import { REQUESTS } from '../dataset/requests.js';
-import { type Column, TABLES, type TableDef } from '../dataset/schema.js';
-import { EXPORTED_TABLES, PACKED_TABLES } from '../open/tables.js';
+import type { Column, TableDef } from '../dataset/schema.js';
+import { PACKED_TABLES } from '../open/tables.js';
 import { PERFORMANCE } from '../results/performance/table.js';
-import { SERIES_SUMMARY } from '../results/series/summary-table.js';
-import { isDocumented, RUN_TABLES } from '../results/store/tables.js';
 import { asPacked, type PackedFile } from './packed-table.js';
 
-/** Users read these through `performance` or `requests`, or not at all. */
-const UNLISTED: readonly TableDef[] = [
-  TABLES.operations,
-  TABLES.sources,
-  TABLES.run_totals,
-  TABLES.run_values,
+/** The tables that users query. A package's dictionary and `datapackage.json` also describe the others. */
+const QUERIED = [
+  'performance',
+  'performance_summary',
+  'impact',
+  'runs',
+  'seconds',
+  'latencies',
+  'slices',
+  'slice_requests',
+  'series',
 ];
 
-const LISTED = [...EXPORTED_TABLES, SERIES_SUMMARY, ...RUN_TABLES.filter(isDocumented)].filter(
-  (table) => !UNLISTED.includes(table),
-);
+const LISTED = QUERIED.flatMap((name) => PACKED_TABLES.filter((table) => table.name === name));
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
 export function dictionary(tables: readonly TableDef[] = LISTED): string {

@@ -1,4 +1,4 @@
-/** The fields of the Go client's configuration (docs/reference/client.md) that apply to a stack. The user's client decides the rest. */
+/** The fields of the Go client's configuration (collect/client/config.go) that apply to a stack. The user's client decides the rest. */
 export interface LoadConfig {
   readonly seed: number;
   readonly duration_ms: number;

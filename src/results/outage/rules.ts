@@ -1,4 +1,4 @@
-// The rules by which a run is disrupted, healthy and back. docs/reference/disruption.md tells them, and a test holds them against made-up truths.
+// The rules by which a run is disrupted, healthy and back. docs/reference/disruption.md outlines them, and a test holds them against made-up truths.
 
 import { MIN_HABIT } from '../core/late-seconds.js';
 

@@ -24,26 +24,22 @@ export async function comparisonTables(comparison: Comparison): Promise<Record<s
     'living-leader': slowLeaderTable(await livingLeaders(data)),
   }));
   return {
-    outages: timesTable(comparison, outageCell),
-    downtimes: timesTable(comparison, (one) => timeText(one, 'downtime_s')),
-    failovers: timesTable(comparison, (one) => timeText(one, 'failover_s')),
+    outages: outagesTable(comparison),
     restarts: restartsTable(comparison),
     losses: lossesTable(comparison),
     ...other,
   };
 }
 
-type Time = 'downtime_s' | 'failover_s';
-
-function timeText(one: Impact | undefined, time: Time): string {
-  return (one && timeCell(one, time)) ?? '';
+function failoverText(impact: Impact | undefined): string {
+  return (impact && timeCell(impact, 'failover_s')) ?? '';
 }
 
 /** Has the rows and columns of the figure `databases`, but no row that would be empty. */
-function timesTable({ matrix, datasetOf }: Comparison, textOf: (one: Impact) => string): string {
+function outagesTable({ matrix, datasetOf }: Comparison): string {
   const { rows, columns } = matrix;
   const markedText = (one: Cell) =>
-    withMarks(textOf(one), one.isFlagged && FLAGGED, datasetOf(one) === 'restarts' && OF_RESTARTS);
+    withMarks(outageCell(one), one.isFlagged && FLAGGED, datasetOf(one) === 'restarts' && OF_RESTARTS);
   return markdownTable(
     rows.flatMap(({ system, specialFault, cells }) => {
       const texts = cells.map((one) => (isCell(one) ? markedText(one) : ''));
@@ -110,7 +106,7 @@ function shortTimeoutsTable(all: readonly Impact[]): string {
   const short = all.filter(({ node_settings }) => JSON.parse(node_settings ?? '{}').timeouts === 'short');
   return markdownTable([
     { metric: headingOf('disruption_s'), ...byDatabase(short, ([one]) => outageCell(one!)) },
-    { metric: headingOf('failover_s'), ...byDatabase(short, ([one]) => timeText(one, 'failover_s')) },
+    { metric: headingOf('failover_s'), ...byDatabase(short, ([one]) => failoverText(one)) },
   ]);
 }
 

@@ -21,7 +21,6 @@ import { dictionary } from '../../sharing/dictionary.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
-import { commandReference } from './command-reference.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { comparisonTables } from './comparison.js';
 import { readComparison } from './comparison-cells.js';
@@ -62,7 +61,6 @@ async function pagesWithTables(): Promise<PageUpdate[]> {
   const comparison = await readComparison();
   const pages = [
     { ...(await unchangedPage(packagePath('data/README.md'))), after: dictionary() },
-    await fillTables('docs/reference/commands.md', { commands: commandReference() }),
     await fillTables('docs/reference/scenarios.md', { kinds: faultKindsTable() }),
     await fillTables('docs/reference/figures.md', {
       choices: optionsTable(CHOICE_OPTIONS),
@@ -118,8 +116,10 @@ function toolsTable(): string {
   return ['| tool | run it with | mind |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
+/** Explains the tables that the pages of the included datasets show. */
 function explanations(): string {
-  return Object.values(FINDINGS_TABLES)
+  const { faults, claims } = FINDINGS_TABLES;
+  return [faults, FINDINGS_TABLES['known-bugs'], claims]
     .map(({ title, about }) => `## ${title}\n\n${about}`)
     .join('\n\n');
 }
