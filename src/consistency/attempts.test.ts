@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { attempt as row } from '../../test/helpers/consistency/attempts-dataset.js';
 import { historyOf } from './attempts.js';
 import { checkHistory } from './check.js';
-import { attempt as row } from './fixtures/attempts-dataset.js';
 
 test('an operation lasts from the first attempt that was sent to the last answer', () => {
   const answered = row({ attempt: 2, sent_ns: 300, done_ns: 400 });

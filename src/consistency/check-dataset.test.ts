@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { attemptOf, writeAttempts } from '../../test/helpers/consistency/attempts-dataset.js';
+import { seededRandom } from '../../test/helpers/consistency/random.js';
+import { simulate } from '../../test/helpers/consistency/simulate.js';
 import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { checkDataset } from './check-dataset.js';
-import { attemptOf, writeAttempts } from './fixtures/attempts-dataset.js';
-import { seededRandom } from './fixtures/random.js';
-import { simulate } from './fixtures/simulate.js';
 import { judgeRun } from './judge.js';
 
 test('leaving out registers that SQL proves consistent changes no verdict', async (context) => {

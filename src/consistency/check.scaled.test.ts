@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { MUTANTS } from '../../test/helpers/consistency/mutants.js';
+import {
+  compareWithBruteForce,
+  falseAlarms,
+  wrongVerdictsOn,
+} from '../../test/helpers/consistency/random-checks.js';
 import { scaled } from '../../test/helpers/scaled.js';
-import { MUTANTS } from './fixtures/mutants.js';
-import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/random-checks.js';
 
 const SIZE = scaled({
   small: { mutations: 4, validHistories: 60, registers: 1000, lists: 80, maxMissed: 0 },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { simulate } from '../../test/helpers/consistency/simulate.js';
 import { checkHistory } from './check.js';
-import { simulate } from './fixtures/simulate.js';
 import type { MicroOp, Operation } from './history.js';
 import type { Anomaly } from './verdict.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { attempt } from '../../test/helpers/consistency/attempts-dataset.js';
 import { assertTells } from '../../test/helpers/facts.js';
-import { attempt } from './fixtures/attempts-dataset.js';
 import { judgeRun } from './judge.js';
 
 const read = { op: 'read', argument: null } as const;

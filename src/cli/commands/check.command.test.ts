@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { attempt, writeAttempts } from '../../../test/helpers/consistency/attempts-dataset.js';
 import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
 import { runCli } from '../../../test/helpers/run-cli.js';
 import { packagePath } from '../../common/paths.js';
-import { attempt, writeAttempts } from '../../consistency/fixtures/attempts-dataset.js';
 
 const WRITE = attempt({ operation: 0, intended_ns: 0, sent_ns: 0, done_ns: 1_000_001 });
 const STALE = attempt({

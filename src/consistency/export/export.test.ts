@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
+import { attempt, writeAttempts } from '../../../test/helpers/consistency/attempts-dataset.js';
+import { simulate } from '../../../test/helpers/consistency/simulate.js';
 import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { historyOf } from '../attempts.js';
-import { attempt, writeAttempts } from '../fixtures/attempts-dataset.js';
-import { simulate } from '../fixtures/simulate.js';
 import { isRegisterOperation, type Operation } from '../history.js';
 import { ednHistory, jsonHistory } from './elle.js';
 import { type JepsenEvent, listEvents, registerEvents } from './events.js';

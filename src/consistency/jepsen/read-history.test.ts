@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type TestContext, test } from 'vitest';
+import { simulate } from '../../../test/helpers/consistency/simulate.js';
 import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { checkHistory } from '../check.js';
 import { ednHistory, jsonHistory } from '../export/elle.js';
 import { listEvents, registerEvents } from '../export/events.js';
-import { simulate } from '../fixtures/simulate.js';
 import { judgeHistory, witnessTable } from './judge-history.js';
 import { readJepsenHistory } from './read-history.js';
 

@@ -1,5 +1,5 @@
-import { attemptOf, writeAttempts } from '../../consistency/fixtures/attempts-dataset.js';
-import { simulate } from '../../consistency/fixtures/simulate.js';
+import { attemptOf, writeAttempts } from '../../../test/helpers/consistency/attempts-dataset.js';
+import { simulate } from '../../../test/helpers/consistency/simulate.js';
 import type { ClientOp } from '../../vocabulary/attempts.js';
 import { compareCommands, reportMetric } from './measure-commands.js';
 

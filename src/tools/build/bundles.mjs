@@ -9,7 +9,7 @@ import { typescriptFiles } from './sources.mjs';
 export const NODE_TARGET = 'node26';
 
 /** These load the bundle, are other programs, or are no part of the product. */
-const NOT_BUNDLED = /^src\/(loader|tools)\/|\/(browser|fixtures)\/|[/-]main\.ts$|\/danfojs\/|\.d\.ts$/;
+const NOT_BUNDLED = /^src\/(loader|tools)\/|\/browser\/|[/-]main\.ts$|\/danfojs\/|\.d\.ts$/;
 
 /** Native code, and packages that find their own files. */
 const EXTERNAL_PACKAGES = ['canvas', '@duckdb/node-bindings', 'esbuild', 'tslab'];
