@@ -4,7 +4,7 @@ import { afterFile } from '../../test/helpers/after-file.js';
 import { openDatasetOfLoads } from '../../test/helpers/data/open-client.js';
 import { summariesWithRatio } from '../../test/helpers/data/ratios.js';
 import { outcomeEstimates } from './derived/estimates.js';
-import { summary } from './derived/summary.js';
+import { SUMMARY_SQL } from './derived/summary.js';
 import { runMetrics } from './performance/run-measures.js';
 
 // Each second has 50 reads of 1 ms and 50 writes of 5 ms. The fault lasts from 5 to 9 s, and requests are refused until 8 s. A refusal is
@@ -65,8 +65,10 @@ test('failed requests are counted with their reason, and without a wait', async 
     ['fail', 'busy', 150, null],
     ['ok', 'none', 850, 850 * 5],
   ]);
-  const writes = (await summary(data)).find(({ run_id, op }) => run_id === 'writes' && op === 'exec')!;
-  assert.deepEqual([writes.n_fail, writes.throughput_per_s, writes.mean_ms], [150, 850 / 20, 5]);
+  const writes = await rowsOf(
+    `SELECT n_fail, throughput_per_s, mean_ms FROM (${SUMMARY_SQL}) WHERE run_id = 'writes' AND op = 'exec'`,
+  );
+  assert.deepEqual(writes, [[150, 850 / 20, 5]]);
 });
 
 test('percentiles and the heat map have only successful requests', async () => {

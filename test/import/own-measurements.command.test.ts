@@ -14,7 +14,7 @@ import { type IngestOptions, ingest } from '../../src/ingest/ingest.js';
 import { openDataset, withDataset } from '../../src/open/dataset.js';
 import { datasetPage } from '../../src/pages/readme/dataset-page.js';
 import { reportSections } from '../../src/pages/report/content.js';
-import { summary } from '../../src/results/derived/summary.js';
+import { SUMMARY_SQL } from '../../src/results/derived/summary.js';
 import { runMetrics } from '../../src/results/performance/run-measures.js';
 import { judge } from '../../src/workflows/compare/judge.js';
 import { commonConditions, ofDataset } from '../../src/workflows/compare/sides.js';
@@ -223,7 +223,7 @@ crash.csv,crash,crash,leader,5,`,
       },
     ],
   );
-  assert.deepEqual([...new Set((await summary(data)).map(({ op }) => op))], ['request']);
+  assert.deepEqual(await data.query(`SELECT DISTINCT op FROM (${SUMMARY_SQL})`), [{ op: 'request' }]);
 
   const page = await datasetPage(data);
   assert.match(
