@@ -72,12 +72,12 @@ function formatGap(row: SeriesSummaryRow): string {
 }
 
 /** Such as `6 s` or `≥ 1.6 s`. */
-export function gapText(row: SeriesSummaryRow, limitS?: number): string {
+export function gapText(row: SeriesSummaryRow): string {
   const { longest_gap_s: value, is_lower_bound: isBound } = row;
   if (value === null || (value === 0 && isBound)) return 'unknown';
   // without the nanosecond, a bound of 0.29 would be rounded down to 0.28
   const amount = { value: isBound ? value + 1e-9 : value, isBound };
-  return `${numberText(unitOfStep(row.step_s), amount, limitS ?? (value > 0 ? 0 : undefined))} s`;
+  return `${numberText(unitOfStep(row.step_s), amount, value > 0 ? 0 : undefined)} s`;
 }
 
 export const stepText = ({ step_s }: SeriesSummaryRow): string => `${number(step_s)} s`;

@@ -21,7 +21,7 @@ export interface Strip {
   height: number;
 }
 
-/** One line. It stands `dx` and `dy` px from its place on the axes, or else from the top left corner of its panel. */
+/** One line. It stands `dx` and `dy` px from the top left corner of its panel. */
 export interface TextLine {
   text: string;
   dx?: number;
@@ -42,10 +42,7 @@ export function textLines(lines: readonly string[], top: number, style: Partial<
 
 export const OWN_COLOUR = { field: 'colour', type: 'nominal', scale: null } as const;
 
-export function textLayer(
-  texts: readonly TextLine[],
-  position: object = { x: { value: 0 }, y: { value: 0 } },
-): Layer {
+export function textLayer(texts: readonly TextLine[]): Layer {
   const values = texts.map(({ dx = 0, dy = 0, ...text }) => ({
     colour: '$ink',
     ...text,
@@ -61,7 +58,7 @@ export function textLayer(
       align: { expr: "datum.align || 'left'" },
       fontWeight: { expr: "datum.bold ? 600 : 'normal'" },
     },
-    encoding: { ...position, text: { field: 'text' }, color: OWN_COLOUR },
+    encoding: { x: { value: 0 }, y: { value: 0 }, text: { field: 'text' }, color: OWN_COLOUR },
   };
 }
 
