@@ -146,7 +146,7 @@ export function pValueOfInterval({ value, standardError, degreesOfFreedom }: Unc
   return 2 * jstat.studentt.cdf(-Math.abs(value - 1) / standardError, degreesOfFreedom);
 }
 
-function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {
+export function blockMeans(values: readonly BlockValue[], blocks: readonly string[]): number[] {
   const byBlock = groupBy(values, ({ block }) => block);
   return blocks.map((block) => meanOf(valuesOf(byBlock.get(block) ?? [])));
 }

@@ -1,8 +1,7 @@
 // Turns the runs of a row into the scores that are tested.
 
-import { groupBy } from '../../common/group.js';
 import { meanOf, moments } from '../../results/core/interval.js';
-import { type BlockValue, pairedBlocks } from '../../results/performance/ratio.js';
+import { type BlockValue, blockMeans, pairedBlocks } from '../../results/performance/ratio.js';
 import {
   type ComparedMetric,
   floorOf,
@@ -120,9 +119,4 @@ function relativeTo(allBaselines: readonly BlockValue[], trials: readonly BlockV
     value: value === WORST ? WORST : value - (divisors[blocks.indexOf(block)] ?? mean),
   }));
   return { scores, addedVariance: blocks.length > 0 ? 0 : variance / baselines.length };
-}
-
-function blockMeans(scores: readonly BlockValue[], blocks: readonly string[]): number[] {
-  const byBlock = groupBy(scores, ({ block }) => block);
-  return blocks.map((block) => meanOf(valuesOf(byBlock.get(block) ?? [])));
 }
