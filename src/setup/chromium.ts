@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
-import { UserError } from '../common/errors.js';
 import { firstAvailable } from './command.js';
-import { type Host, thisHost, which } from './host.js';
+import { type Host, which } from './host.js';
 import type { Requirement } from './satisfy.js';
 
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
@@ -23,13 +22,7 @@ export const chromium: Requirement = {
   },
 };
 
-export function chromiumPath(): string {
-  const path = findChromium(thisHost());
-  if (!path) throw new UserError('Chromium was not found. To install it: npm run setup -- --for chromium');
-  return path;
-}
-
-function findChromium(host: Host): string | undefined {
+export function findChromium(host: Host): string | undefined {
   const customPath = process.env['CHROMIUM'];
   if (customPath) return existsSync(customPath) ? customPath : undefined;
   const pathOfCommand = COMMANDS.map((command) => which(host, command)).find((path) => path);

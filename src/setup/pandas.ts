@@ -1,5 +1,4 @@
 import { execa } from 'execa';
-import { UserError } from '../common/errors.js';
 import type { Requirement } from './satisfy.js';
 
 /** For the tests that compare results with pandas and scipy. The environment variable PANDAS_PYTHON can name the Python that has them. */
@@ -15,20 +14,13 @@ export const pandas: Requirement = {
   },
 };
 
-export async function pythonWithPandas(): Promise<string> {
-  const python = await findPython();
-  if (!python)
-    throw new UserError('pandas or scipy was not found. To install them: npm run setup -- --for pandas');
-  return python;
-}
-
 /** apt installs for /usr/bin/python3, which need not be the first Python on the PATH. */
 function pythons(): string[] {
   const chosen = process.env['PANDAS_PYTHON'];
   return chosen ? [chosen] : ['/usr/bin/python3', 'python3'];
 }
 
-async function findPython(): Promise<string | undefined> {
+export async function findPython(): Promise<string | undefined> {
   // a package that was removed can leave a folder, which Python takes for an empty package without an origin
   const hasPandas =
     'import importlib.util as util; assert util.find_spec("pandas").origin and util.find_spec("scipy").origin';

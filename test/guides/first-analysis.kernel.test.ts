@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { EXAMPLE } from '../../src/dataset/places.js';
 import { installLocalKernel } from '../../src/notebook/kernel/kernel-spec.js';
-import { pythonWithPandas } from '../../src/setup/pandas.js';
+import { EXAMPLE } from '../helpers/data/example.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { printedText, runCellsInJupyter } from '../helpers/jupyter/jupyter-client.js';
+import { pythonWithPandas } from '../helpers/python.js';
 
 const CELLS = `
 import { openDataset, plot, summarize } from 'dqlite-reliability';

@@ -7,7 +7,7 @@ import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
 import { danfojs, frameFromColumns } from '../../src/frames/danfo.js';
 import { warnedOf } from '../../src/frames/warnings.js';
-import { pythonWithPandas } from '../../src/setup/pandas.js';
+import { pythonWithPandas } from '../helpers/python.js';
 import { type Answer, answerOf, differenceOf } from './answers.js';
 import { CALLS, type Call, STEPS } from './calls.js';
 import { ARGUMENTS, pick, randomTable, type Table } from './random-tables.js';

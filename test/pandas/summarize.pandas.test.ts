@@ -3,7 +3,7 @@ import { execa } from 'execa';
 import { test } from 'vitest';
 import { tableRows } from '../../src/notebook/data/rows.js';
 import { summarize } from '../../src/notebook/plot/summarize.js';
-import { pythonWithPandas } from '../../src/setup/pandas.js';
+import { pythonWithPandas } from '../helpers/python.js';
 
 /** Seeded samples of several sizes, with their statistics. */
 const SCIPY = `

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
-import { pythonWithPandas } from '../../src/setup/pandas.js';
 import { copyForSharing } from '../../src/sharing/copy-for-sharing.js';
 import { pack } from '../../src/sharing/pack.js';
 import { STUDY } from '../../src/vocabulary/shipped-data.js';
@@ -13,6 +12,7 @@ import { ingestLogs } from '../helpers/data/logs.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { openDatasetOfLoads } from '../helpers/data/open-client.js';
 import { SLOW_DISK } from '../helpers/data/slow-disk.js';
+import { pythonWithPandas } from '../helpers/python.js';
 
 test('the recipe of a package prints the bars, in three lines of pandas', async (context) => {
   const cwd = temporaryFolder(context);

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
+import { EXAMPLE } from '../../../test/helpers/data/example.js';
 import { temporaryFolder } from '../../../test/helpers/data/made-up-runs.js';
 import { assertUserError } from '../../../test/helpers/rejects.js';
-import { EXAMPLE } from '../../dataset/places.js';
 import { openDataset } from './data.js';
 
 test('a results file opens as a dataset, which is removed when it is closed', async (context) => {

@@ -3,8 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, test, vi } from 'vitest';
+import { EXAMPLE } from '../../../test/helpers/data/example.js';
 import { layoutAt } from '../../../test/helpers/figures/text-boxes.js';
-import { EXAMPLE } from '../../dataset/places.js';
 import { smallestFontPx, svgSize } from '../../figures/render/svg.js';
 import { danfojs } from '../../frames/danfo.js';
 import { openDataset } from '../data/data.js';

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { afterAll, test } from 'vitest';
+import { EXAMPLE } from '../../../test/helpers/data/example.js';
 import { writeTestNotebook } from '../../../test/helpers/jupyter/write-notebook.js';
 import { packagePath } from '../../common/paths.js';
-import { EXAMPLE } from '../../dataset/places.js';
 import type { Notebook } from './ipynb.js';
 import { runNotebook } from './run.js';
 

@@ -1,9 +1,9 @@
 import { chromium } from 'playwright-core';
+import { chromiumPath } from '../../../test/helpers/browser/chromium.js';
 import { dragSelection, waitForStableCount } from '../../../test/helpers/browser/drive-explorer.js';
 import { writeSyntheticDataset } from '../../../test/helpers/data/synthetic-dataset.js';
 import { openExplorerData } from '../../pages/explore/database.js';
 import { serve } from '../../pages/explore/server.js';
-import { chromiumPath } from '../../setup/chromium.js';
 import { percentile, reportMetric } from './measure-commands.js';
 
 const OPERATIONS = 10_000_000;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import { EXAMPLE } from '../../../test/helpers/data/example.js';
 import type { MadeUpLoad } from '../../../test/helpers/data/made-up-client.js';
 import { fiveLosses } from '../../../test/helpers/data/made-up-stacks.js';
 import { openDatasetOfLoads } from '../../../test/helpers/data/open-client.js';
-import { EXAMPLE } from '../../dataset/places.js';
 import { withDataset } from '../../open/dataset.js';
 import { answerOf } from './answer.js';
 

@@ -1,2 +1,9 @@
-/** This re-export is for tests in folders that are not allowed to import src/setup/ (see test/project/layers.slow.test.ts). */
-export { chromiumPath } from '../../../src/setup/chromium.js';
+import { UserError } from '../../../src/common/errors.js';
+import { findChromium } from '../../../src/setup/chromium.js';
+import { thisHost } from '../../../src/setup/host.js';
+
+export function chromiumPath(): string {
+  const path = findChromium(thisHost());
+  if (!path) throw new UserError('Chromium was not found. To install it: npm run setup -- --for chromium');
+  return path;
+}

@@ -3,8 +3,8 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../../../src/common/paths.js';
-import { EXAMPLE } from '../../../src/dataset/places.js';
 import { published } from '../../../src/results/derived/published.js';
+import { EXAMPLE } from '../data/example.js';
 import { temporaryFolder } from '../data/made-up-runs.js';
 import { reproductionProblems } from './reproduced.js';
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { EXAMPLE } from '../../../src/dataset/places.js';
 import { withDataset } from '../../../src/open/dataset.js';
 import { repeats2022 } from '../../../src/results/core/run-filters.js';
 import { published } from '../../../src/results/derived/published.js';
 import { hasRatios } from '../../../src/results/performance/harm.js';
 import { measuredSummaries } from '../../../src/results/performance/summaries.js';
 import { isLimit } from '../../../src/vocabulary/faults.js';
+import { EXAMPLE } from '../data/example.js';
 
 /** Ratios may be this many times larger or smaller than in the example, because machines differ. */
 const MAX_FACTOR = 4;

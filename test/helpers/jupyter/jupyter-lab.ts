@@ -4,9 +4,9 @@ import { execa } from 'execa';
 import { chromium, type Page } from 'playwright-core';
 import { onTestFinished, vi } from 'vitest';
 import { installKernel, KERNEL } from '../../../src/notebook/kernel/kernel-spec.js';
-import { chromiumPath } from '../../../src/setup/chromium.js';
 import { thisHost } from '../../../src/setup/host.js';
 import { inOwnFolder } from '../../../src/setup/jupyter.js';
+import { chromiumPath } from '../browser/chromium.js';
 
 export const PATIENCE = { timeout: 300_000, interval: 500 };
 
