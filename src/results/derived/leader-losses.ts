@@ -15,11 +15,9 @@ export interface TrialRecovery {
   newLeader: Wait | null;
   /**
    * Until the first successful write, however slow. If no write was due after the fault, a read counts instead. In older datasets, this
-   * wait and `read` both last until any request succeeded.
+   * wait lasts until any request succeeded.
    */
   firstWrite: Wait;
-  /** Until reads succeeded again. */
-  read: Wait;
   /** `back_s` of the table `impact`, or until the end of the load if service was not back. Null if the disruption is not measured. */
   back: Wait | null;
 }
@@ -123,7 +121,6 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
         newLeader:
           isStated(one) && row.failover_s === null ? null : waitUntil(row.failover_s, row.fault_end_s),
         firstWrite,
-        read: waitUntil(row.read_s, row.fault_end_s),
         back: row.back_s === null ? null : { time: row.back_s, censored: !row.is_back },
       };
     });
