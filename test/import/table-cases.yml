@@ -719,7 +719,7 @@
     3,500,500
     4,500,500
     5,500,500
-  refusal: ops_per_sec may or may not include errors
+  refusal: "ops_per_sec: it keeps equalling errors"
 
 - name: failures may be part of the throughput with a count of all requests
   table: |
@@ -4891,3 +4891,74 @@
     pause,1.2,744
     pause,1.2,755
   refusal: "it was chosen: --columns parameters=outage_s"
+
+- name: naming a count does not say that it leaves out the failures
+  table: &all-requests |
+    t,requests,errors
+    0,990,0
+    1,1010,0
+    2,1000,1000
+    3,1005,1005
+    4,995,0
+    5,1000,0
+  options: { columns: "count=requests" }
+  refusal: If so, add --columns attempted=requests
+
+- name: the failures are subtracted from all requests
+  table: *all-requests
+  answers: [ attempted=requests ]
+  runs:
+    - a | request time_s=0,1,2,3,4,5 width_s=1×6 throughput_per_s=990,1010,0,0,995,1000 failed_per_s=0,0,1000,1005,0,0
+
+- name: the error rate of a series has no unit
+  table: |
+    t,tps,error_rate
+    0,100,0
+    1,101,0
+    2,50,0.5
+    3,100,0
+    4,102,0
+    5,100,0
+  answers: [ failed_fraction=error_rate ]
+  runs:
+    - a | request time_s=0,1,2,3,4,5 width_s=1×6 throughput_per_s=100,101,50,100,102,100 failed_per_s=0,0,50,0,0,0
+
+- name: the only latency of a series has no unit
+  table: |
+    t,tps,latency
+    0,100,5
+    1,101,6
+    2,99,5000
+    3,100,5
+    4,102,6
+    5,100,5
+  answers: [ "mean=latency:ms" ]
+  runs:
+    - a | request time_s=0,1,2,3,4,5 width_s=1×6 throughput_per_s=100,101,99,100,102,100 mean_ms=5,6,5000,5,6,5
+
+- name: a run in which every request failed has no throughput of successes
+  table: |
+    tps,Error %
+    529,100.00%
+  refusal: every request failed, so tps seems to include the failures
+
+- name: a word after the results that splits trials unevenly may be a result
+  table: |
+    tps,leader
+    986,n2
+    997,n1
+    998,n2
+  answers: [ parameters=none ]
+  runs:
+    - line-2 | request throughput_per_s=986
+    - line-3 | request throughput_per_s=997
+    - line-4 | request throughput_per_s=998
+
+- name: a seed for each run may be no parameter
+  table: |
+    fault,seed,tps
+    none,11,975
+    none,22,970
+    hog,11,507
+    hog,22,474
+  refusal: some runs differ only in seed

@@ -90,19 +90,7 @@ export function requireClearColumns(table: Cells, columns: RunColumns, told: Tol
         'it says which runs failed': option('status', heading),
         'those runs count': option('ignore', heading),
       });
-    const hasFailures = measures.some(({ role }) => /errors|failed/.test(role));
-    if (
-      !hasFailures &&
-      /^(error|err|fail|failure)_rate$/.test(plainName(heading)) &&
-      cells.some(Number.parseFloat)
-    )
-      throw question(path, `${heading} has no unit`, {
-        'it is the fraction of requests that failed': option('failed_fraction', heading),
-        'it is their percentage': option('failed_percent', heading),
-        'it counts them per second': option('failed', heading),
-        'it is a parameter': asParameter(columns, column),
-        'it is none of these': option('ignore', heading),
-      });
+    requireUnitOfFailures(path, column, measures, asParameter(columns, column));
   }
   const [all, count] = ['attempted', 'count'].map((own) => measures.find(({ role }) => role === own));
   if (all && count && !count.isTold && !/ok|succ|commit|complet/i.test(count.column.heading))
@@ -111,6 +99,28 @@ export function requireClearColumns(table: Cells, columns: RunColumns, told: Tol
       'it is something else': option('ignore', count.column.heading),
     });
   for (const measure of measures.filter(({ isTold }) => !isTold)) requireMeasured(table, columns, measure);
+}
+
+/** @param parameterAnswer the option that makes the column a parameter */
+export function requireUnitOfFailures(
+  path: string,
+  { heading, cells }: Column,
+  measures: readonly MeasureColumn[],
+  parameterAnswer: string,
+): void {
+  const hasFailures = measures.some(({ role }) => /errors|failed/.test(role));
+  if (
+    !hasFailures &&
+    /^(error|err|fail|failure)_rate$/.test(plainName(heading)) &&
+    cells.some(Number.parseFloat)
+  )
+    throw question(path, `${heading} has no unit`, {
+      'it is the fraction of requests that failed': option('failed_fraction', heading),
+      'it is their percentage': option('failed_percent', heading),
+      'it counts them per second': option('failed', heading),
+      'it is a parameter': parameterAnswer,
+      'it is none of these': option('ignore', heading),
+    });
 }
 
 /** A chosen limit. Few sweeps have so many values. */
@@ -196,6 +206,11 @@ export function requirePossibleNumbers(table: Cells, { measures }: RunColumns, r
     );
   if (!losesFailures(row as Numbers)) return;
   const ofFailures = ['errors', 'failed', 'failed_percent', 'failed_fraction', 'attempted'];
+  if (Number(row['failed_fraction']) >= 1 && row['throughput_per_s'])
+    throw new UnclearFile(
+      table.path,
+      `${placeFor(...ofFailures)}: every request failed, so ${headingOf('throughput', 'count')} seems to include the failures. In a query, select the rate of successes as throughput_per_s, and that of failures as failed_per_s`,
+    );
   throw new UnclearFile(
     table.path,
     `${placeFor(...ofFailures)}: the fraction of requests that failed needs a throughput of successes, and for a count also the number of requests or the duration. Add what is missing, as in --columns seconds=60s. If these are no failed requests, add ${option('ignore', headingOf(...ofFailures))}`,

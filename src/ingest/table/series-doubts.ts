@@ -12,9 +12,10 @@ import type { TotalsRun } from '../totals/run.js';
 import { UnclearFile } from '../unclear-file.js';
 import { type Cells, type Column, placeOf } from './cells.js';
 import type { Clock } from './clock.js';
-import { isFailedShare } from './measures.js';
+import { isFailedShare, isLatency } from './measures.js';
 import { option, question } from './questions.js';
 import { firstPosition, type MeasureColumn, optionOf, type Roles } from './roles.js';
+import { requireUnitOfFailures } from './run-doubts.js';
 import { type Rows, stepsIn } from './series-groups.js';
 import { MANY_ROWS, SHORT_STEP_S } from './shape.js';
 
@@ -172,15 +173,50 @@ function requireClearFailures(table: SeriesTable, throughput: ReadColumn, failed
       'a running total': optionFor('cumulative_errors', failed),
       'the failures of each interval': optionFor('errors', failed),
     });
-  if (throughput.isTold || meaningOf(heading)?.isOfSuccesses) return;
-  const rest = throughput.values.flatMap((value, row) =>
-    at(failed.values, row) > 0 ? value - at(failed.values, row) : [],
-  );
-  if (rest.length > 0 && !rest.some((value) => value < 0) && (ALL_REQUESTS.test(heading) || rest.includes(0)))
+  if (throughput.role === 'attempted' || !mayIncludeFailures(throughput, failed)) return;
+  const isEqual = (row: number) =>
+    at(failed.values, row) > 0 && failed.values[row] === throughput.values[row];
+  const equalRow = throughput.values.findIndex((_, row) => row > 0 && isEqual(row) && isEqual(row - 1));
+  // naming the column says whether it has rates or counts, and is no answer to this
+  if (equalRow > 0)
+    throw new UnclearFile(
+      table.path,
+      `${placeOf(table, equalRow, heading)}: it keeps equalling ${failed.column.heading}, so it seems to include the failures. If so, add ${optionFor('attempted', throughput)}. If it has only the successes, select it as throughput_per_s in a query`,
+    );
+  if (!throughput.isTold)
     throw question(table.path, `${heading} may or may not include ${failed.column.heading}`, {
       'it has all requests': optionFor('attempted', throughput),
       'it has only the successes': optionFor(throughput.role, throughput),
     });
+}
+
+function mayIncludeFailures({ column: { heading }, values }: ReadColumn, failed: ReadColumn): boolean {
+  if (meaningOf(heading)?.isOfSuccesses) return false;
+  const rest = values.flatMap((value, row) =>
+    at(failed.values, row) > 0 ? value - at(failed.values, row) : [],
+  );
+  return (
+    rest.length > 0 && !rest.some((value) => value < 0) && (ALL_REQUESTS.test(heading) || rest.includes(0))
+  );
+}
+
+/** An unread column of failures or latencies could hide the only harm. */
+export function requireUnits({ path, columns, roles }: SeriesTable): void {
+  const { ignored, measures, parameters = [] } = roles;
+  // a column with a label belongs to the series of that name, and `error_rate` looks like the errors of one
+  const ofAll = measures.filter(({ label, isTold }) => !label || isTold);
+  for (const column of columns.filter((own) => !ignored.includes(own) && !parameters.includes(own)))
+    requireUnitOfFailures(path, column, ofAll, option('parameters', column.heading));
+  const latencies = ofAll.filter(isLatency);
+  const [unitless] = latencies;
+  if (!unitless || latencies.some(({ unit }) => unit)) return;
+  const asLatency = option(optionOf(unitless), unitless.column.heading);
+  throw question(path, `${unitless.column.heading} has no unit`, {
+    seconds: `${asLatency}:s`,
+    milliseconds: `${asLatency}:ms`,
+    microseconds: `${asLatency}:us`,
+    'it is no latency of the requests': option('ignore', ...latencies.map(({ column }) => column.heading)),
+  });
 }
 
 /** A run has one fault. Returns a question if a column says that it changes within these rows. */

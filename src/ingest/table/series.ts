@@ -29,6 +29,7 @@ import {
   type ReadColumn,
   requireClearClock,
   requireClearRates,
+  requireUnits,
   type SeriesTable,
 } from './series-doubts.js';
 import { failuresOf } from './series-failures.js';
@@ -59,6 +60,7 @@ export async function readSeries(
   const step = Number(usualStep(stepsIn(clock.times, series)).toPrecision(4));
   const table = { ...cells, roles, clock, series, step };
   requireClearClock(table, told);
+  requireUnits(table);
 
   const selection = new Selection(table, [clock.column, ...roles.measures.map((measure) => measure.column)]);
   const all = await selectSeries(table, selection);

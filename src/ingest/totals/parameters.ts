@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../common/group.js';
 import { number } from '../../common/quantities.js';
+import { plainName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { isNumber } from '../table/cells.js';
 import { DATE_OR_HASH, isChosen, repeatsEachValue } from '../table/chosen.js';
@@ -41,6 +42,16 @@ function isResultOfTrials(runs: readonly TotalsRun[], name: string): boolean {
   );
 }
 
+/** Whether a column splits configurations as a result would, unevenly, or as a seed or a host would, into single runs. */
+function mayVaryByTrial(configurations: readonly TotalsRun[][], name: string): boolean {
+  const split = configurations.filter((trials) => differIn(trials, name));
+  const parts = split.flatMap((trials) => [...groupBy(trials, (run) => extraOf(run, name)).values()]);
+  const sizes = new Set(parts.map(({ length }) => length));
+  if (sizes.size === 1 && sizes.has(1) && /(^|_)(seed|host|hostname|machine)$/.test(plainName(name)))
+    return true;
+  return sizes.size > 1 && !isLeadingIn(split.flat(), name);
+}
+
 /** Adds the parameters to the facts of each run. */
 export function addParameters(runs: readonly TotalsRun[]): void {
   const valuesOf = (name: string) => runs.map((run) => extraOf(run, name));
@@ -57,7 +68,7 @@ export function addParameters(runs: readonly TotalsRun[]): void {
     const splitsTrials =
       areNumbered(configurations) && configurations.some((trials) => differIn(trials, name));
     const mayNameTrials = runs.length > 1 && countOf(name) === runs.length && hasOneNumbering(runs);
-    if (!splitsTrials && !mayNameTrials) parameters.push(name);
+    if (!splitsTrials && !mayNameTrials && !mayVaryByTrial(configurations, name)) parameters.push(name);
   }
   for (const run of runs) {
     const own = chosen.filter((name) => parameters.includes(name)).map((name) => [name, extraOf(run, name)]);
