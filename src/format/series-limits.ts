@@ -3,7 +3,8 @@ import { number } from '../common/quantities.js';
 import { sumOf } from '../results/core/interval.js';
 import { MAX_DIPS } from '../results/outage/dips.js';
 import { type Drop, dipsSinceFault, type ServedStep } from '../results/outage/drops.js';
-import { MAX_LATE_SHARE } from '../results/outage/rules.js';
+import { chanceOfRise } from '../results/outage/recovered.js';
+import { MAX_CHANCE, MAX_LATE_SHARE, type Tally, tallyOf } from '../results/outage/rules.js';
 import { rateOf, secondsOf } from '../results/outage/usual-service.js';
 import { type Course, dropTimesOf } from '../results/series/courses.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../vocabulary/recovery.js';
@@ -51,6 +52,23 @@ function lowThroughputS(course: Course): number {
   return endsLow || dips.length >= MAX_DIPS ? Infinity : sumOf(dips.map(({ seconds }) => seconds));
 }
 
+const tallyOfSteps = (steps: readonly ServedStep[]): Tally =>
+  tallyOf(steps.map(({ count, failed }) => ({ offered: count + (failed ?? 0), late: failed ?? 0 })));
+
+/** The steps since the fault with slow requests or many failures. Few failures count too if they are clearly more than before. */
+function badSteps(course: Course, lateAfterS: number): ServedStep[] {
+  const { steps, faultS } = course;
+  const isBad = ({ count, failed, tailMs }: ServedStep) =>
+    (tailMs ?? 0) > 1000 * lateAfterS || (failed ?? 0) > MAX_LATE_SHARE * count;
+  const usualUntilS = dropTimesOf(course).faultS;
+  const before = tallyOfSteps(steps.filter(({ toS }) => toS <= usualUntilS));
+  const after = tallyOfSteps(steps.filter((step) => step.toS > usualUntilS && !isBad(step)));
+  const haveFailuresRisen = chanceOfRise({ before, after }) <= MAX_CHANCE;
+  return steps.filter(
+    (step) => step.toS > (faultS ?? 0) && (isBad(step) || (haveFailuresRisen && (step.failed ?? 0) > 0)),
+  );
+}
+
 /** A series does not show single requests, so all time in which service was worse than before may be an outage. */
 function doubtOfLength(
   course: Course,
@@ -58,15 +76,13 @@ function doubtOfLength(
   limitS: number,
   lateAfterS: number,
 ): string | false {
-  const { steps, gaps, stepS, faultS } = course;
+  const { gaps, stepS } = course;
   if (drop && (drop.lastsToEnd || gaps.totalS + drop.seconds > limitS))
     return `service was worse than before (${formatDrop(drop)}), and a time series does not show which requests were late`;
   const lowS = lowThroughputS(course);
   if (gaps.totalS + lowS > limitS)
     return `its throughput was low ${lowS === Infinity ? 'until the end, or very often' : `for ${number(lowS)} s in all`}, and a time series does not show which requests were late`;
-  const isBad = ({ toS, count, failed, tailMs }: ServedStep) =>
-    toS > (faultS ?? 0) && ((tailMs ?? 0) > 1000 * lateAfterS || (failed ?? 0) > MAX_LATE_SHARE * count);
-  const badS = secondsOf(steps.filter(isBad));
+  const badS = secondsOf(badSteps(course, lateAfterS));
   if (gaps.totalS + badS > limitS) return `requests failed or were slow in steps of ${number(badS)} s in all`;
   // an outage may reach into a step at each of its ends
   const possibleS = gaps.totalS + gaps.missingS + 2 * stepS * Math.max(1, gaps.count);

@@ -171,6 +171,20 @@ test('a steady series passes a limit on its outage, unless its steps could hide 
   assert.match((await judgeLimits(data, { maxLost: 0 })).problems.join(), /inconclusive/);
 });
 
+test.for([
+  ['a rise from none to 4%', 0, 40, false],
+  ['a rise from 1% to 4%', 10, 40, false],
+  ['a steady 1%', 10, 10, true],
+  ['a steady 8%', 80, 80, false],
+] as const)('a series with %s of failures', async ([, beforePerS, duringPerS, passes], context) => {
+  const cellsAt = (second: number) => [1000, second >= 20 && second < 40 ? duringPerS : beforePerS];
+  const data = await importMinute(context, cellsAt, { header: 'throughput,errors_per_s' });
+  const { passed, problems } = await judgeLimits(data, { maxDisruptionS: 5 });
+  assert.equal(passed, passes);
+  if (!passes)
+    assert.match(problems.join(), /inconclusive, because requests failed or were slow in steps of/);
+});
+
 test('a series whose throughput stays low passes no limit', async (context) => {
   const data = await importMinute(context, (second) => (second < 20 ? 1000 : 100));
   assert.match(

@@ -12,7 +12,7 @@ import type { CaptionedTable } from './formats.js';
 import type { FindingsRow, FindingsTable } from './table.js';
 
 const CAPTION =
-  'Time series: throughput per second before, during and after the fault, and the total time at zero from the fault on. The step is its precision.';
+  'Time series: throughput per second before, during and after the fault, and the total time at zero from the fault on, without pauses that chance or earlier pauses explain. The step is its precision.';
 const BOUND_NOTE =
   '≥ marks a lower bound: the series ends at zero or early, or missing rows may hide a longer time.';
 const MISSING_NOTE = 'Missing rows count neither as zero nor in a mean.';
