@@ -61,6 +61,7 @@ test.for([
 
 test.for([
   'select median(n) from gaps.csv',
+  "select max(n) from read_csv('gaps.csv', all_varchar = true)",
   'select median(n) from sparse.csv',
   "select median(nullif(n, 'NA')) from gaps.csv",
   'select max(x) from (select n as x from gaps.csv)',
@@ -80,6 +81,7 @@ test.for([
 test.for([
   ["select ms from read_csv('runs.csv', types = {'Version': 'VARCHAR'}) where version = '1.10'", [4.5]],
   ["from read_csv('next.csv', types = {'version': 'VARCHAR'})", ['1.9', '1.10']],
+  ["select n from read_csv('gaps.csv', all_varchar = true) limit 1 offset 1", ['NA']],
   ["from read_csv('next.csv', types = {'version': 'DOUBLE'})", [1.9, 1.1]],
   ["select version from read_csv('etcd.csv', types = {'version': 'VARCHAR'})", ['3.5.12', '3.5.13']],
   ['select version::double as version from runs.jsonl', [1.9, 1.1]],

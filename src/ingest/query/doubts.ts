@@ -5,6 +5,7 @@ import { groupBy } from '../../common/group.js';
 import { escapeGlob, literal, quoteName, runSql } from '../../dataset/duck.js';
 import { type NamedColumn, readSql } from '../../dataset/query-columns.js';
 import { findTextCell, MISSING_VALUE, type QueryOverFiles } from '../../dataset/query-csv.js';
+import { hasOption } from '../../dataset/query-readers.js';
 import { columnOf, nodesOf, operandsOf, type SyntaxNode } from '../../dataset/query-syntax.js';
 import { findVagueTime, plainName, unitIn } from '../logs/column-names.js';
 import { meaningOf } from '../series/headings.js';
@@ -124,8 +125,10 @@ async function findNumbersAsText({ duck, nodes, named }: QueryOverFiles): Promis
     );
     if (uses.length === 0) continue;
     const isRanked = uses.some((use) => ranked.includes(use));
+    const isOrdered = isRanked || uses.some((use) => sorted.includes(use));
+    if (!isOrdered && hasOption(column.source.options, 'all_varchar')) continue;
     const cell = await findTextCell(duck, column, { mayHaveUnit: isRanked });
-    const needsNumbers = isRanked || uses.some((use) => sorted.includes(use)) || isResult(column.name);
+    const needsNumbers = isOrdered || isResult(column.name);
     if (cell && (needsNumbers || MISSING_VALUE.test(cell.text))) return cell.message;
   }
   return undefined;
