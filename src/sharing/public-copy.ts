@@ -54,16 +54,22 @@ async function rewriteTables(folder: string, out: string): Promise<TableDef[]> {
   const runs = readRows(folder, TABLES.runs);
   const hasImports = runs.some((run) => run['source'] === 'imported');
   const cleanMessage = messageCleaner(hostNamesIn(runs), hasImports);
+  const settings = settingsIn(runs);
   const rewritesByTable = new Map<TableDef, CellRewrites>([
     [TABLES.runs, { host: hostAlias, machines: publicMachines, status_reason: cleanMessage }],
     [TABLES.events, { detail: cleanMessage }],
-    [TABLES.run_values, { value: cleanMessage }],
+    [TABLES.run_values, { value: (text) => (settings.has(text) ? text : cleanMessage(text)) }],
   ]);
   using duck = await openDuck(settingsForDatasets(folder));
   const rewritten = await rewriteErrors(duck, folder, out, cleanMessage);
   for (const [table, rewrites] of rewritesByTable)
     if (await rewriteCells(folder, out, table, rewrites)) rewritten.push(table);
   return rewritten;
+}
+
+/** The values that tell configurations apart. They are part of their names, and two that were made equal would be pooled. */
+function settingsIn(runs: readonly CsvRow[]): Set<unknown> {
+  return new Set(runs.flatMap((run) => Object.values(JSON.parse(run['client_settings'] || '{}'))));
 }
 
 function hostNamesIn(runs: readonly CsvRow[]): string[] {

@@ -79,6 +79,21 @@ test('the rest of a message stays, and pack names the files that it attaches', a
   assert.match(printed, /^passwords or home folders were removed from: study.yml$/m);
 });
 
+test('a package keeps the parameters that tell runs apart, and cleans the others', async () => {
+  const knobs = ['net.core.somaxconn', '/home/ada/new/db', '/home/ada/old/db'];
+  const rows = knobs.map((knob, i) => `${knob},${HOME}/logs,${100 + i}`);
+  writeOutputFiles(cwd, { 'knobs.csv': ['knob,log_dir,ops_per_sec', ...rows].join('\n') });
+  await ingest({ paths: [at('knobs.csv')], out: at('knobs') });
+  await runCli('dataset pack knobs knobs.tar'.split(' '), { cwd });
+  await runCli('dataset unpack knobs.tar --out sent-knobs'.split(' '), { cwd });
+  assert.deepEqual(
+    await withDataset(at('sent-knobs'), (data) =>
+      data.query('SELECT knob, log_dir FROM performance ORDER BY throughput_per_s'),
+    ),
+    knobs.map((knob) => ({ knob, log_dir: 'logs' })),
+  );
+});
+
 test('an imported error is stored without its password', async () => {
   assert.deepEqual(await filesWith(at('imported'), PASSWORD), []);
 });
