@@ -2,12 +2,14 @@
 
 import { UserError } from '../../common/errors.js';
 import { type BlockValue, pairedBlocks } from '../../results/performance/ratio.js';
+import { METRICS } from '../../results/performance/table.js';
 import type { Columns } from '../data/rows.js';
 
 /** Rows are in the same block if they have the same key. */
 export function blockKey(columns: Columns, row: number): string {
   // every session numbers the `block` of `performance` from 1
-  const isOfPerformance = columns.has('fault_label') || (columns.has('label') && columns.has('setting'));
+  const hasLabels = columns.has('fault_label') || (columns.has('label') && columns.has('setting'));
+  const isOfPerformance = hasLabels && METRICS.some((metric) => columns.has(metric));
   const name = columns.has('block_id') || isOfPerformance ? 'block_id' : 'block';
   return String(columns.get(name)?.[row]);
 }

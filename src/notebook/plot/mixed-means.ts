@@ -26,7 +26,7 @@ export function requireTrials(groups: Groups, columns: Columns): void {
   if (repeatsRun(groups, columns))
     throw new UserError(
       'some groups have the same run_id more than once, so their rows are not separate trials\n' +
-        'Keep one row for each run, or also group by the column in which its rows differ',
+        'Keep one row for each run, or also group by the column in which its rows differ. To summarize the rows of each run, rename run_id',
     );
 }
 
@@ -70,9 +70,10 @@ function differingColumns(columns: Columns, rows: Groups[number]): string[] {
   return [...parts, ...besideSetting];
 }
 
-/** A user's own table may have measured numbers in `rate`, and anything in `label`. */
+/** A user's own table may have measured numbers in `rate` or `metric`, and anything in `label`. */
 function describesConfiguration(columns: Columns, name: string): boolean {
-  if (name === 'rate') return typeof columns.get(name)?.find((rate) => !isMissing(rate)) === 'string';
+  if (name === 'rate' || name === 'metric')
+    return typeof columns.get(name)?.find((value) => !isMissing(value)) === 'string';
   return name !== 'label' || columns.has('fault');
 }
 

@@ -348,3 +348,15 @@ test.for([
   });
   assert.match(svg, note);
 });
+
+test('a table of your own is paired by block, whatever its groups are called', () => {
+  const ratioBy = (name: string) => {
+    const rows = [1, 2, 3, 4].flatMap((block) => [
+      { [name]: 'none', block, metric: 100 * block },
+      { [name]: 'slow', block, metric: 90 * block },
+    ]);
+    return summarize(rows, { value: 'metric', by: name, baseline: { [name]: 'none' } }).ratio_ci_low
+      .values[1];
+  };
+  for (const name of ['arm', 'fault_label']) assert.ok(Math.abs(Number(ratioBy(name)) - 0.9) < 1e-9, name);
+});
