@@ -160,7 +160,8 @@ test('a cell that computes with a null of a query does not compile, unless it ha
   await runs('earlier.map(({ ms, n }) => (ms === null ? n / 2 : ms / 2)).join()');
   await runs('earlier.map((row) => (row.ms ?? 2) / 2 + earlier[0].ms!).join()');
   await runs("(await gaps.sql('select unnest([2, 4]) as ms')).map((row) => row.ms / 2).join()");
-  assert.deepEqual(printed, ['50,2,55', '150,101,155', '1,2']);
+  await runs("earlier.map((row) => 'took ' + row.ms).join()");
+  assert.deepEqual(printed, ['50,2,55', '150,101,155', '1,2', 'took 100,took null,took 110']);
 });
 
 test('rows of a query are typed if DuckDB knows their types', async () => {

@@ -27,7 +27,10 @@ export function nullOperands(source: string, declarations: string): string[] {
   // of two declarations of a name, the first counts
   const cell = parse(`${source}\n;${declarations}\nexport {};`);
   const checker = checkerOf(cell);
+  const joinsText = ({ parent }: TypeScript.Node) =>
+    Boolean(checker.getTypeAtLocation(parent).flags & ts.TypeFlags.StringLike);
   return operandsIn(cell)
+    .filter((operand) => !joinsText(operand))
     .filter((operand) => checker.getTypeAtLocation(operand).aliasSymbol?.name === NUMBER_OR_NULL)
     .map((operand) => {
       const { line, character } = cell.getLineAndCharacterOfPosition(operand.getStart());
