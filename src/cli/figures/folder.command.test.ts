@@ -42,6 +42,23 @@ test('--only reports the figures of earlier data, and a drawing of all figures m
   assert.doesNotMatch(await draw(0), /earlier/);
 });
 
+test('a figure that an option leaves out stays, and so does a file of your own with the name of a figure', async (t) => {
+  const folder = temporaryFolder(t);
+  const [file, out] = [join(folder, 'runs.csv'), join(folder, 'figures')];
+  const draw = (...options: string[]) => runCli(['figures', '--data', file, '--out', out, ...options]);
+  const table = 'fault,role,ops_per_sec\nnone,,100\nhog,leader,50\nscan,follower,90\n';
+  writeFileSync(file, table);
+  await draw();
+  assertTells((await draw('--faults', 'hog')).all, 'not drawn again', 'follower-throughput');
+  assert.ok(existsSync(join(out, 'follower-throughput.pdf')));
+
+  writeFileSync(join(out, 'timeline.svg'), 'mine');
+  writeFileSync(file, table.replace('scan,follower', 'scan,leader'));
+  await draw();
+  assert.ok(!existsSync(join(out, 'follower-throughput.pdf')));
+  assert.equal(readFileSync(join(out, 'timeline.svg'), 'utf8'), 'mine');
+});
+
 test('a caption with characters that pdflatex cannot typeset gets a warning', async (t) => {
   const { draw } = drawer(t);
   const named = (name: string) => draw(5, ...CRASH, '--only', 'every-request', '--database', name);
