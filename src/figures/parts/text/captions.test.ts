@@ -99,3 +99,19 @@ test.for([
   }));
   assert.equal(short() !== 'Throughput.', isShown);
 });
+
+test('a short caption without room for the disks keeps its trials', () => {
+  const subject = `${'word '.repeat(34)}end.`;
+  const { short } = captionsFrom<void>(() => ({
+    subject,
+    method: {
+      full: '3 trials.',
+      brief: '3 trials.',
+      disks: { full: '', brief: 'Disks: shared by all nodes.' },
+    },
+    findings: [],
+    notes: [],
+    choices: {},
+  }));
+  assert.equal(short(), `${subject} 3 trials.`);
+});

@@ -92,6 +92,7 @@ function shortCaption(caption: CaptionParts, database?: string): string {
   const withoutPlaces = withoutReasons.map((note) => note.replace(/ \(.*\)\.$/, ' (in some cases).'));
   const trials = method.trials ?? method.full;
   const briefTrials = method.shorter?.at(-1) ?? method.brief;
+  const briefest = [briefTrials, serious.length > 0 && 'Caveats apply.'];
   const candidates = [
     [method.full, ...definitions, ...serious],
     [trials, ...definitions, ...withoutReasons],
@@ -103,10 +104,11 @@ function shortCaption(caption: CaptionParts, database?: string): string {
     [trials, ...withoutPlaces],
     [briefTrials, ...withoutPlaces],
     [briefTrials, withoutPlaces[0], 'Other caveats apply.'],
-    [briefTrials, 'Caveats apply.'],
+    briefest,
   ].map((parts) => sentences(subject, failed, ...parts, method.disks?.brief));
   const fits = (text: string) => mentionDatabase(text, database).split(/\s/).length <= MAX_SHORT_WORDS;
-  return candidates.find(fits) ?? sentences(subject, failed);
+  // the trials and the caveats matter more than the disks
+  return [...candidates, sentences(subject, failed, ...briefest)].find(fits) ?? sentences(subject, failed);
 }
 
 const MAX_LISTED_FAILURES = 8;
