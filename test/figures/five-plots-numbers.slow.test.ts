@@ -197,6 +197,19 @@ test('a load at which a fault does far more harm keeps its bar', async (t) => {
   assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /Crash: 2.0%.*Crash: 13%/);
 });
 
+test('a fault that is harmless at the drawn load keeps the load at which it hurts', async (t) => {
+  const rows = [
+    'none,,1,100',
+    'none,,8,400',
+    'Hog,leader,1,10',
+    'Hog,leader,8,40',
+    'Scan,leader,1,55',
+    'Scan,leader,8,392',
+  ];
+  const data = await openTotals(t, ['fault,role,workers,ops_per_sec', ...rows].join('\n'));
+  assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /Scan: 98%.*Scan: 55%/);
+});
+
 test('the load that the opening names keeps its bar, if that is clearly the worst', async (t) => {
   const data = await openTotals(t, TWO_LOADS.replace('leader,1,90', 'leader,1,8'));
   assert.match(cellTextsIn(await specOf(data, 'leader-throughput')).join(), /Crash: 8.0%.*Crash: 13%/);

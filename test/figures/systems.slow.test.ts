@@ -80,6 +80,28 @@ test('at several loads, each fault has a panel of load-curve in which a colour i
   );
   assert.doesNotMatch(JSON.stringify(spec), /\$unknown|\$second/);
   assert.equal((await barsOf(folder, GROUPED)).length, 18);
+
+  const chosen = await withDataset(folder, (data) =>
+    specOf(data, 'load-curve', { faults: ['disk delay'], scale: 'log' }),
+  );
+  assert.equal(curvesIn(chosen).filter(({ points }) => points.length > 0).length, 2);
+  assert.match(JSON.stringify(chosen), /log\sscale/);
+});
+
+test('a fault that has no baseline in its panel of load-curve shares the axis of the baseline', async (context) => {
+  const rows = ['A', 'B'].flatMap((system) =>
+    [1, 8].flatMap((clients) => [
+      `${system},none,,${clients},${100 * clients}`,
+      `${system},hog,leader,${clients},${10 * clients}`,
+    ]),
+  );
+  const folder = await ingestLogs(context, {
+    'runs.csv': ['system,fault,role,clients,ops_per_sec', ...rows].join('\n'),
+  });
+  const spec = await withDataset(folder, (data) => specOf(data, 'load-curve'));
+  const [healthy, slow] = curvesIn(spec).filter(({ points }) => points.length > 0);
+  assert.ok(healthy?.y);
+  assert.deepEqual(slow?.y, healthy.y);
 });
 
 test('with a file for each system, the command gives the order, and a subset keeps the colours', async (context) => {

@@ -5,9 +5,9 @@ import { MissingData, type Queryable } from '../../results/core/query.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import type { ConfigurationSummary } from '../../results/performance/summaries.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { relabel, textChoicesIn } from '../parts/choices.js';
+import { type Choices, choicesIn, type Offer, relabel, textChoicesIn } from '../parts/choices.js';
 import { curvePanel } from '../parts/curve-panel.js';
-import { faultsOf } from '../parts/faults/choice.js';
+import { chooseFaults, faultsOf } from '../parts/faults/choice.js';
 import { COLUMN_PX, type FigureOptions, figure } from '../parts/figure.js';
 import { beside, chunks, contentWidth, GAP_PX, type Strip, stackSpec } from '../parts/layout/layout.js';
 import { legend } from '../parts/layout/legend.js';
@@ -28,7 +28,7 @@ import {
 import { type DrawnStatistic, formatStatistic, statisticsFor } from '../parts/statistic.js';
 import { MAX_CURVES, seriesStyle } from '../parts/styles.js';
 import { type CaptionParts, captionsFrom, failedRequests, methodSentences } from '../parts/text/captions.js';
-import { NO_FAULT_NAMES } from '../parts/text/names.js';
+import { allNames, NO_FAULT_NAMES } from '../parts/text/names.js';
 
 interface CurvePlot extends LoadPlot {
   sweeps: FaultSweep[];
@@ -51,23 +51,32 @@ export default figure<CurvePlot>({
     );
     const styleOf = (label: string) => (noFault && label === noFault ? numberOf('') : numberOf(label));
     const grids = all.flatMap(({ heading, series }) =>
-      chunks(series, MAX_CURVES).flatMap((some) =>
-        gridOf({ heading, series: some }, drawnStatistics(plot), styleOf, width),
-      ),
+      chunks(series, MAX_CURVES).flatMap((some) => gridOf({ heading, series: some }, plot, styleOf, width)),
     );
     const warnings = warningLines([...(plot.failed ?? []), ...pointsOf(plot)], width);
     return stackSpec([...grids, ...warnings], '', caption(plot), widthPx);
   },
   numbers: (plot) => (plot.curves.length > 0 ? loadNumbers(plot) : undefined),
   tables: (plot) => loadCsv(plot, faultPoints(plot)),
+  offer,
   ...captionsFrom(caption),
 });
 
+/** Throughput and latency stand side by side, so there is no `yRange`. */
+const SWEEP_CHOICES = ['faults', 'kind', 'statistic', 'scale', 'xRange'] as const;
+
+function offer(plot: CurvePlot): Offer {
+  const options = plot.sweeps.length > 0 ? SWEEP_CHOICES : [];
+  return { options, faults: faultPoints(plot).map(allNames), labels: [] };
+}
+
 async function query(data: Queryable, options: FigureOptions): Promise<CurvePlot> {
-  const choices = textChoicesIn(options);
-  const sweeps = faultSweeps((await faultsOf(data)).means, choices);
+  const faults = await faultsOf(data);
+  const given = choicesIn(options);
+  const sweeps = faultSweeps(chooseFaults(faults, given).means, given);
+  const choices: Choices = sweeps.length > 0 ? given : textChoicesIn(options);
   if (hasSeveralLoads({ curves: await loadCurves(data) }))
-    return { ...(await loadPlot(data, choices, 'mean_ms')), sweeps };
+    return { ...(await loadPlot(data, choices, choices.statistic ? undefined : 'mean_ms')), sweeps };
   if (sweeps.length === 0) throw new MissingData('fewer than two loads without a fault');
   const points = faultPoints({ sweeps });
   const latency = statisticsFor('latency', points, choices).find((name) =>
@@ -87,11 +96,18 @@ const drawnStatistics = (plot: CurvePlot): DrawnStatistic[] =>
 /** A column for each statistic, a row for each operation type, and one legend. */
 function gridOf(
   { heading, series }: FaultSweep,
-  statistics: readonly DrawnStatistic[],
+  plot: CurvePlot,
   styleOf: (label: string) => number,
   width: number,
 ): Strip[] {
-  const columns = statistics.map((statistic) => loadPanels(series, 'load', statistic, {}, styleOf));
+  // a fault without its baseline in its panel is compared with that of another
+  const lacksBaseline = ({ series: own }: FaultSweep) =>
+    !own.some(({ points }) => points[0]?.fault === NO_FAULT);
+  const elsewhere = plot.sweeps.some(lacksBaseline) ? pointsOf(plot) : [];
+  const { scale, xRange } = plot.choices;
+  const columns = drawnStatistics(plot).map((statistic) =>
+    loadPanels(series, 'load', statistic, { scale, xRange }, styleOf, elsewhere),
+  );
   const panelPx = (width + GAP_PX) / columns.length - GAP_PX;
   const labels = [...new Set(series.map(({ label }) => label))];
   const sharesLegend = labels.length > 1;

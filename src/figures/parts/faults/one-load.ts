@@ -12,8 +12,9 @@ import { faultCurves } from './peak-curves.js';
 
 /** A further load is drawn if the fault costs this many times more there. */
 const CLEAR_FACTOR = 2;
-/** The opening names the worst of all bars, so less is enough for that one. */
+/** Less is enough for the worst of all bars, which the opening names, and for a fault that would look harmless. */
 const NOTABLE_FACTOR = 1.25;
+const HARMLESS_FACTOR = 1.1;
 
 /** Keeps the load that most faults have, or else the highest, as `overview` does. A load with far more harm stays too. */
 export function atOneLoad<Plot extends FaultPlot>(plot: Plot): Plot {
@@ -29,10 +30,13 @@ export function atOneLoad<Plot extends FaultPlot>(plot: Plot): Plot {
     );
     if (!usual) return [];
     const worstBy = (measure: (summary: ConfigurationSummary) => number, least: number) =>
-      others
-        .toSorted((a, b) => measure(b) - measure(a))
-        .find((other) => measure(other) > Math.max(least, CLEAR_FACTOR * measure(usual)));
-    const kept = [worstBy(harmOf, CLEAR_FACTOR), worstBy(failedFraction, MAX_UNREPORTED_FAILURES)];
+      others.toSorted((a, b) => measure(b) - measure(a)).find((other) => measure(other) > least);
+    const kept = [
+      harmOf(usual) > HARMLESS_FACTOR
+        ? worstBy(harmOf, CLEAR_FACTOR * harmOf(usual))
+        : worstBy(harmOf, NOTABLE_FACTOR * Math.max(1, harmOf(usual))),
+      worstBy(failedFraction, Math.max(MAX_UNREPORTED_FAILURES, CLEAR_FACTOR * failedFraction(usual))),
+    ];
     return others.filter((other) => !kept.includes(other) && !hasFailedRuns(other));
   });
   const hidden = new Set(otherLoads);

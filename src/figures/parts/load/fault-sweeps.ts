@@ -9,7 +9,6 @@ import { type ConfigurationSummary, isMeasured } from '../../../results/performa
 import { type Choices, relabel } from '../choices.js';
 import { baselinesOf } from '../faults/choice.js';
 import { NO_FAULT_NAMES, systemLabeller } from '../text/names.js';
-import { withoutRareWrites } from '../text/operation-types.js';
 import { type LoadSeries, variantOf, withDistinctLabels } from './panels.js';
 
 export interface FaultSweep {
@@ -19,7 +18,7 @@ export interface FaultSweep {
 }
 
 export function faultSweeps(faults: readonly ConfigurationSummary[], choices: Choices): FaultSweep[] {
-  const measured = withoutRareWrites(faults).filter((summary) => isMeasured(summary) && loadOf(summary) > 0);
+  const measured = faults.filter((summary) => isMeasured(summary) && loadOf(summary) > 0);
   const points = groupByCurve(measured).filter(formsCurve).flat();
   const hasSystems = bySystem(points).length > 1;
   const hasVariants = new Set(points.map(variantOf)).size > 1;

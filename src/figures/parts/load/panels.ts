@@ -67,13 +67,17 @@ export function errorBarScope(panels: readonly CurvePanel[]): string {
   return ` at the ${areLabelled ? 'labelled loads' : 'large markers'}; small dots: other loads`;
 }
 
-/** A panel for each operation type. More curves than there are markers continue in another panel with the same axes. */
+/**
+ * A panel for each operation type. More curves than there are markers continue in another panel with the same axes.
+ * @param elsewhere the means of other panels, whose y axis these share
+ */
 export function loadPanels(
   all: readonly LoadSeries[],
   x: 'load' | typeof THROUGHPUT,
   y: DrawnStatistic,
   choices: Choices,
   styleOf = seriesNumbers(all),
+  elsewhere: readonly ConfigurationSummary[] = [],
 ): CurvePanel[] {
   const means = all
     .flatMap(({ points }) => points)
@@ -90,8 +94,9 @@ export function loadPanels(
       .filter(({ points }) => points.length > 0);
     const points = curves.flatMap((curve) => [...curve.points, ...curve.trials]);
     if (!first || points.length === 0) return [];
+    const shared = elsewhere.filter(({ kind }) => kind === first.kind);
     const yScale = valueScale(
-      points.map((point) => point.y),
+      [...points, ...trialPoints(shared, x, y), ...curvePoints(shared, x, y)].map((point) => point.y),
       y,
       choices,
     );
