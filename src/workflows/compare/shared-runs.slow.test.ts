@@ -43,6 +43,12 @@ test.for([undefined, 'pooled'])(
   },
 );
 
+test('a part is not compared with the whole if that has only one more trial', async (context) => {
+  const mine = await table(context, MINE);
+  const joint = await merged(context, [mine, await table(context, [50])]);
+  await assert.rejects(ratesOf(joint, mine), /contain the same runs/);
+});
+
 test('a table with appended trials is compared by those, and the text says so', async (context) => {
   const sides = [await table(context, MINE), await table(context, [...MINE, ...THEIRS])] as const;
   const { text } = await compare(sides, { margin: 0.1, out: temporaryFolder(context) });
