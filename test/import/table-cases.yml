@@ -4962,3 +4962,22 @@
     hog,11,507
     hog,22,474
   refusal: some runs differ only in seed
+
+- name: a word after the results is not averaged away where one numbering goes through the table
+  table: |
+    trial,tps,mode
+    1,1000,async
+    2,1010,async
+    3,500,sync
+  refusal: some runs differ only in mode
+
+- name: one latency of a series has a unit, and another has none
+  table: |
+    t,tps,p50_ms,p99
+    0,100,5,8
+    1,101,6,8
+    2,99,5,9000
+    3,100,5,9
+    4,102,6,8
+    5,100,5,8
+  refusal: p99 has no unit

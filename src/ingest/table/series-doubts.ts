@@ -208,14 +208,16 @@ export function requireUnits({ path, columns, roles }: SeriesTable): void {
   for (const column of columns.filter((own) => !ignored.includes(own) && !parameters.includes(own)))
     requireUnitOfFailures(path, column, ofAll, option('parameters', column.heading));
   const latencies = ofAll.filter(isLatency);
-  const [unitless] = latencies;
-  if (!unitless || latencies.some(({ unit }) => unit)) return;
+  const withUnit = latencies.filter(({ unit }) => unit).map(optionOf);
+  const unread = latencies.filter((measure) => !withUnit.includes(optionOf(measure)));
+  const [unitless] = unread;
+  if (!unitless) return;
   const asLatency = option(optionOf(unitless), unitless.column.heading);
   throw question(path, `${unitless.column.heading} has no unit`, {
     seconds: `${asLatency}:s`,
     milliseconds: `${asLatency}:ms`,
     microseconds: `${asLatency}:us`,
-    'it is no latency of the requests': option('ignore', ...latencies.map(({ column }) => column.heading)),
+    'leave out the latencies without a unit': option('ignore', ...unread.map(({ column }) => column.heading)),
   });
 }
 

@@ -18,7 +18,7 @@ import { UnclearFile } from '../unclear-file.js';
 import { type Cells, type Column, isNumeric, keepRows, requireRegularRows, textAt } from './cells.js';
 import { type Clock, clockName, hasInstants, readClock } from './clock.js';
 import { describer, factName, operationsOf } from './description.js';
-import { isFailedShare, isLatency, measureOfSeries } from './measures.js';
+import { isFailedShare, measureOfSeries } from './measures.js';
 import { option } from './questions.js';
 import { columnUseOf, firstPosition, type Roles, rolesOf } from './roles.js';
 import { requireNoHiddenRole } from './run-doubts.js';
@@ -80,14 +80,11 @@ export async function readSeries(
     cells.columns.filter((own) => !taken.includes(own)),
   );
   const repeats = stepsIn(clock.times, series).filter((own) => own === 0).length;
-  const unitless = roles.measures.find((measure) => isLatency(measure) && !measure.unit && !measure.label);
   const notes = [
     !clock.hasUnit && `${clock.column.heading} has no unit, and is read as seconds`,
     untimed.length > 0 &&
       `left out ${counted(untimed.length, 'line')} without a time, such as line ${untimed[0]}`,
     repeats > 0 && `merged ${counted(repeats, 'row')} with the row before, which has the same time`,
-    unitless &&
-      `${unitless.column.heading} has no unit, and is not used (see ${option(unitless.role, unitless.column.heading)}:ms)`,
   ].filter((note) => typeof note === 'string');
   return { runs, notes, columns: { used: [`${stamp}=${clock.column.heading}`, ...used], unused } };
 }

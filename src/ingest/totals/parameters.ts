@@ -33,12 +33,11 @@ const isLeadingIn = (runs: readonly TotalsRun[], name: string): boolean =>
 const hasOneNumbering = (runs: readonly TotalsRun[]): boolean =>
   new Set(runs.flatMap(({ trial }) => trial ?? [])).size === runs.length;
 
-/** Where one numbering goes through all runs, a column after the results in which a value is alone was measured. */
+/** Where one numbering goes through all runs, a column after the results in which a value is alone was measured, unless it has words. */
 function isResultOfTrials(runs: readonly TotalsRun[], name: string): boolean {
+  const values = runs.map((run) => extraOf(run, name));
   return (
-    hasOneNumbering(runs) &&
-    !isLeadingIn(runs, name) &&
-    !repeatsEachValue(runs.map((run) => extraOf(run, name)))
+    hasOneNumbering(runs) && !isLeadingIn(runs, name) && !repeatsEachValue(values) && !isChosen(values, false)
   );
 }
 
