@@ -3,8 +3,8 @@ import { number } from '../common/quantities.js';
 import { sumOf } from '../results/core/interval.js';
 import { MAX_DIPS } from '../results/outage/dips.js';
 import { type Drop, dipsSinceFault, type ServedStep } from '../results/outage/drops.js';
-import { chanceOfRise } from '../results/outage/recovered.js';
-import { MAX_CHANCE, MAX_LATE_SHARE, type Tally, tallyOf } from '../results/outage/rules.js';
+import { MAX_LATE_SHARE } from '../results/outage/rules.js';
+import { risesInErrors } from '../results/outage/sustained.js';
 import { rateOf, secondsOf } from '../results/outage/usual-service.js';
 import { type Course, dropTimesOf } from '../results/series/courses.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../vocabulary/recovery.js';
@@ -52,21 +52,21 @@ function lowThroughputS(course: Course): number {
   return endsLow || dips.length >= MAX_DIPS ? Infinity : sumOf(dips.map(({ seconds }) => seconds));
 }
 
-const tallyOfSteps = (steps: readonly ServedStep[]): Tally =>
-  tallyOf(steps.map(({ count, failed }) => ({ offered: count + (failed ?? 0), late: failed ?? 0 })));
-
-/** The steps since the fault with slow requests or many failures. Few failures count too if they are clearly more than before. */
+/** The steps since the fault with slow requests or many failures. Few failures count too where they are clearly more than before. */
 function badSteps(course: Course, lateAfterS: number): ServedStep[] {
   const { steps, faultS } = course;
   const isBad = ({ count, failed, tailMs }: ServedStep) =>
     (tailMs ?? 0) > 1000 * lateAfterS || (failed ?? 0) > MAX_LATE_SHARE * count;
+  const others = steps
+    .filter((step) => step.failed !== null && !isBad(step))
+    .map((step) => ({ step, offered: step.count + (step.failed ?? 0), late: step.failed ?? 0 }));
   const usualUntilS = dropTimesOf(course).faultS;
-  const before = tallyOfSteps(steps.filter(({ toS }) => toS <= usualUntilS));
-  const after = tallyOfSteps(steps.filter((step) => step.toS > usualUntilS && !isBad(step)));
-  const haveFailuresRisen = chanceOfRise({ before, after }) <= MAX_CHANCE;
-  return steps.filter(
-    (step) => step.toS > (faultS ?? 0) && (isBad(step) || (haveFailuresRisen && (step.failed ?? 0) > 0)),
+  const rises = risesInErrors(
+    others.filter(({ step }) => step.toS > usualUntilS),
+    others.filter(({ step }) => step.toS <= usualUntilS),
   );
+  const sinceFault = steps.filter(({ toS }) => toS > (faultS ?? 0));
+  return [...sinceFault.filter(isBad), ...rises.flat().map(({ step }) => step)];
 }
 
 /** A series does not show single requests, so all time in which service was worse than before may be an outage. */

@@ -185,6 +185,29 @@ test.for([
     assert.match(problems.join(), /inconclusive, because requests failed or were slow in steps of/);
 });
 
+test.for([
+  ['a rise of 8 s counts in full', (second) => (second >= 20 && second < 28 ? 10 : 0), false],
+  [
+    'a bad warm-up excuses no rise',
+    (second) => (second === 0 ? 500 : second >= 20 && second < 40 ? 30 : 0),
+    false,
+  ],
+  [
+    'a small burst does not make the usual failures count',
+    (second) => (second >= 20 && second < 23 ? 45 : 1),
+    true,
+  ],
+  ['nor does a large one', (second) => (second >= 20 && second < 23 ? 90 : 1), true],
+] as [string, (second: number) => number, boolean][])(
+  'in a series, %s',
+  async ([, failedAt, passes], context) => {
+    const data = await importMinute(context, (second) => [1000, failedAt(second)], {
+      header: 'throughput,errors_per_s',
+    });
+    assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, passes);
+  },
+);
+
 test('a series whose throughput stays low passes no limit', async (context) => {
   const data = await importMinute(context, (second) => (second < 20 ? 1000 : 100));
   assert.match(
