@@ -100,7 +100,8 @@ test.for([
   assert.equal(short() !== 'Throughput.', isShown);
 });
 
-test('a short caption without room for the disks keeps its trials', () => {
+test('a short caption without room for the disks keeps its trials and its warning', () => {
+  const summary = { notes: [NOTES.behind], rows: [], means: {} } as unknown as ConfigurationSummary;
   const subject = `${'word '.repeat(34)}end.`;
   const { short } = captionsFrom<void>(() => ({
     subject,
@@ -110,8 +111,8 @@ test('a short caption without room for the disks keeps its trials', () => {
       disks: { full: '', brief: 'Disks: shared by all nodes.' },
     },
     findings: [],
-    notes: [],
+    notes: caveats([summary], () => 'Scan', true),
     choices: {},
   }));
-  assert.equal(short(), `${subject} 3 trials.`);
+  assert.equal(short(), `${subject} 3 trials. Caveats apply.`);
 });
