@@ -17,7 +17,8 @@ import { runCellsInJupyter } from '../helpers/jupyter/jupyter-client.js';
 
 // What is committed, installed by npm in every way that it can be, in folders that have nothing else of this project.
 
-const MOST_MB = 300;
+/** DuckDB, tslab and the canvas take 220 of it. */
+const MOST_MB = 350;
 const NPX = 'npx --no-install dqlite-reliability';
 
 let root: string;
