@@ -17,7 +17,6 @@ import { upgrade } from '../../src/sharing/rewrite/upgrade.js';
 import { runsWhere } from '../../src/sharing/rewrite/where.js';
 import { unpack } from '../../src/sharing/unpack.js';
 import { requireValidAndCurrent } from '../../src/sharing/verify/verify.js';
-import { hostAlias } from '../../src/vocabulary/machines.js';
 import { writeFiles } from '../helpers/data/logs.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { assertUserError } from '../helpers/rejects.js';
@@ -247,7 +246,7 @@ test('a package has the columns, without formulas or passwords', async (context)
   const [row] = parse<Record<string, string>>(textOf('performance.csv'), { columns: true });
   assert.equal(row?.["'@mode"], "'=fast");
   assert.deepEqual(await valuesIn(sent, 'SELECT "@mode", dsn FROM performance LIMIT 1'), [
-    ['=fast', `pg://me:[redacted]@${hostAlias('db')}`],
+    ['=fast', 'pg://me:[redacted]@db'],
   ]);
   for (const file of ['run_values.csv', 'runs.csv', 'performance.csv'])
     assert.doesNotMatch(textOf(file), /hunter2/);
