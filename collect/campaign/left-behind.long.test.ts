@@ -71,6 +71,9 @@ type MachineState = Readonly<Record<string, readonly string[]>>;
 const PROGRAM =
   /^(?!\S*node\s).*\b(client|dqlite\S*|kvreadwrite|write100-then-read|nfq-delay|strace|cpu-hog)(\s|$)/;
 
+/** Docker mounts `netns/default` for its first container on the host's network, and keeps it. */
+const MOUNT_OF_DOCKER = /^overlay |\/docker\/netns\/default /;
+
 /** Reads the current state. What a later state has in addition was left behind. */
 async function machineState(): Promise<MachineState> {
   return {
@@ -85,7 +88,7 @@ async function machineState(): Promise<MachineState> {
     qdiscs: await lines('tc', 'qdisc', 'show'),
     'packet queues': await fileLines('/proc/net/netfilter/nfnetlink_queue'),
     'loop devices': await lines('losetup', '-a'),
-    mounts: (await fileLines('/proc/self/mounts')).filter((line) => !line.startsWith('overlay ')),
+    mounts: (await fileLines('/proc/self/mounts')).filter((line) => !MOUNT_OF_DOCKER.test(line)),
     swap: await fileLines('/proc/swaps'),
     'control groups': await lines('find', '/sys/fs/cgroup', '-type', 'd', '-name', '*dqlite-reliability*'),
     processes: await processes(),
