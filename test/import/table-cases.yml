@@ -4345,6 +4345,18 @@
     - line-3 scenario=swap fault=swap workers=8 failed=true
     - line-4 scenario=crash fault=crash workers=8 failed=true
 
+- name: a footnote with several cells is no failed run
+  table: |
+    fault,role,tps
+    none,,9
+    crash,leader,
+    Note:,measured in May,
+    Source: our lab, second floor,
+    * with swap, and a cold cache,
+  runs:
+    - line-2 | request throughput_per_s=9
+    - line-3 scenario=crash-leader fault=crash target_role=leader failed=true
+
 - name: totals of each second are no requests, with --columns none
   table: |
     time_s,ops_per_sec,latency_ms

@@ -15,12 +15,16 @@ import type { RunColumns } from './run-columns.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
 const SUM_ROW = /^(grand total|totals?|sum|average|mean|avg|median|std|stdd?ev)[:.]?$/i;
+/** The first cell of a footnote, which may continue in the next cells. */
+const NOTE_ROW = /^([*†‡]+(\s|$)|notes?$|(notes?|sources?):)/i;
+
+const firstCell = ({ columns }: Cells, row: number): string =>
+  columns.find(({ cells }) => cells[row])?.cells[row] ?? '';
 
 /** Returns the lines that it removes. */
 export function removeSumRows(table: Cells): number[] {
-  const firstCell = (row: number) => table.columns.find(({ cells }) => cells[row])?.cells[row] ?? '';
-  if (rowsOf(table).every((row) => kindNamed(firstCell(row)))) return [];
-  return keepRows(table, (row) => !SUM_ROW.test(firstCell(row)));
+  if (rowsOf(table).every((row) => kindNamed(firstCell(table, row)))) return [];
+  return keepRows(table, (row) => !SUM_ROW.test(firstCell(table, row)));
 }
 
 /** A row with parameters but no numbers is a run that failed. A footnote, or an operation that a workload lacks, is none. */
@@ -37,7 +41,8 @@ export function isRun(
   const hasOtherResults = extras.some((column) => !leading.includes(column) && Number(column.cells[row]) > 0);
   if (kind || hasOtherResults || table.isReshaped) return false;
   if (table.hasRecords && !results.some(({ column }) => column.cells[row]) && !workers) return false;
-  return textAt(workers, row) ? /^[1-9]\d*$/.test(textAt(workers, row)) : filledCells > 1;
+  if (textAt(workers, row)) return /^[1-9]\d*$/.test(textAt(workers, row));
+  return filledCells > 1 && !NOTE_ROW.test(firstCell(table, row));
 }
 
 /** Whether a status, or a word in place of a result, says that a run failed. */
