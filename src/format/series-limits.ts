@@ -4,9 +4,9 @@ import { sumOf } from '../results/core/interval.js';
 import { MAX_DIPS } from '../results/outage/dips.js';
 import { type Drop, dipsSinceFault, type ServedStep } from '../results/outage/drops.js';
 import { MAX_LATE_SHARE } from '../results/outage/rules.js';
-import { risesInErrors } from '../results/outage/sustained.js';
 import { rateOf, secondsOf } from '../results/outage/usual-service.js';
 import { type Course, dropTimesOf } from '../results/series/courses.js';
+import { raisedFailures } from '../results/series/failures.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { cannotTell } from './caveats.js';
 import { formatDrop } from './drops.js';
@@ -52,21 +52,11 @@ function lowThroughputS(course: Course): number {
   return endsLow || dips.length >= MAX_DIPS ? Infinity : sumOf(dips.map(({ seconds }) => seconds));
 }
 
-/** The steps since the fault with slow requests or many failures. Few failures count too where they are clearly more than before. */
-function badSteps(course: Course, lateAfterS: number): ServedStep[] {
-  const { steps, faultS } = course;
+/** The steps since the fault with slow requests or many failures. */
+function badSteps({ steps, faultS }: Course, lateAfterS: number): ServedStep[] {
   const isBad = ({ count, failed, tailMs }: ServedStep) =>
     (tailMs ?? 0) > 1000 * lateAfterS || (failed ?? 0) > MAX_LATE_SHARE * count;
-  const others = steps
-    .filter((step) => step.failed !== null && !isBad(step))
-    .map((step) => ({ step, offered: step.count + (step.failed ?? 0), late: step.failed ?? 0 }));
-  const usualUntilS = dropTimesOf(course).faultS;
-  const rises = risesInErrors(
-    others.filter(({ step }) => step.toS > usualUntilS),
-    others.filter(({ step }) => step.toS <= usualUntilS),
-  );
-  const sinceFault = steps.filter(({ toS }) => toS > (faultS ?? 0));
-  return [...sinceFault.filter(isBad), ...rises.flat().map(({ step }) => step)];
+  return steps.filter((step) => step.toS > (faultS ?? 0) && isBad(step));
 }
 
 /** A series does not show single requests, so all time in which service was worse than before may be an outage. */
@@ -82,8 +72,10 @@ function doubtOfLength(
   const lowS = lowThroughputS(course);
   if (gaps.totalS + lowS > limitS)
     return `its throughput was low ${lowS === Infinity ? 'until the end, or very often' : `for ${number(lowS)} s in all`}, and a time series does not show which requests were late`;
-  const badS = secondsOf(badSteps(course, lateAfterS));
+  const failures = raisedFailures(course);
+  const badS = secondsOf([...new Set([...badSteps(course, lateAfterS), ...failures.steps])]);
   if (gaps.totalS + badS > limitS) return `requests failed or were slow in steps of ${number(badS)} s in all`;
+  if (!failures.isOver) return 'its last steps do not show that failures are as rare as before the fault';
   // an outage may reach into a step at each of its ends
   const possibleS = gaps.totalS + gaps.missingS + 2 * stepS * Math.max(1, gaps.count);
   const causes = gaps.missingS > 0 ? ', and its missing rows,' : '';

@@ -193,12 +193,23 @@ test.for([
     false,
   ],
   [
+    'a slightly bad warm-up excuses none either',
+    (second) => (second < 3 ? 45 : second >= 20 && second < 50 ? 30 : 0),
+    false,
+  ],
+  ['an empty cell is no failure', (second) => (second >= 20 && second < 50 ? 40 : ''), false],
+  [
+    'the time between two small bursts does not count',
+    (second) => ([20, 26].includes(second) ? 40 : 0),
+    true,
+  ],
+  [
     'a small burst does not make the usual failures count',
     (second) => (second >= 20 && second < 23 ? 45 : 1),
     true,
   ],
   ['nor does a large one', (second) => (second >= 20 && second < 23 ? 90 : 1), true],
-] as [string, (second: number) => number, boolean][])(
+] as [string, (second: number) => number | string, boolean][])(
   'in a series, %s',
   async ([, failedAt, passes], context) => {
     const data = await importMinute(context, (second) => [1000, failedAt(second)], {
@@ -207,6 +218,13 @@ test.for([
     assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, passes);
   },
 );
+
+test('a series passes no limit if more requests fail than before until its end', async (context) => {
+  const cellsAt = (second: number) => [200, second >= 20 && second % 2 === 0 ? 2 : 0];
+  const data = await importMinute(context, cellsAt, { header: 'throughput,errors_per_s' });
+  const { problems } = await judgeLimits(data, { maxDisruptionS: 100 });
+  assert.match(problems.join(), /inconclusive, because its last steps do not show that failures are as rare/);
+});
 
 test('a series whose throughput stays low passes no limit', async (context) => {
   const data = await importMinute(context, (second) => (second < 20 ? 1000 : 100));

@@ -36,36 +36,28 @@ export function sustainedErrors(
 }
 
 function scan(since: readonly Cell[], earlier: readonly Cell[]): Cell[][] {
-  const secondsWithErrors = (cells: readonly Cell[]) =>
-    new Set(cells.filter(({ late }) => late > 0).map(({ second }) => second));
-  return risesInErrors(since, earlier).filter((cells) => secondsWithErrors(cells).size >= BACK_FOR_S);
-}
-
-/** Returns the intervals in which clearly more requests were late than `earlier`. */
-export function risesInErrors<Part extends Tally>(
-  since: readonly Part[],
-  earlier: readonly Part[],
-): Part[][] {
   const baseline = tallyOf(earlier);
   // an interval has one more free end than a change, and a longer run has more places for it
   const byChance = MIN_EVIDENCE + Math.log(1 + since.length);
   const minEvidence = Math.max(byChance, NORMAL_MARGIN * worstInterval(earlier, NONE).evidence);
-  const intervals: Part[][] = [];
+  const intervals: Cell[][] = [];
   let rest = since;
   for (;;) {
     const { cells, evidence } = worstInterval(rest, baseline);
     if (evidence <= minEvidence) return intervals;
-    if (chanceOfRise({ before: baseline, after: tallyOf(cells) }) <= DOUBTFUL_CHANCE) intervals.push(cells);
+    const seconds = new Set(cells.filter(({ late }) => late > 0).map(({ second }) => second));
+    if (
+      seconds.size >= BACK_FOR_S &&
+      chanceOfRise({ before: baseline, after: tallyOf(cells) }) <= DOUBTFUL_CHANCE
+    )
+      intervals.push(cells);
     const taken = new Set(cells);
     rest = rest.filter((cell) => !taken.has(cell));
   }
 }
 
 /** The interval with the highest likelihood ratio has the most late requests above some rate, so a few linear passes find it. */
-function worstInterval<Part extends Tally>(
-  cells: readonly Part[],
-  others: Tally,
-): { cells: Part[]; evidence: number } {
+function worstInterval(cells: readonly Cell[], others: Tally): { cells: Cell[]; evidence: number } {
   const all = tallyOf([...cells, others]);
   let worst = { from: 0, to: 0, evidence: 0 };
   for (let rate = 0.5; all.late > 0 && rate > shareOf(all) / 4; rate /= 2) {
