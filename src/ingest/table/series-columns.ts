@@ -19,11 +19,11 @@ const standardName = (measure: MeasureColumn): string => {
 export type SeriesColumns = Map<string, MeasureColumn>;
 
 export function seriesColumnsOf(found: readonly MeasureColumn[]): SeriesColumns[] {
-  const toldNames = found.filter(({ isTold }) => isTold).map(standardName);
+  const told = found.filter(({ isTold }) => isTold);
   const measures = withLabels(found).filter(
     (measure) =>
       !/^(seconds|outage_s|failover_s)$/.test(measure.role) &&
-      (measure.isTold || !toldNames.includes(standardName(measure))),
+      (measure.isTold || !told.some((other) => replaces(other, measure))),
   );
   const all = measures.filter(isThroughput);
   const hasOverall = all.some(({ label, isTold }) => !label && !isTold);
@@ -39,6 +39,12 @@ export function seriesColumnsOf(found: readonly MeasureColumn[]): SeriesColumns[
     const byName = groupBy([throughput, ...companions], standardName);
     return new Map([...byName].map(([name, [first = throughput]]) => [name, first]));
   });
+}
+
+/** Naming the latency of one operation type says nothing of the other latencies. */
+function replaces(told: MeasureColumn, found: MeasureColumn): boolean {
+  if (standardName(told) !== standardName(found)) return false;
+  return !isLatency(told) || told.kind === ANY_REQUEST || told.kind === found.kind;
 }
 
 /** Several columns that the user gives one role are several series, unless they are the reads and the writes. */

@@ -34,6 +34,7 @@ import {
 } from './series-doubts.js';
 import { failuresOf } from './series-failures.js';
 import { groupRows, type Rows, stepsIn } from './series-groups.js';
+import { requireSlowStepsKept } from './unused-latency.js';
 
 /** The columns of one series and operation type, by their standard names. */
 type ReadColumns = Map<string, ReadColumn>;
@@ -127,6 +128,7 @@ async function selectSeries(table: SeriesTable, selection: Selection): Promise<R
       `${path} looks like a time series, but no heading names a rate or a count of requests`,
     );
   const measures = all.flatMap((columns) => [...columns.values()]);
+  requireSlowStepsKept(table, measures);
   const select = `SELECT ${measures.map((measure) => selection.measure(measure))} FROM cells`;
   const { columns: numbers } = await selection.run(select, Number.NaN);
   return all.map((columns) => {
