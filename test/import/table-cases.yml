@@ -4993,3 +4993,55 @@
     4,102,6,8
     5,100,5,8
   refusal: p99 has no unit
+
+- name: words after the results that each occur once are not averaged away
+  table: |
+    trial,tps,mode
+    1,1000,async
+    2,700,batch
+    3,500,sync
+  refusal: some runs differ only in mode
+
+- name: a single word after the results, among empty cells, is not averaged away
+  table: |
+    trial,tps,mode
+    1,1000,
+    2,1010,
+    3,500,sync
+  refusal: some runs differ only in mode
+
+- name: a latency without a unit needs no answer if the same statistic has one
+  table: |
+    t,tps,latency_ms,mean
+    0,100,5,7
+    1,101,5,7
+    2,100,5,7
+    3,101,5,7
+    4,100,5,7
+    5,101,5,7
+  runs:
+    - a | request time_s=0,1,2,3,4,5 width_s=1×6 throughput_per_s=100,101,100,101,100,101 mean_ms=5×6
+
+- name: naming the latency of the writes keeps that of all requests
+  table: |
+    t,tps,p99_ms,write_p99
+    0,100,5,7
+    1,101,5,7
+    2,100,5,7
+    3,101,5,7
+    4,100,5,7
+    5,101,5,7
+  options: { columns: 'write_p99=write_p99:ms' }
+  runs:
+    - a | request time_s=0,1,2,3,4,5 width_s=1×6 throughput_per_s=100,101,100,101,100,101 p99_ms=5×6
+
+- name: the only slow steps of a series are not left out
+  table: |
+    t,tps,write_p99_ms
+    0,100,8
+    1,101,8
+    2,100,8
+    3,101,9000
+    4,100,8
+    5,101,8
+  refusal: write_p99_ms is over 1 s at times, but belongs to no throughput column

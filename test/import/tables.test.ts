@@ -43,7 +43,9 @@ for (const { name, table = '', folder, options = {}, answers = [], runs, refusal
 
 test('a table keeps its parameters, further results and trial numbers', async (context) => {
   const table = 'batch,trial,tps,cpu_pct,stddev,host\n10,6,90,"61,5",2,a\n10,7,91,63%,3,b\n';
-  const { runs } = await discoverRuns({ paths: [writeFiles(context, { 'a.csv': table })] });
+  const paths = [writeFiles(context, { 'a.csv': table })];
+  await assert.rejects(discoverRuns({ paths }), says('some runs differ only in host'));
+  const { runs } = await discoverRuns({ paths, columns: 'parameters=batch' });
   assert.deepEqual(
     runs.map(({ parameters, told, furtherResults = [] }) => [
       parameters,

@@ -9,12 +9,12 @@ export function repeatsEachValue(values: readonly string[]): boolean {
   return [...groupBy(values, (value) => value).values()].every(({ length }) => length > 1);
 }
 
+export const hasWords = (values: readonly string[]): boolean =>
+  values.some((value) => /\p{L}/u.test(value) && !isNumber(value) && !DATE_OR_HASH.test(value));
+
 /** A column is a parameter if it has words, or if it stands before the results and each of its values is repeated. */
 export function isChosen(values: readonly string[], isLeading: boolean): boolean {
   const filled = values.filter(Boolean);
-  const hasWords = filled.some(
-    (value) => /\p{L}/u.test(value) && !isNumber(value) && !DATE_OR_HASH.test(value),
-  );
-  if (!isLeading) return hasWords && new Set(filled).size < filled.length;
-  return hasWords || filled.length === 1 || repeatsEachValue(filled);
+  if (!isLeading) return hasWords(filled) && new Set(filled).size < filled.length;
+  return hasWords(filled) || filled.length === 1 || repeatsEachValue(filled);
 }

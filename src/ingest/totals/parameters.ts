@@ -5,7 +5,7 @@ import { number } from '../../common/quantities.js';
 import { plainName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { isNumber } from '../table/cells.js';
-import { DATE_OR_HASH, isChosen, repeatsEachValue } from '../table/chosen.js';
+import { DATE_OR_HASH, hasWords, isChosen, repeatsEachValue } from '../table/chosen.js';
 import { clockName } from '../table/clock.js';
 import { option, question } from '../table/questions.js';
 import type { TotalsRun } from './run.js';
@@ -36,9 +36,7 @@ const hasOneNumbering = (runs: readonly TotalsRun[]): boolean =>
 /** Where one numbering goes through all runs, a column after the results in which a value is alone was measured, unless it has words. */
 function isResultOfTrials(runs: readonly TotalsRun[], name: string): boolean {
   const values = runs.map((run) => extraOf(run, name));
-  return (
-    hasOneNumbering(runs) && !isLeadingIn(runs, name) && !repeatsEachValue(values) && !isChosen(values, false)
-  );
+  return hasOneNumbering(runs) && !isLeadingIn(runs, name) && !repeatsEachValue(values) && !hasWords(values);
 }
 
 /** Whether a column splits configurations as a result would, unevenly, or as a seed or a host would, into single runs. */
