@@ -1,11 +1,12 @@
 // Judges the failed requests of a time series by the rules for a log.
 
 import { groupBy } from '../../common/group.js';
-import { LATE_AFTER_S } from '../../vocabulary/recovery.js';
+import { BACK_FOR_S, LATE_AFTER_S } from '../../vocabulary/recovery.js';
 import { sumOf } from '../core/interval.js';
 import type { ServedStep } from '../outage/drops.js';
-import type { Cell } from '../outage/load.js';
 import { outageOf } from '../outage/outage.js';
+import type { Tally } from '../outage/rules.js';
+import { secondsOf } from '../outage/usual-service.js';
 import { type Course, dropTimesOf } from './courses.js';
 
 export interface RaisedFailures {
@@ -15,16 +16,23 @@ export interface RaisedFailures {
   readonly isOver: boolean;
 }
 
-/** Steps without a success are left to `gaps.ts`. Each of the others counts as one second of a log, or with the rest of its second. */
+/** Steps without a success are left to `gaps.ts`. */
 export function raisedFailures(course: Course): RaisedFailures {
   const serving = course.steps.filter(({ count }) => count > 0);
   if (!serving.some(({ failed }) => failed)) return { steps: [], isOver: true };
-  const seconds = [...groupBy(serving, ({ fromS }) => Math.floor(fromS)).values()];
+  const seconds = [...groupBy(serving, ({ fromS }) => Math.floor(fromS)).values()].flatMap(spreadOverSeconds);
   const { faultS } = dropTimesOf(course);
   const { intervals = [], recovered } = outageOf({
-    cells: seconds.map(cellOf),
+    cells: seconds.map(({ offered, late }, second) => ({
+      second,
+      kind: 'request',
+      offered,
+      late,
+      refused: 0,
+      slow: 0,
+    })),
     durationS: seconds.length,
-    faultS: seconds.filter((steps) => steps.every(({ toS }) => toS <= faultS)).length,
+    faultS: seconds.filter(({ steps }) => steps.every(({ toS }) => toS <= faultS)).length,
     liftS: null,
     lateAfterS: LATE_AFTER_S,
     isOpen: true,
@@ -34,12 +42,16 @@ export function raisedFailures(course: Course): RaisedFailures {
     longestGapS: () => 0,
   });
   const raised = intervals.flatMap(({ from_s, to_s }) => seconds.slice(Math.floor(from_s), Math.ceil(to_s)));
-  return { steps: raised.flat(), isOver: recovered === true };
+  return { steps: [...new Set(raised.flatMap(({ steps }) => steps))], isOver: recovered === true };
 }
 
-/** A step that does not state its failures has none. */
-function cellOf(steps: readonly ServedStep[], second: number): Cell {
-  const late = sumOf(steps.map(({ failed }) => failed ?? 0));
-  const offered = late + sumOf(steps.map(({ count }) => count));
-  return { second, kind: 'request', offered, late, refused: 0, slow: 0 };
+/**
+ * Failures count as lasting from `BACK_FOR_S` on, so a wider step needs only that many seconds.
+ * A step that does not state its failures has none.
+ */
+function spreadOverSeconds(steps: readonly ServedStep[]): (Tally & { steps: readonly ServedStep[] })[] {
+  const length = Math.min(Math.max(1, Math.round(secondsOf(steps))), BACK_FOR_S);
+  const late = sumOf(steps.map(({ failed }) => failed ?? 0)) / length;
+  const offered = late + sumOf(steps.map(({ count }) => count)) / length;
+  return Array.from({ length }, () => ({ steps, offered, late }));
 }
