@@ -15,16 +15,14 @@ import type { RunColumns } from './run-columns.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
 const SUM_ROW = /^(grand total|totals?|sum|average|mean|avg|median|std|stdd?ev)[:.]?$/i;
-/** The first cell of a footnote, which may continue in the next cells. */
-const NOTE_ROW = /^([*†‡]+(\s|$)|notes?$|(notes?|sources?):)/i;
-
-const firstCell = ({ columns }: Cells, row: number): string =>
-  columns.find(({ cells }) => cells[row])?.cells[row] ?? '';
+/** The start of a footnote, which may continue in the next cells. */
+const NOTE = /^([*†‡]|(notes?|sources?):)/i;
 
 /** Returns the lines that it removes. */
 export function removeSumRows(table: Cells): number[] {
-  if (rowsOf(table).every((row) => kindNamed(firstCell(table, row)))) return [];
-  return keepRows(table, (row) => !SUM_ROW.test(firstCell(table, row)));
+  const firstCell = (row: number) => table.columns.find(({ cells }) => cells[row])?.cells[row] ?? '';
+  if (rowsOf(table).every((row) => kindNamed(firstCell(row)))) return [];
+  return keepRows(table, (row) => !SUM_ROW.test(firstCell(row)));
 }
 
 /** A row with parameters but no numbers is a run that failed. A footnote, or an operation that a workload lacks, is none. */
@@ -36,13 +34,13 @@ export function isRun(
   const results = measures.filter(({ role }) => isResult(role) || /count|_s$/.test(role));
   if (results.some(({ column }) => textAt(column, row))) return true;
   const filledCells = table.columns.filter(({ cells }) => cells[row]).length;
-  const { trial, run_id, status, kind, workers } = described;
+  const { trial, run_id, status, kind, workers, database, fault } = described;
   if (filledCells > 1 && [trial, run_id, status].some((column) => textAt(column, row))) return true;
   const hasOtherResults = extras.some((column) => !leading.includes(column) && Number(column.cells[row]) > 0);
   if (kind || hasOtherResults || table.isReshaped) return false;
   if (table.hasRecords && !results.some(({ column }) => column.cells[row]) && !workers) return false;
   if (textAt(workers, row)) return /^[1-9]\d*$/.test(textAt(workers, row));
-  return filledCells > 1 && !NOTE_ROW.test(firstCell(table, row));
+  return filledCells > 1 && ![database, fault].some((column) => NOTE.test(textAt(column, row)));
 }
 
 /** Whether a status, or a word in place of a result, says that a run failed. */
