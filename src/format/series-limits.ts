@@ -7,6 +7,7 @@ import { MAX_LATE_SHARE } from '../results/outage/rules.js';
 import { rateOf, secondsOf } from '../results/outage/usual-service.js';
 import { type Course, dropTimesOf } from '../results/series/courses.js';
 import { raisedFailures } from '../results/series/failures.js';
+import { FLAGS, hasFlag } from '../vocabulary/flags.js';
 import { BACK_FOR_S, LATE_AFTER_S } from '../vocabulary/recovery.js';
 import { cannotTell } from './caveats.js';
 import { formatDrop } from './drops.js';
@@ -25,7 +26,9 @@ export function problemsOfSeries(
   return doubt ? [cannotTell(doubt)] : [];
 }
 
-function lackOfEvidence({ steps, gaps, faultS, hasFault, durationS }: Course): string | false {
+function lackOfEvidence(course: Course): string | false {
+  const { steps, gaps, faultS, hasFault, durationS } = course;
+  if (hasFlag(course, 'series_incomplete')) return FLAGS.series_incomplete;
   if (hasFault && faultS === null) return 'the time of its fault is not stated: add --inject-at';
   if (!steps.some(({ toS, count }) => count > 0 && toS <= (faultS ?? Infinity)))
     return 'no step before the fault shows that service was healthy';

@@ -19,13 +19,17 @@ const START_S = 1_800_000_000;
 /** Imports one minute with a row for each second, and a fault at 20 s. A second without cells has no row. */
 async function importMinute(
   context: TestContext,
-  cellsAt: (second: number) => number | number[] | undefined,
-  { header = 'throughput', ...options }: RunOptions & { header?: string } = {},
+  cellsAt: (second: number) => number | (number | string)[] | undefined,
+  {
+    header = 'throughput',
+    seconds = 60,
+    ...options
+  }: RunOptions & { header?: string; seconds?: number } = {},
 ): Promise<Dataset> {
   const folder = temporaryFolder(context);
   const [path, out] = [join(folder, 'minute.csv'), join(folder, 'data')];
-  const seconds = [...Array(60).keys()].filter((second) => cellsAt(second) !== undefined);
-  const rows = seconds.map((second) => `${START_S + second},${cellsAt(second)}\n`);
+  const filled = [...Array(seconds).keys()].filter((second) => cellsAt(second) !== undefined);
+  const rows = filled.map((second) => `${START_S + second},${cellsAt(second)}\n`);
   writeFileSync(path, `unix_ts,${header}\n${rows.join('')}`);
   await ingest({ paths: [path], out, fault: 'backup', injectAt: 20, ...options });
   const data = await openDataset(out);
@@ -225,6 +229,39 @@ test('a series passes no limit if more requests fail than before until its end',
   const { problems } = await judgeLimits(data, { maxDisruptionS: 100 });
   assert.match(problems.join(), /inconclusive, because its last steps do not show that failures are as rare/);
 });
+
+test.for([
+  ['a rise in four of its steps counts', (second) => (second >= 100 && second < 140 ? 30 : 0), 25, false],
+  ['three clean steps show that a burst is over', (second) => (second === 160 ? 900 : 0), 40, true],
+] as [string, (second: number) => number, number, boolean][])(
+  'in a series with steps of 10 s, %s',
+  async ([, failedAt, maxDisruptionS, passes], context) => {
+    const cellsAt = (second: number) => (second % 10 === 0 ? [1000, failedAt(second)] : undefined);
+    const options = { header: 'throughput,errors_per_s', seconds: 200, injectAt: 100 };
+    const data = await importMinute(context, cellsAt, options);
+    assert.equal((await judgeLimits(data, { maxDisruptionS })).passed, passes);
+  },
+);
+
+test.for([
+  ['throughput,write_p99_ms', 9000, false],
+  ['reads_per_s,writes_per_s,p99_ms', 9000, false],
+  ['reads_per_s,writes_per_s,p99_ms', 20, true],
+] as const)(
+  'a series of %s does not keep its latency, which reaches %i ms',
+  async ([header, ms, passes], context) => {
+    const rates = header
+      .split(',')
+      .slice(1)
+      .map(() => 1000);
+    const data = await importMinute(context, (second) => [...rates, second >= 20 && second < 40 ? ms : 8], {
+      header,
+    });
+    const { passed, problems } = await judgeLimits(data, { maxDisruptionS: 5 });
+    assert.equal(passed, passes);
+    if (!passes) assert.match(problems.join(), /slow requests that its time series lacks/);
+  },
+);
 
 test('a series whose throughput stays low passes no limit', async (context) => {
   const data = await importMinute(context, (second) => (second < 20 ? 1000 : 100));

@@ -4352,10 +4352,19 @@
     crash,leader,
     Note:,measured in May,
     Source: our lab, second floor,
-    * with swap, and a cold cache,
+    *with swap, and a cold cache,
   runs:
     - line-2 | request throughput_per_s=9
     - line-3 scenario=crash-leader fault=crash target_role=leader failed=true
+
+- name: a failed run with a note of its own is no footnote
+  table: |
+    comment,fault,tps
+    ,none,9
+    Note: never came back,crash,
+  runs:
+    - line-2 | request throughput_per_s=9
+    - line-3 scenario=crash fault=crash failed=true
 
 - name: totals of each second are no requests, with --columns none
   table: |
@@ -5034,14 +5043,3 @@
   options: { columns: 'write_p99=write_p99:ms' }
   runs:
     - a | request time_s=0,1,2,3,4,5 width_s=1×6 throughput_per_s=100,101,100,101,100,101 p99_ms=5×6
-
-- name: the only slow steps of a series are not left out
-  table: |
-    t,tps,write_p99_ms
-    0,100,8
-    1,101,8
-    2,100,8
-    3,101,9000
-    4,100,8
-    5,101,8
-  refusal: write_p99_ms is over 1 s at times, but belongs to no throughput column

@@ -80,7 +80,9 @@ test('an interval in which YCSB names only failed operations has no throughput',
   assert.doesNotMatch(notes, /includes failed requests/);
 });
 
-test('failures that YCSB does not count get a note', async (context) => {
+test('failures that YCSB does not count get a note and a flag', async (context) => {
   const output = rows((i) => uncountedYcsbLine(i, ['READ', 'READ-FAILED']));
-  assert.match((await read(context, output)).notes, /includes failed requests/);
+  const { notes, runs } = await read(context, output);
+  assert.match(notes, /includes failed requests/);
+  assert.equal(runs[0]?.row.run_flags, 'series_incomplete');
 });

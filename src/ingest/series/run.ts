@@ -12,6 +12,8 @@ export interface Series {
   kinds: Intervals[];
   /** Whether the throughput of some intervals includes an unknown number of failed requests. */
   includesFailures?: boolean;
+  /** Whether a latency column that is not kept shows slow requests. */
+  lacksSlowRequests?: boolean;
 }
 
 /**

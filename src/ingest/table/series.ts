@@ -34,7 +34,7 @@ import {
 } from './series-doubts.js';
 import { failuresOf } from './series-failures.js';
 import { groupRows, type Rows, stepsIn } from './series-groups.js';
-import { requireSlowStepsKept } from './unused-latency.js';
+import { hasSlowUnusedLatency } from './unused-latency.js';
 
 /** The columns of one series and operation type, by their standard names. */
 type ReadColumns = Map<string, ReadColumn>;
@@ -128,7 +128,6 @@ async function selectSeries(table: SeriesTable, selection: Selection): Promise<R
       `${path} looks like a time series, but no heading names a rate or a count of requests`,
     );
   const measures = all.flatMap((columns) => [...columns.values()]);
-  requireSlowStepsKept(table, measures);
   const select = `SELECT ${measures.map((measure) => selection.measure(measure))} FROM cells`;
   const { columns: numbers } = await selection.run(select, Number.NaN);
   return all.map((columns) => {
@@ -230,8 +229,11 @@ function runsOf(table: SeriesTable, all: readonly ReadColumns[], reading: Readin
       addTo(parts, name, { kind, rows, columns });
     }
   }
+  const used = all.flatMap((columns) => [...columns.values()]);
   return [...runs].map(([name, run]) => {
-    const series = seriesOf(table, parts.get(name) ?? [], stamp);
+    const own = parts.get(name) ?? [];
+    const lacksSlowRequests = own.some(({ rows }) => hasSlowUnusedLatency(roles.measures, used, rows));
+    const series = { ...seriesOf(table, own, stamp), lacksSlowRequests };
     const measured = series.kinds.length > 0 ? { series } : { failure: 'its rows have no throughput' };
     return { ...run, ...measured, totals: [], ...(runs.size > 1 && { runName: name || 'trial-1' }) };
   });

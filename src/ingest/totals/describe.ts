@@ -8,6 +8,7 @@ import { maxOf, minOf } from '../../common/extremes.js';
 import { groupBy } from '../../common/group.js';
 import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import type { Flag } from '../../vocabulary/flags.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { findSettings, type Mapping } from '../mapping.js';
 import { IMPORTED_COLUMNS, type RunToIngest } from '../run.js';
@@ -154,6 +155,9 @@ function describeRun(
       client_version: tool ?? null,
       ...columns,
       scenario: told.scenario ?? location.name,
+      ...((series?.includesFailures || series?.lacksSlowRequests) && {
+        run_flags: 'series_incomplete' satisfies Flag,
+      }),
       ...(failure && { status_reason: failure }),
       ...(!isMeasured && {
         status: 'failed',

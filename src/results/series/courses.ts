@@ -13,11 +13,12 @@ export interface Course extends SeriesTimes {
   readonly kind: Row<'series'>['kind'];
   readonly steps: readonly ServedStep[];
   readonly gaps: Gaps;
+  readonly run_flags: string | null;
 }
 
 /** An operation type that the load never sent, such as the writes of a read-only benchmark, has no course. */
 const COURSES_SQL = `
-  SELECT run_id, kind, count(*) AS length, duration_s AS "durationS", inject_at_s AS "faultS", fault <> '${NO_FAULT}' AS "hasFault",
+  SELECT run_id, kind, run_flags, count(*) AS length, duration_s AS "durationS", inject_at_s AS "faultS", fault <> '${NO_FAULT}' AS "hasFault",
     round(median(width_s), 6) AS "stepS", bool_or(greatest(throughput_per_s, failed_per_s) > 0) AS "wasSent"
   FROM series JOIN runs USING (run_id) WHERE time_s < duration_s GROUP BY ALL ORDER BY run_id, kind`;
 
