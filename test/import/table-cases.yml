@@ -4357,6 +4357,15 @@
     - line-2 | request throughput_per_s=9
     - line-3 scenario=crash-leader fault=crash target_role=leader failed=true
 
+- name: a failed run of a system with a star is no footnote
+  table: |
+    system,fault,tps
+    *pg,none,9
+    *pg,crash,
+  runs:
+    - line-2 database=*pg | request throughput_per_s=9
+    - line-3 database=*pg scenario=crash fault=crash failed=true
+
 - name: a failed run with a note of its own is no footnote
   table: |
     comment,fault,tps

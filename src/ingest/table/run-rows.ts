@@ -10,13 +10,13 @@ import { kindNamed } from '../totals/run.js';
 import { meansFailed, meansSucceeded } from '../totals/status.js';
 import { type Cells, type Column, keepRows, placeOf, rowsOf, textAt } from './cells.js';
 import { option } from './questions.js';
-import { STATUS } from './roles.js';
+import { type MeasureColumn, STATUS } from './roles.js';
 import type { RunColumns } from './run-columns.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
 const SUM_ROW = /^(grand total|totals?|sum|average|mean|avg|median|std|stdd?ev)[:.]?$/i;
 /** The start of a footnote, which may continue in the next cells. */
-const NOTE = /^([*†‡]|(notes?|sources?):)/i;
+const NOTE = /^([*†‡]|(notes?|sources?)(:|$))/i;
 
 /** Returns the lines that it removes. */
 export function removeSumRows(table: Cells): number[] {
@@ -34,13 +34,24 @@ export function isRun(
   const results = measures.filter(({ role }) => isResult(role) || /count|_s$/.test(role));
   if (results.some(({ column }) => textAt(column, row))) return true;
   const filledCells = table.columns.filter(({ cells }) => cells[row]).length;
-  const { trial, run_id, status, kind, workers, database, fault } = described;
+  const { trial, run_id, status, kind, workers } = described;
   if (filledCells > 1 && [trial, run_id, status].some((column) => textAt(column, row))) return true;
   const hasOtherResults = extras.some((column) => !leading.includes(column) && Number(column.cells[row]) > 0);
   if (kind || hasOtherResults || table.isReshaped) return false;
   if (table.hasRecords && !results.some(({ column }) => column.cells[row]) && !workers) return false;
   if (textAt(workers, row)) return /^[1-9]\d*$/.test(textAt(workers, row));
-  return filledCells > 1 && ![database, fault].some((column) => NOTE.test(textAt(column, row)));
+  return filledCells > 1 && !isFootnote(table, results, row);
+}
+
+/** A footnote begins in a column that every measured run fills, and shares no cell with these runs. */
+function isFootnote(table: Cells, results: readonly MeasureColumn[], row: number): boolean {
+  const filled = table.columns.filter(({ cells }) => cells[row]);
+  const [first] = filled;
+  if (!NOTE.test(textAt(first, row))) return false;
+  const measured = rowsOf(table).filter((other) => results.some(({ column }) => textAt(column, other)));
+  return measured.every(
+    (other) => textAt(first, other) && filled.every(({ cells }) => cells[other] !== cells[row]),
+  );
 }
 
 /** Whether a status, or a word in place of a result, says that a run failed. */
