@@ -28,7 +28,7 @@ export function problemsOfSeries(
 
 function lackOfEvidence(course: Course): string | false {
   const { steps, gaps, faultS, hasFault, durationS } = course;
-  if (hasFlag(course, 'series_incomplete')) return FLAGS.series_incomplete;
+  if (hasFlag(course, 'series_incomplete')) return `${FLAGS.series_incomplete}: see the note of its import`;
   if (hasFault && faultS === null) return 'the time of its fault is not stated: add --inject-at';
   if (!steps.some(({ toS, count }) => count > 0 && toS <= (faultS ?? Infinity)))
     return 'no step before the fault shows that service was healthy';

@@ -243,25 +243,38 @@ test.for([
   },
 );
 
+test('failures that vary by chance between steps of 10 s do not count', async (context) => {
+  const failedAt = (second: number) => (second >= 120 && second < 160 ? 0.9 : 0.4);
+  const cellsAt = (second: number) => (second % 10 === 0 ? [100, failedAt(second)] : undefined);
+  const options = { header: 'throughput,errors_per_s', seconds: 200, injectAt: 100 };
+  const data = await importMinute(context, cellsAt, options);
+  assert.equal((await judgeLimits(data, { maxDisruptionS: 25 })).passed, true);
+});
+
 test.for([
-  ['throughput,write_p99_ms', 9000, false],
-  ['reads_per_s,writes_per_s,p99_ms', 9000, false],
-  ['reads_per_s,writes_per_s,p99_ms', 20, true],
-] as const)(
-  'a series of %s does not keep its latency, which reaches %i ms',
-  async ([header, ms, passes], context) => {
-    const rates = header
-      .split(',')
-      .slice(1)
-      .map(() => 1000);
-    const data = await importMinute(context, (second) => [...rates, second >= 20 && second < 40 ? ms : 8], {
-      header,
-    });
+  ['throughput,write_p99_ms', [1000, 8], false],
+  ['throughput,p90_ms', [1000, 8], false],
+  ['throughput,p90_ms,p99_ms', [1000, 8, 9], true],
+  ['reads_per_s,writes_per_s,p99_ms', [900, 100, 8], false],
+  ['reads_per_s,writes_per_s,errors', [900, 100, 4], false],
+  ['reads_per_s,writes_per_s,errors', [900, 100, 0], true],
+  ['throughput,errors,timeouts', [1000, 0, 4], false],
+  ['throughput,errors,timeouts', [1000, 5, 4], true],
+] as [string, number[], boolean][])(
+  'a series passes only if it keeps the harm that its file can show: %s of %j',
+  async ([header, cells, passes], context) => {
+    const data = await importMinute(context, () => cells, { header });
     const { passed, problems } = await judgeLimits(data, { maxDisruptionS: 5 });
     assert.equal(passed, passes);
-    if (!passes) assert.match(problems.join(), /slow requests that its time series lacks/);
+    if (!passes) assert.match(problems.join(), /failures or latencies that its time series lacks/);
   },
 );
+
+test('a series passes if you leave out the latency that it cannot keep', async (context) => {
+  const options = { header: 'throughput,write_p99_ms', columns: 'ignore=write_p99_ms' };
+  const data = await importMinute(context, () => [1000, 8], options);
+  assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, true);
+});
 
 test('a series whose throughput stays low passes no limit', async (context) => {
   const data = await importMinute(context, (second) => (second < 20 ? 1000 : 100));

@@ -12,8 +12,8 @@ export interface Series {
   kinds: Intervals[];
   /** Whether the throughput of some intervals includes an unknown number of failed requests. */
   includesFailures?: boolean;
-  /** Whether a latency column that is not kept shows slow requests. */
-  lacksSlowRequests?: boolean;
+  /** Whether its table has failures or latencies that it does not keep. */
+  omitsColumns?: boolean;
 }
 
 /**

@@ -34,7 +34,7 @@ import {
 } from './series-doubts.js';
 import { failuresOf } from './series-failures.js';
 import { groupRows, type Rows, stepsIn } from './series-groups.js';
-import { hasSlowUnusedLatency } from './unused-latency.js';
+import { omittedColumns } from './series-omissions.js';
 
 /** The columns of one series and operation type, by their standard names. */
 type ReadColumns = Map<string, ReadColumn>;
@@ -67,14 +67,15 @@ export async function readSeries(
   const all = await selectSeries(table, selection);
   const stamp = stampOf(table, all, told);
   const describing = describingColumns(table, keys);
+  const measures = all.flatMap((columns) => [...columns.values()]);
+  const omitted = omittedColumns(table, measures).map(({ heading }) => heading);
   const runs = runsOf(
     table,
     all,
-    { keys, describing, stamp, hasDecimalComma: selection.hasDecimalComma },
+    { keys, describing, stamp, hasDecimalComma: selection.hasDecimalComma, omitsColumns: omitted.length > 0 },
     told,
   );
 
-  const measures = all.flatMap((columns) => [...columns.values()]);
   const taken = [clock.column, ...describing, ...measures.map((measure) => measure.column)];
   const { used, unused } = columnUseOf(
     { ...roles, described: {}, measures },
@@ -86,6 +87,8 @@ export async function readSeries(
     untimed.length > 0 &&
       `left out ${counted(untimed.length, 'line')} without a time, such as line ${untimed[0]}`,
     repeats > 0 && `merged ${counted(repeats, 'row')} with the row before, which has the same time`,
+    omitted.length > 0 &&
+      `the series cannot keep ${omitted.join(', ')}, so it passes no limit. Select failed_per_s and p99_ms of all requests in a query, or add ${option('ignore', ...omitted)}`,
   ].filter((note) => typeof note === 'string');
   return { runs, notes, columns: { used: [`${stamp}=${clock.column.heading}`, ...used], unused } };
 }
@@ -181,10 +184,11 @@ interface Reading {
   describing: readonly Column[];
   stamp: Stamp;
   hasDecimalComma?: boolean;
+  omitsColumns: boolean;
 }
 
 function runsOf(table: SeriesTable, all: readonly ReadColumns[], reading: Reading, told: Told): TotalsRun[] {
-  const { keys, describing, stamp, hasDecimalComma } = reading;
+  const { keys, describing, stamp, hasDecimalComma, omitsColumns } = reading;
   const parameters = table.roles.extras.filter(
     (column) => describing.includes(column) && !/seed/i.test(column.heading),
   );
@@ -229,11 +233,8 @@ function runsOf(table: SeriesTable, all: readonly ReadColumns[], reading: Readin
       addTo(parts, name, { kind, rows, columns });
     }
   }
-  const used = all.flatMap((columns) => [...columns.values()]);
   return [...runs].map(([name, run]) => {
-    const own = parts.get(name) ?? [];
-    const lacksSlowRequests = own.some(({ rows }) => hasSlowUnusedLatency(roles.measures, used, rows));
-    const series = { ...seriesOf(table, own, stamp), lacksSlowRequests };
+    const series = { ...seriesOf(table, parts.get(name) ?? [], stamp), omitsColumns };
     const measured = series.kinds.length > 0 ? { series } : { failure: 'its rows have no throughput' };
     return { ...run, ...measured, totals: [], ...(runs.size > 1 && { runName: name || 'trial-1' }) };
   });

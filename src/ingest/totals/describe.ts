@@ -155,7 +155,7 @@ function describeRun(
       client_version: tool ?? null,
       ...columns,
       scenario: told.scenario ?? location.name,
-      ...((series?.includesFailures || series?.lacksSlowRequests) && {
+      ...((series?.includesFailures || series?.omitsColumns) && {
         run_flags: 'series_incomplete' satisfies Flag,
       }),
       ...(failure && { status_reason: failure }),
