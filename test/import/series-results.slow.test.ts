@@ -259,7 +259,8 @@ test.for([
   ['reads_per_s,writes_per_s,errors', [900, 100, 4], false],
   ['reads_per_s,writes_per_s,errors', [900, 100, 0], true],
   ['throughput,errors,timeouts', [1000, 0, 4], false],
-  ['throughput,errors,timeouts', [1000, 5, 4], true],
+  ['throughput,errors,timeouts', [1000, 5, 400], false],
+  ['throughput,errors,timeouts', [1000, 5, 0], true],
 ] as [string, number[], boolean][])(
   'a series passes only if it keeps the harm that its file can show: %s of %j',
   async ([header, cells, passes], context) => {

@@ -5,7 +5,7 @@ import type { Column } from './cells.js';
 import type { MeasureColumn } from './roles.js';
 import type { SeriesTable } from './series-doubts.js';
 
-/** Returns the columns of failures and latencies that are not used, unless a used one shows the same harm. */
+/** Returns the unused columns with failures, and those of latencies that no used percentile bounds. */
 export function omittedColumns({ columns, roles }: SeriesTable, used: readonly MeasureColumn[]): Column[] {
   const { measures, ignored, parameters = [] } = roles;
   const known = [...measures.map(({ column }) => column), ...ignored, ...parameters];
@@ -16,18 +16,15 @@ export function omittedColumns({ columns, roles }: SeriesTable, used: readonly M
   });
   return [...measures, ...otherPercentiles]
     .filter(({ column }) => !used.some((measure) => measure.column === column))
-    .filter((measure) => hasOtherFailures(measure, used) || isOtherLatency(measure, used))
+    .filter((measure) => hasFailures(measure) || isOtherLatency(measure, used))
     .map(({ column }) => column);
 }
 
 const countsFailures = ({ role }: MeasureColumn): boolean => /errors|failed/.test(role);
-const isAboveZero = (cell = ''): boolean => /^[0.,]*[1-9]/.test(cell);
+const isAboveZero = (cell: string): boolean => /^[0.,]*[1-9]/.test(cell);
 
-function hasOtherFailures(measure: MeasureColumn, used: readonly MeasureColumn[]): boolean {
-  if (!countsFailures(measure)) return false;
-  const kept = used.filter(countsFailures);
-  const isKept = (row: number) => kept.some(({ column }) => isAboveZero(column.cells[row]));
-  return measure.column.cells.some((cell, row) => isAboveZero(cell) && !isKept(row));
+function hasFailures(measure: MeasureColumn): boolean {
+  return countsFailures(measure) && measure.column.cells.some(isAboveZero);
 }
 
 /** It is 0 beyond the p99, because a few slow requests are no outage. */
