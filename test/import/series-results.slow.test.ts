@@ -261,6 +261,13 @@ test.for([
   ['throughput,errors,timeouts', [1000, 0, 4], false],
   ['throughput,errors,timeouts', [1000, 5, 400], false],
   ['throughput,errors,timeouts', [1000, 5, 0], true],
+  ['throughput,p99_ms,write_p99_ms', [1000, 8, 900], false],
+  ['reads_per_s,writes_per_s,errors_per_s', [900, 100, 4], false],
+  ['throughput,p50_ms,p98_ms', [1000, 8, 900], false],
+  ['throughput,p75_ms,p99_ms,std_err', [1000, 8, 9, 3], true],
+  ['throughput,error_rate_pct', [1000, 40], false],
+  ['throughput,success_pct', [1000, 60], false],
+  ['throughput,success_pct,error_rate_pct', [1000, 100, 0], true],
 ] as [string, number[], boolean][])(
   'a series passes only if it keeps the harm that its file can show: %s of %j',
   async ([header, cells, passes], context) => {
@@ -270,6 +277,12 @@ test.for([
     if (!passes) assert.match(problems.join(), /failures or latencies that its time series lacks/);
   },
 );
+
+test('naming one column of failures does not hide another', async (context) => {
+  const options = { header: 'throughput,errors,timeouts', columns: 'errors=timeouts' };
+  const data = await importMinute(context, () => [1000, 400, 0], options);
+  assert.match((await judgeLimits(data, { maxDisruptionS: 5 })).problems.join(), /its time series lacks/);
+});
 
 test('a series passes if you leave out the latency that it cannot keep', async (context) => {
   const options = { header: 'throughput,write_p99_ms', columns: 'ignore=write_p99_ms' };
