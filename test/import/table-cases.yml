@@ -4352,7 +4352,6 @@
     crash,leader,
     Note:,measured in May,
     Source: our lab, second floor,
-    *with swap, and a cold cache,
   runs:
     - line-2 | request throughput_per_s=9
     - line-3 scenario=crash-leader fault=crash target_role=leader failed=true
@@ -4365,6 +4364,27 @@
   runs:
     - line-2 database=*pg | request throughput_per_s=9
     - line-3 database=*pg scenario=crash fault=crash failed=true
+
+- name: a failed run is no footnote, whatever its name
+  table: |
+    system,fault,tps
+    apt,none,9
+    source,crash,
+    *huge,swap,
+  runs:
+    - line-2 database=apt | request throughput_per_s=9
+    - line-3 database=source scenario=crash fault=crash failed=true
+    - line-4 database=*huge scenario=swap fault=swap failed=true
+
+- name: a footnote below merged cells is no failed run
+  table: |
+    system,fault,tps
+    pg,none,9
+    ,crash,4
+    Note:,measured in May,
+  runs:
+    - line-2 database=pg | request throughput_per_s=9
+    - line-3 database=pg scenario=crash fault=crash | request throughput_per_s=4
 
 - name: a failed run with a note of its own is no footnote
   table: |

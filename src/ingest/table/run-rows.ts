@@ -10,13 +10,13 @@ import { kindNamed } from '../totals/run.js';
 import { meansFailed, meansSucceeded } from '../totals/status.js';
 import { type Cells, type Column, keepRows, placeOf, rowsOf, textAt } from './cells.js';
 import { option } from './questions.js';
-import { type MeasureColumn, STATUS } from './roles.js';
+import { STATUS } from './roles.js';
 import type { RunColumns } from './run-columns.js';
 
 /** The first cell of a row that a spreadsheet computes from the others. */
 const SUM_ROW = /^(grand total|totals?|sum|average|mean|avg|median|std|stdd?ev)[:.]?$/i;
-/** The start of a footnote, which may continue in the next cells. */
-const NOTE = /^([*†‡]|(notes?|sources?)(:|$))/i;
+/** The start of a footnote, which may continue in the next cells. A star or a bare `source` may be the name of a run. */
+const NOTE = /^(notes?|sources?):/i;
 
 /** Returns the lines that it removes. */
 export function removeSumRows(table: Cells): number[] {
@@ -40,18 +40,13 @@ export function isRun(
   if (kind || hasOtherResults || table.isReshaped) return false;
   if (table.hasRecords && !results.some(({ column }) => column.cells[row]) && !workers) return false;
   if (textAt(workers, row)) return /^[1-9]\d*$/.test(textAt(workers, row));
-  return filledCells > 1 && !isFootnote(table, results, row);
+  return filledCells > 1 && !isFootnote(table, row, described.note);
 }
 
-/** A footnote begins in a column that every measured run fills, and shares no cell with these runs. */
-function isFootnote(table: Cells, results: readonly MeasureColumn[], row: number): boolean {
-  const filled = table.columns.filter(({ cells }) => cells[row]);
-  const [first] = filled;
-  if (!NOTE.test(textAt(first, row))) return false;
-  const measured = rowsOf(table).filter((other) => results.some(({ column }) => textAt(column, other)));
-  return measured.every(
-    (other) => textAt(first, other) && filled.every(({ cells }) => cells[other] !== cells[row]),
-  );
+/** In the column of notes, such a text is about the run in its row. */
+function isFootnote({ columns }: Cells, row: number, notes: Column | undefined): boolean {
+  const first = columns.find(({ cells }) => cells[row]);
+  return first !== notes && NOTE.test(textAt(first, row));
 }
 
 /** Whether a status, or a word in place of a result, says that a run failed. */
