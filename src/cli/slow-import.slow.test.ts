@@ -14,6 +14,7 @@ test('after a slow import, the printed command saves the same data', async (cont
   const folder = writeFiles(context, { 'log.csv': requests('') });
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 6000));
+  vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 6e6, system: 0 });
   const options = [
     '--fault',
     'crash',
@@ -37,6 +38,16 @@ test('after a slow import, the printed command saves the same data', async (cont
     stderr,
   );
   assert.equal(readFileSync(join(out, 'events.csv'), 'utf8').match(/fault_injected/g)?.length, 2);
+});
+
+test('a small import that only waited for a busy machine gets no advice', async (context) => {
+  const folder = writeFiles(context, { 'log.csv': requests('') });
+  let nowMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 6000));
+  vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 1e6, system: 0 });
+  const { exitCode, stderr } = await runCli(['summary', '--data', join(folder, 'log.csv')]);
+  assert.equal(exitCode, 0, stderr);
+  assert.doesNotMatch(stderr, /save it/);
 });
 
 test('only the import of a large file tells its steps', async (context) => {

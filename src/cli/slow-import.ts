@@ -7,7 +7,18 @@ import { shellWord } from '../ingest/logs/shell-word.js';
 import { GIVEN_AGAIN } from '../ingest/stated-time.js';
 
 export const IMPORTING = 'importing: ';
-export const SLOW_IMPORT_MS = 5000;
+export const ADVICE_TO_SAVE = 'note: to skip this import next time';
+const SLOW_IMPORT_MS = 5000;
+
+/** Returns a function that tells whether the work since this call was slow. A small import that only waited for a busy machine is not. */
+export function startTiming(): () => boolean {
+  const startMs = performance.now();
+  const startUsage = process.cpuUsage();
+  return () => {
+    const { user, system } = process.cpuUsage(startUsage);
+    return Math.min(performance.now() - startMs, (user + system) / 1000) > SLOW_IMPORT_MS;
+  };
+}
 
 export function sayStep(step: string): void {
   say(`${IMPORTING}${step} …`);
@@ -26,5 +37,5 @@ export function adviceToSave(
   });
   const out = `${path ? parse(path.replace(/\.gz$/, '')).name : 'query'}-dataset`;
   const args = [...(path ? [path] : []), ...words, '--out', out].map(shellWord).join(' ');
-  return `note: to skip this import next time, save it, and then name ${shellWord(out)} in its place:\n  npm run ingest -- ${args}`;
+  return `${ADVICE_TO_SAVE}, save it, and then name ${shellWord(out)} in its place:\n  npm run ingest -- ${args}`;
 }

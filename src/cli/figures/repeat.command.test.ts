@@ -31,11 +31,11 @@ function workspace(context: TestContext, root = packagePath()) {
   const at = (path: string): string => join(cwd, path);
   cpSync(INTER.regular, at('font.ttf'));
   /** Only the normal path writes the captions again. */
-  const figures = async (line: string) => {
+  const figures = async (line: string, nodeArgs: string[] = []) => {
     const writtenAt = () => statSync(at('out/captions.tex'), { throwIfNoEntry: false })?.ctimeMs;
     const before = writtenAt();
     const args = [join(root, 'dist/src/cli/main.js'), 'figures', ...line.split(' ')];
-    const { stdout, stderr } = await execa(process.execPath, args, {
+    const { stdout, stderr } = await execa(process.execPath, [...nodeArgs, ...args], {
       cwd,
       env: { XDG_CACHE_HOME: at('cache') },
     });
@@ -64,6 +64,19 @@ test('a repeat prints what the normal path prints, until a file or an option cha
   assert.equal((await figures(line)).isInstant, false);
   assert.equal((await figures(`${line} --width full`)).isInstant, false);
   assert.equal((await figures(line)).isInstant, false);
+});
+
+test('a repeat does not advise against an import that it skipped', async (context) => {
+  const { at, figures } = workspace(context);
+  const slowMachine = `let nowMs = 0;
+    performance.now = () => (nowMs += 6000);
+    process.cpuUsage = () => ({ user: 6e6, system: 0 });`;
+  writeFileSync(at('slow.cjs'), slowMachine);
+  const line = '--data runs.csv --only baseline --out out';
+  assert.match((await figures(line, ['--require', './slow.cjs'])).printed.stderr, /skip this import/);
+  const repeat = await figures(line);
+  assert.ok(repeat.isInstant);
+  assert.doesNotMatch(repeat.printed.stderr, /skip this import/);
 });
 
 test('a repeat of a paper notices a change of each of its files', async (context) => {

@@ -8,7 +8,7 @@ import { cachePath } from '../../common/cache-path.js';
 import { output, type Stream, withOutput } from '../../common/output.js';
 import { packagePath } from '../../common/paths.js';
 import { BUNDLE } from '../../loader/program.js';
-import { IMPORTING } from '../slow-import.js';
+import { ADVICE_TO_SAVE, IMPORTING } from '../slow-import.js';
 
 type StreamName = 'stdout' | 'stderr';
 
@@ -70,7 +70,8 @@ export async function unlessRepeat(draw: () => Promise<void>): Promise<void> {
 function recorded(stream: Stream, name: StreamName): Stream {
   const write = (text: string): unknown => {
     const isOnlyTrueOnce =
-      text.startsWith(UP_TO_DATE) || text.startsWith(IMPORTING) || text.includes(BACKUP_NOTE);
+      [UP_TO_DATE, IMPORTING, ADVICE_TO_SAVE].some((start) => text.startsWith(start)) ||
+      text.includes(BACKUP_NOTE);
     if (!isOnlyTrueOnce) recording?.printed.push([name, text]);
     return stream.write(text);
   };
