@@ -9,6 +9,14 @@ import {
 } from '../../test/helpers/clusters/fault-trial.js';
 import { loopDevicesOf, mountsBelow, volumesFolder } from '../disks/host-disks.js';
 
+// only Compose can emulate disks
+test('with a fixed flush time, a power cut loses exactly what was not flushed', async () => {
+  const load = { workload: 'registers', client: { rate: 60 }, nodes: { flush_ms: 1 } };
+  const [result] = await runFaults('compose', [['power-cut', 'all']], load);
+  assertConfirmedAndEnded(result, 'unsynced_bytes');
+  assertConfirmedAndEnded(result, 'synced_bytes');
+});
+
 for (const runtime of ['process', 'compose'] as const) {
   test(`${runtime}: a full disk refuses writes until some of it is freed`, async () => {
     assertConfirmedAndEnded(await runFault(runtime, 'disk-full', 'follower'), 'writes_refused');
@@ -27,13 +35,6 @@ for (const runtime of ['process', 'compose'] as const) {
   test(`${runtime}: a power cut ends all nodes, and loses what was not on their disks`, async () => {
     const result = await runFault(runtime, 'power-cut', 'all');
     assertConfirmedAndEnded(result, 'unsynced_bytes', 'synced_bytes');
-  });
-
-  test(`${runtime}: with a fixed flush time, a power cut loses exactly what was not flushed`, async () => {
-    const load = { workload: 'registers', client: { rate: 60 }, nodes: { flush_ms: 1 } };
-    const [result] = await runFaults(runtime, [['power-cut', 'all']], load);
-    assertConfirmedAndEnded(result, 'unsynced_bytes');
-    assertConfirmedAndEnded(result, 'synced_bytes');
   });
 
   test(`${runtime}: nothing is left of the file systems`, () => {
