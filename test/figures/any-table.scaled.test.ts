@@ -4,8 +4,9 @@ import { createRandom, shuffled } from '../../src/common/random.js';
 import { fixedLayoutOf } from '../../src/figures/render/fixed-layout.js';
 import { openTotals } from '../helpers/figures/five-plots.js';
 import { textLayoutOf, textProblems } from '../helpers/figures/text-boxes.js';
+import { seeds } from '../helpers/scaled.js';
 
-// Draws random tables of totals, with long names, missing cells and ratios from 0.001 to 1,000. CASES=200 draws more.
+// Draws random tables of totals, with long names, missing cells and ratios from 0.001 to 1,000.
 
 import { figures } from '../../src/figures/index.js';
 import { type DrawOptions, drawFigure } from '../../src/figures/output/draw.js';
@@ -52,7 +53,7 @@ async function draw(data: Queryable, name: string, options: DrawOptions = {}) {
   return { ...drawing, pages: specs.map(([, text]): Spec => JSON.parse(String(text))) };
 }
 
-test.for([...Array(Number(process.env['CASES'] ?? 6)).keys()])(
+test.for(seeds({ small: 2, full: 12 }))(
   'table %i is drawn legibly, on pages of the right size',
   async (seed, t) => {
     const data = await openTotals(t, randomTable(seed));
