@@ -4371,10 +4371,12 @@
     apt,none,9
     source,crash,
     *huge,swap,
+    source: main,crash,
   runs:
     - line-2 database=apt | request throughput_per_s=9
     - line-3 database=source scenario=crash fault=crash failed=true
     - line-4 database=*huge scenario=swap fault=swap failed=true
+    - 'line-5 database=source: main scenario=crash fault=crash failed=true'
 
 - name: a footnote below merged cells is no failed run
   table: |

@@ -36,7 +36,6 @@ const REQUESTS = anyOf(
 );
 const CUMULATIVE = anyOf('cum cumulative accumulated');
 const RATE = anyOf('throughput goodput tput tp rate [tqrw]ps s sec second');
-const SHARE = anyOf('rate ratio fraction share percent pct');
 const FILLER = anyOf('ops? of in per this last current cur inst instant(aneous)? avg mean');
 /** With one of these words, a column holds a setting, a resource or a derived statistic. */
 const OTHER_QUANTITY = anyOf(
@@ -55,16 +54,6 @@ export function meaningOf(heading: string): Meaning | undefined {
 }
 
 const wordsOf = (heading: string): string[] => plainName(heading.replace('%', ' percent')).split('_');
-
-/** Whether a heading is about failures in any form, also in one that a series cannot read. */
-export const namesFailures = (heading: string): boolean =>
-  wordsOf(heading).some((word) => FAILURE.test(word));
-
-export function namesShareOfSuccesses(heading: string): boolean {
-  const words = wordsOf(heading);
-  const isShare = words.some((word) => SHARE.test(word));
-  return words.includes('availability') || (isShare && words.some((word) => SUCCESS.test(word)));
-}
 
 function plainMeaning(heading: string): Meaning | undefined {
   const measure = measureIn(heading);

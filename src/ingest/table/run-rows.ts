@@ -43,10 +43,11 @@ export function isRun(
   return filledCells > 1 && !isFootnote(table, row, described.note);
 }
 
-/** In the column of notes, such a text is about the run in its row. */
+/** In the column of notes, such a text is about the run in its row. A row that repeats another's cell, such as its fault, is a run too. */
 function isFootnote({ columns }: Cells, row: number, notes: Column | undefined): boolean {
-  const first = columns.find(({ cells }) => cells[row]);
-  return first !== notes && NOTE.test(textAt(first, row));
+  const [first, ...others] = columns.filter(({ cells }) => cells[row]);
+  const isRepeated = ({ cells }: Column) => cells.some((cell, other) => other !== row && cell === cells[row]);
+  return first !== notes && NOTE.test(textAt(first, row)) && !others.some(isRepeated);
 }
 
 /** Whether a status, or a word in place of a result, says that a run failed. */
