@@ -24,7 +24,7 @@ async function importMinute(
     header = 'throughput',
     seconds = 60,
     ...options
-  }: RunOptions & { header?: string; seconds?: number } = {},
+  }: RunOptions & { header?: string; seconds?: number; columns?: string } = {},
 ): Promise<Dataset> {
   const folder = temporaryFolder(context);
   const [path, out] = [join(folder, 'minute.csv'), join(folder, 'data')];
@@ -265,8 +265,8 @@ test.for([
   ['reads_per_s,writes_per_s,errors_per_s', [900, 100, 4], false],
   ['throughput,p50_ms,p98_ms', [1000, 8, 900], false],
   ['throughput,p75_ms,p99_ms,std_err', [1000, 8, 9, 3], true],
-  ['throughput,error_rate_pct', [1000, 40], false],
-  ['throughput,success_pct', [1000, 60], false],
+  ['throughput,p50_ms,p97.5_ms', [1000, 8, 900], false],
+  ['throughput,p99_ms,p99.9_ms', [1000, 8, 900], true],
   ['throughput,success_pct,error_rate_pct', [1000, 100, 0], true],
 ] as [string, number[], boolean][])(
   'a series passes only if it keeps the harm that its file can show: %s of %j',
@@ -274,7 +274,19 @@ test.for([
     const data = await importMinute(context, () => cells, { header });
     const { passed, problems } = await judgeLimits(data, { maxDisruptionS: 5 });
     assert.equal(passed, passes);
-    if (!passes) assert.match(problems.join(), /failures or latencies that its time series lacks/);
+    if (!passes) assert.match(problems.join(), /numbers that its time series lacks/);
+  },
+);
+
+test.for(['error_rate_pct', 'timeout_rate', 'success_pct', 'cpu'])(
+  'a series whose unused column %s changes passes only if you ignore it',
+  async (heading, context) => {
+    const cellsAt = (second: number) => [1000, second >= 20 && second < 40 ? 40 : 1];
+    const passes = async (columns?: string) => {
+      const data = await importMinute(context, cellsAt, { header: `throughput,${heading}`, columns });
+      return (await judgeLimits(data, { maxDisruptionS: 5 })).passed;
+    };
+    assert.deepEqual([await passes(), await passes(`ignore=${heading}`)], [false, true]);
   },
 );
 

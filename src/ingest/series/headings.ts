@@ -110,6 +110,8 @@ function requestsMeaning(words: readonly string[]): Meaning | undefined {
 function labelledMeaning(heading: string): Meaning | undefined {
   if (dataRateUnit([{ heading }]) || wordsOf(heading).some((word) => OTHER_QUANTITY.test(word)))
     return undefined;
+  // the decimals of p99.9 are no label of a p99
+  if (/99[._]9/.test(heading)) return undefined;
   const words = heading.split(/[^\p{L}\p{N}]+/u).filter(Boolean);
   for (let length = 1; length < words.length; length++) {
     const splits = [

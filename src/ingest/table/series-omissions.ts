@@ -1,44 +1,49 @@
 // A series keeps one column of failures and a few latencies for each throughput. Any other may be the only one that shows harm.
 
-import { namesFailures, namesShareOfSuccesses } from '../series/headings.js';
-import { isStatisticOrTime, measureIn } from '../totals/headings.js';
-import type { Column } from './cells.js';
+import { at } from '../series/numbers.js';
+import { measureIn } from '../totals/headings.js';
+import { type Column, isNumeric } from './cells.js';
+import { measureOfSeries } from './measures.js';
 import type { MeasureColumn } from './roles.js';
 import type { SeriesTable } from './series-doubts.js';
 
-const PERCENTILE_DIGITS = /(?<![\d.])\d\d(?![\d.])/;
-
-/** Returns the unused columns with failures, and those of latencies that no used percentile bounds. */
-export function omittedColumns({ columns, roles }: SeriesTable, used: readonly MeasureColumn[]): Column[] {
-  const { measures, described, ignored, parameters = [] } = roles;
+/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with changing numbers of unknown meaning. */
+export function omittedColumns(table: SeriesTable, used: readonly MeasureColumn[]): Column[] {
+  const { measures, described, extras, ignored, parameters = [] } = table.roles;
   const settled = [
     ...used.map(({ column }) => column),
     ...Object.values(described),
     ...ignored,
     ...parameters,
   ];
-  return columns
-    .filter((column) => !settled.includes(column))
-    .filter((column) => {
-      const measure = measures.find((known) => known.column === column) ?? percentileIn(column);
-      return hasFailures(column, measure) || (measure !== undefined && isOtherLatency(measure, used));
-    });
+  const mayShowHarm = (column: Column): boolean => {
+    const measure = measures.find((known) => known.column === column) ?? unusedMeasureIn(column);
+    if (measure) return hasFailures(measure) || isOtherLatency(measure, used);
+    return extras.includes(column) && isNumeric(column) && changesWithinSeries(table, column);
+  };
+  return table.columns.filter((column) => !settled.includes(column) && mayShowHarm(column));
+}
+
+/** Those below the p99, with their decimals. */
+const PERCENTILE = /(?<![\d.])([1-8]\d|9[0-8])([._]\d+)?(?!\d)/;
+
+/** Finds a measure that `--columns` has displaced, or a percentile such as p98, which no dataset has. */
+function unusedMeasureIn(column: Column): MeasureColumn | undefined {
+  const displaced = measureOfSeries(column);
+  if (displaced) return { ...displaced, column };
+  const [, digits] = PERCENTILE.exec(column.heading) ?? [];
+  const measure = measureIn(column.heading.replace(PERCENTILE, '99'));
+  return digits && measure?.name === 'p99' ? { role: `p${digits}`, kind: measure.kind, column } : undefined;
+}
+
+function changesWithinSeries({ series }: SeriesTable, { cells }: Column): boolean {
+  return series.some((rows) => rows.some((row) => cells[row] !== cells[at(rows, 0)]));
 }
 
 const isAboveZero = (cell: string): boolean => /^[0.,]*[1-9]/.test(cell);
-const isPartOfAll = (cell: string): boolean => /^\d/.test(cell) && !/^(1|100)([.,]0*)? ?%?$/.test(cell);
 
-function hasFailures({ heading, cells }: Column, measure: MeasureColumn | undefined): boolean {
-  if (measure) return /errors|failed/.test(measure.role) && cells.some(isAboveZero);
-  if (namesShareOfSuccesses(heading)) return cells.some(isPartOfAll);
-  return namesFailures(heading) && !isStatisticOrTime(heading) && cells.some(isAboveZero);
-}
-
-/** Finds any percentile, also one such as p98 that no dataset has. */
-function percentileIn(column: Column): MeasureColumn | undefined {
-  const [digits] = PERCENTILE_DIGITS.exec(column.heading) ?? [];
-  const measure = measureIn(column.heading.replace(PERCENTILE_DIGITS, '99'));
-  return digits && measure?.name === 'p99' ? { role: `p${digits}`, kind: measure.kind, column } : undefined;
+function hasFailures({ role, column }: MeasureColumn): boolean {
+  return /errors|failed/.test(role) && column.cells.some(isAboveZero);
 }
 
 /** It is 0 beyond the p99, because a few slow requests are no outage. */

@@ -88,7 +88,7 @@ export async function readSeries(
       `left out ${counted(untimed.length, 'line')} without a time, such as line ${untimed[0]}`,
     repeats > 0 && `merged ${counted(repeats, 'row')} with the row before, which has the same time`,
     omitted.length > 0 &&
-      `the series cannot keep ${omitted.join(', ')}, so it passes no limit. Select failed_per_s and p99_ms of all requests in a query, or add ${option('ignore', ...omitted)}`,
+      `the series cannot keep ${omitted.join(', ')}, so it passes no limit. For failures or latencies, select failed_per_s and p99_ms of all requests in a query. For other numbers, add ${option('ignore', ...omitted)}`,
   ].filter((note) => typeof note === 'string');
   return { runs, notes, columns: { used: [`${stamp}=${clock.column.heading}`, ...used], unused } };
 }
