@@ -36,7 +36,7 @@ export const TEST_KINDS = {
   shipped: { about: 'the datasets in data/, and their figures', runs: 'when idle', extra: true },
   database: { about: 'other databases in Docker', needs: ['collect'], runs: 'one at a time', extra: true },
   machines: {
-    about: 'studies on simulated hosts and a simulated Mac, as root',
+    about: 'checks of simulated hosts, as root',
     needs: ['machines'],
     runs: 'one at a time',
     extra: true,
