@@ -78,7 +78,7 @@ function shapeOf(seed: number): TrueConfiguration[] {
   return randomExperiment(seed).filter(({ source }) => source !== 'zurich');
 }
 
-const SEEDS = seeds({ small: 8, full: 300 });
+const SEEDS = seeds({ small: 15, full: 300 });
 
 test.for(SEEDS)('the harm planted in experiment %i comes first', async (seed, t) => {
   const experiment = shapeOf(seed);

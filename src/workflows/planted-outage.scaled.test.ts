@@ -115,7 +115,7 @@ function harmOf(seed: number) {
   return { name, harm, shape: randomShape(seed, harm.marks !== undefined) };
 }
 
-const SEEDS = seeds({ small: 6, full: 300 });
+const SEEDS = seeds({ small: 14, full: 300 });
 
 test.for(SEEDS)('the harm planted in run %i is named with its length, and is shown', async (seed, t) => {
   const { name, harm, shape } = harmOf(seed);

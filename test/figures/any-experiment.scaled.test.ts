@@ -38,7 +38,7 @@ async function openExperiment(t: TestContext, experiment: readonly TrueConfigura
   return data;
 }
 
-test.for(seeds({ small: 8, full: 700 }))(
+test.for(seeds({ small: 24, full: 700 }))(
   'the figures of experiment %i agree with its runs',
   async (seed, t) => {
     const experiment = randomExperiment(seed);

@@ -11,7 +11,7 @@ import { runCli } from '../helpers/run-cli.js';
 import { brokenLinks } from '../runner/links.js';
 
 // Types the commands of a guide from top to bottom, in a folder with the files that it speaks of. The README is tried in
-// package.scaled.command.test.ts, and the cells of the guide to notebooks in notebook-plots.committed.test.ts.
+// package.command.test.ts, and the cells of the guide to notebooks in notebook-plots.committed.test.ts.
 
 const guide = (name: string) => readFileSync(packagePath('docs', `${name}.md`), 'utf8');
 

@@ -28,7 +28,7 @@ export const TEST_KINDS = {
   kernel: { about: 'the kernel in Jupyter', needs: ['jupyter', 'lab', 'chromium', 'pandas'] },
   pandas: { about: 'the same numbers as pandas', needs: ['pandas'], runs: 'when idle' },
   latex: { about: 'papers in pdflatex', needs: ['latex'], runs: 'when idle' },
-  scaled: { about: 'property tests and other long tests, at a small size', runs: 'when idle' },
+  scaled: { about: 'the long tests without a cluster, at a small size', runs: 'when idle' },
   attached: { about: 'failover on made-up clusters', runs: 'one at a time' },
   process: { about: 'dqlite as processes, built with Go', needs: ['process'], runs: 'one at a time' },
   cluster: { about: 'dqlite in Docker', needs: ['collect'], runs: 'one at a time' },
@@ -36,7 +36,7 @@ export const TEST_KINDS = {
   shipped: { about: 'the datasets in data/, and their figures', runs: 'when idle', extra: true },
   database: { about: 'other databases in Docker', needs: ['collect'], runs: 'one at a time', extra: true },
   machines: {
-    about: 'checks of simulated hosts, as root',
+    about: 'studies on simulated hosts and a simulated Mac, as root',
     needs: ['machines'],
     runs: 'one at a time',
     extra: true,

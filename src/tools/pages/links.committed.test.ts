@@ -13,7 +13,7 @@ import { MARKED_NUMBER } from '../../pages/readme/markdown.js';
 import { packedPage } from '../../pages/readme/packed-page.js';
 import { pack } from '../../sharing/pack.js';
 
-// `npm run lint` follows the links of the repository, and package.scaled.command.test.ts those in the npm package.
+// `npm run lint` follows the links of the repository, and package.command.test.ts those in the npm package.
 // guides.command.test.ts packs the study, and follows its links.
 
 test.for([

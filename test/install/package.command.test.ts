@@ -14,7 +14,6 @@ import {
   type Installation,
   runInstalled,
 } from '../helpers/installed.js';
-import { isFullSize } from '../helpers/scaled.js';
 import { brokenLinks } from '../runner/links.js';
 
 // The package as npm makes it, beside the packages that it asks for and no others; in package.long.test.ts npm installs it.
@@ -105,9 +104,7 @@ test('all links of its pages resolve', () => {
 test('without any dataset it draws the study, also as a figure of one’s own', () =>
   assertShowsStudy(installed, 'npx --no-install dqlite-reliability'));
 
-const longTest = test.runIf(isFullSize());
-
-longTest('its explorer has all that the page loads', () => assertExplores(installed));
+test('its explorer has all that the page loads', () => assertExplores(installed));
 
 test('a strict program in TypeScript that imports it compiles, with the types of all packages, and runs', () =>
   assertCompiles(installed));
@@ -131,7 +128,7 @@ test('a bare `figures` draws the README’s picture, and only the study', async 
   assert.ok(!existsSync(join(installed.folder, 'figures/example')));
 });
 
-longTest('the five plots are of the study, even if the user has other datasets', async () => {
+test('the five plots are of the study, even if the user has other datasets', async () => {
   const folder = join(installed.folder, 'own');
   await cp(packagePath('data/shipped/example'), join(folder, 'data/reference'), { recursive: true });
   await run('figures --only baseline', 0, folder);
@@ -147,22 +144,19 @@ test('the README’s `pack` works, and no command changes a shipped dataset', as
   assert.doesNotMatch(read('node_modules/dqlite-reliability/data/shipped/2022/datapackage.json'), /Borrowed/);
 });
 
-longTest(
-  'a read-only installation runs a notebook, and packs a dataset under another title',
-  async (context) => {
-    const own = join(installed.folder, 'node_modules/dqlite-reliability');
-    await execa('chmod', ['-R', 'a-w', own]);
-    context.onTestFinished(async () => void (await execa('chmod', ['-R', 'u+w', own])));
-    const folder = join(installed.folder, 'read-only');
-    await mkdir(folder);
-    for (const line of ['notebooks 00', 'dataset pack data/shipped/example e.tar --title Mine']) {
-      const { exitCode, all } = await runInstalled({ ...installed, folder }, ...line.split(' '));
-      assert.equal(exitCode, 0, all);
-    }
-    // root could write to it anyway
-    assert.ok(statSync(join(folder, 'notebooks/00-first-steps.ipynb')).mode & 0o200);
-  },
-);
+test('a read-only installation runs a notebook, and packs a dataset under another title', async (context) => {
+  const own = join(installed.folder, 'node_modules/dqlite-reliability');
+  await execa('chmod', ['-R', 'a-w', own]);
+  context.onTestFinished(async () => void (await execa('chmod', ['-R', 'u+w', own])));
+  const folder = join(installed.folder, 'read-only');
+  await mkdir(folder);
+  for (const line of ['notebooks 00', 'dataset pack data/shipped/example e.tar --title Mine']) {
+    const { exitCode, all } = await runInstalled({ ...installed, folder }, ...line.split(' '));
+    assert.equal(exitCode, 0, all);
+  }
+  // root could write to it anyway
+  assert.ok(statSync(join(folder, 'notebooks/00-first-steps.ipynb')).mode & 0o200);
+});
 
 test('the README’s cell runs', async () => {
   const [, cell = ''] = /```ts\n(import \{ openDataset.*?)```/s.exec(README) ?? [];

@@ -17,7 +17,6 @@ import { measureOnce } from '../../src/workflows/measure.js';
 import { reproduce } from '../../src/workflows/reproduce/reproduce.js';
 import { DEFAULT_STUDY } from '../helpers/data/default-study.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
-import { isFullSize } from '../helpers/scaled.js';
 
 /** Makes one trial of some faults beside "No fault", and returns the means. */
 async function measure(
@@ -85,46 +84,38 @@ test('dqlite’s reads find their values, and the faults that are switched are c
   );
 });
 
-const longTest = test.runIf(isFullSize());
-
-longTest(
-  'a study file sets the nodes and the workload, and its baseline has the CPU of its hogs',
-  async (context) => {
-    const folder = temporaryFolder(context);
-    const file = join(folder, `test${process.pid}.yml`);
-    const fields = {
-      nodes: 5,
-      cpus: 1,
-      workers: 4,
-      curve: [],
-      client: { mix: 'mixed', keys: 100 },
-      faults: ['cpu-contention:1'],
-    };
-    writeFileSync(
-      file,
-      JSON.stringify({ ...fields, trials: 1, crash: { trials: 1, client: { rate: 100 } } }),
-    );
-    const seen = new Map<string, string>();
-    const timer = setInterval(() => noteCpus(`study-test${process.pid}`, seen), 1000);
-    context.onTestFinished(() => clearInterval(timer));
-    const { datasetFolder } = await reproduce([file], { out: folder });
-    assert.deepEqual(new Set(seen.values()), new Set([String(cpusByCore()[0])]));
-    assert.ok(seen.size >= 3 * 6 + 1, 'five nodes and a client in each of three runs, and a hog');
-    const rows = await withDataset(datasetFolder, (data) =>
-      data.query<{ run: string; node_settings: string }>(
-        `select distinct concat_ws(' ', fault, kind) as run, node_settings
+test('a study file sets the nodes and the workload, and its baseline has the CPU of its hogs', async (context) => {
+  const folder = temporaryFolder(context);
+  const file = join(folder, `test${process.pid}.yml`);
+  const fields = {
+    nodes: 5,
+    cpus: 1,
+    workers: 4,
+    curve: [],
+    client: { mix: 'mixed', keys: 100 },
+    faults: ['cpu-contention:1'],
+  };
+  writeFileSync(file, JSON.stringify({ ...fields, trials: 1, crash: { trials: 1, client: { rate: 100 } } }));
+  const seen = new Map<string, string>();
+  const timer = setInterval(() => noteCpus(`study-test${process.pid}`, seen), 1000);
+  context.onTestFinished(() => clearInterval(timer));
+  const { datasetFolder } = await reproduce([file], { out: folder });
+  assert.deepEqual(new Set(seen.values()), new Set([String(cpusByCore()[0])]));
+  assert.ok(seen.size >= 3 * 6 + 1, 'five nodes and a client in each of three runs, and a hog');
+  const rows = await withDataset(datasetFolder, (data) =>
+    data.query<{ run: string; node_settings: string }>(
+      `select distinct concat_ws(' ', fault, kind) as run, node_settings
        from slices join runs using (run_id) where ok > 0 and fault <> 'healthy-control' order by all`,
-      ),
-    );
-    assert.deepEqual(
-      rows.map(({ run }) => run),
-      ['cpu-contention read', 'cpu-contention write', 'none read', 'none write'],
-    );
-    for (const { node_settings } of rows)
-      assert.deepEqual(JSON.parse(node_settings), { count: 5, voters: 5, flush_ms: 1 });
-    assert.match(readFileSync(join(datasetFolder, 'study.yml'), 'utf8'), /^cpus: 1$/m);
-  },
-);
+    ),
+  );
+  assert.deepEqual(
+    rows.map(({ run }) => run),
+    ['cpu-contention read', 'cpu-contention write', 'none read', 'none write'],
+  );
+  for (const { node_settings } of rows)
+    assert.deepEqual(JSON.parse(node_settings), { count: 5, voters: 5, flush_ms: 1 });
+  assert.match(readFileSync(join(datasetFolder, 'study.yml'), 'utf8'), /^cpus: 1$/m);
+});
 
 /** Asks the kernel which CPUs each running node, client and hog may use. */
 async function noteCpus(campaign: string, seen: Map<string, string>): Promise<void> {

@@ -16,7 +16,6 @@ import { impactByRun } from '../../src/results/derived/impacts.js';
 import type { DatabaseName } from '../../src/vocabulary/databases.js';
 import { buildDatabaseImages } from '../helpers/clusters/first-builds.js';
 import { type RecordedRun, runScenarios } from '../helpers/clusters/run-scenarios.js';
-import { isFullSize } from '../helpers/scaled.js';
 
 // The databases share a file, so that their clusters run side by side: most of the time goes into waiting for elections.
 const CASES = [
@@ -150,47 +149,39 @@ async function hitPrimary(
   return (await runScenarios(folder, runtime, [{ scenario, durationS: 45, trial }], 'postgres'))[0]!;
 }
 
-const longTest = test.runIf(isFullSize()).concurrent;
-
-longTest(
-  'asynchronous PostgreSQL loses the writes that its primary acknowledged while cut off from its peers',
-  async (context) => {
-    const { data, run } = await hitPrimary(context, { kind: 'network-cut-peers', rate: 30, trial: 1 });
-    const [writes] = await withDataset(data, (dataset) =>
-      dataset.query<{ lost_writes: number; unverified_writes: number; after_cut: number }>(
-        `SELECT lost_writes, unverified_writes, (
+test.concurrent('asynchronous PostgreSQL loses the writes that its primary acknowledged while cut off from its peers', async (context) => {
+  const { data, run } = await hitPrimary(context, { kind: 'network-cut-peers', rate: 30, trial: 1 });
+  const [writes] = await withDataset(data, (dataset) =>
+    dataset.query<{ lost_writes: number; unverified_writes: number; after_cut: number }>(
+      `SELECT lost_writes, unverified_writes, (
          SELECT count(*)::INTEGER FROM attempts JOIN load_times USING (run_id)
          WHERE op = 'write' AND outcome = 'ok' AND node = $node AND sent_ns > fault_ns
        ) AS after_cut FROM impact`,
-        { node: run.target_node },
-      ),
-    );
-    assert.ok(run.store_leader && run.store_leader !== run.target_node, 'a first trial spares etcd’s leader');
-    const { lost_writes, unverified_writes, after_cut } = writes!;
-    assert.equal(unverified_writes, 0);
-    // a few more writes can be lost while the cut is being made
-    assert.ok(
-      after_cut > 0 && lost_writes >= after_cut && lost_writes <= after_cut + 10,
-      JSON.stringify(writes),
-    );
-  },
-);
+      { node: run.target_node },
+    ),
+  );
+  assert.ok(run.store_leader && run.store_leader !== run.target_node, 'a first trial spares etcd’s leader');
+  const { lost_writes, unverified_writes, after_cut } = writes!;
+  assert.equal(unverified_writes, 0);
+  // a few more writes can be lost while the cut is being made
+  assert.ok(
+    after_cut > 0 && lost_writes >= after_cut && lost_writes <= after_cut + 10,
+    JSON.stringify(writes),
+  );
+});
 
-longTest(
-  'Patroni restarts a PostgreSQL that is killed alone, on a node that also leads its etcd in the second trial',
-  async (context) => {
-    const { data, run } = await hitPrimary(context, { kind: 'crash-server', rate: 20, trial: 2 });
-    assert.ok(run.fault_confirmed, run.status_reason ?? '');
-    assert.equal(run.store_leader, run.target_node);
-    await withDataset(data, async (dataset) => {
-      // The restart can be so quick that every request succeeds when it is tried again. So attempts are looked at, not requests.
-      const turnedAway = await dataset.query(
-        "FROM attempts JOIN load_times USING (run_id) WHERE outcome <> 'ok' AND intended_ns > fault_ns",
-      );
-      assert.ok(turnedAway.length > 0, 'the client noticed that the server was gone');
-      const [impact] = (await impactByRun(dataset)).values();
-      const { recovered, failover_s, lost_writes } = impact!;
-      assert.deepEqual([recovered, failover_s, lost_writes], [true, null, 0]);
-    });
-  },
-);
+test.concurrent('Patroni restarts a PostgreSQL that is killed alone, on a node that also leads its etcd in the second trial', async (context) => {
+  const { data, run } = await hitPrimary(context, { kind: 'crash-server', rate: 20, trial: 2 });
+  assert.ok(run.fault_confirmed, run.status_reason ?? '');
+  assert.equal(run.store_leader, run.target_node);
+  await withDataset(data, async (dataset) => {
+    // The restart can be so quick that every request succeeds when it is tried again. So attempts are looked at, not requests.
+    const turnedAway = await dataset.query(
+      "FROM attempts JOIN load_times USING (run_id) WHERE outcome <> 'ok' AND intended_ns > fault_ns",
+    );
+    assert.ok(turnedAway.length > 0, 'the client noticed that the server was gone');
+    const [impact] = (await impactByRun(dataset)).values();
+    const { recovered, failover_s, lost_writes } = impact!;
+    assert.deepEqual([recovered, failover_s, lost_writes], [true, null, 0]);
+  });
+});

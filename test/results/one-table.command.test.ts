@@ -24,7 +24,6 @@ import {
   WHOLE_SET,
 } from '../helpers/figures/five-plots.js';
 import { runCli } from '../helpers/run-cli.js';
-import { isFullSize } from '../helpers/scaled.js';
 
 const GROUP_BY = `
   SELECT setting, baseline, kind, fault, fault_label, target_role, severity, severity_unit, workers, list(run_id) AS runs,
@@ -272,9 +271,7 @@ test('the data of the five plots', async (context) => {
   }
 });
 
-const longTest = test.runIf(isFullSize());
-
-longTest('a made-up campaign of reads and writes, whose faults begin in the middle', async (context) => {
+test('a made-up campaign of reads and writes, whose faults begin in the middle', async (context) => {
   const data = await openCampaign(context, {
     load: 'closed',
     baselines: 2,
@@ -288,7 +285,7 @@ longTest('a made-up campaign of reads and writes, whose faults begin in the midd
   await assertOneTable(context, (data as Dataset).folder, WHOLE_SET.slice(1));
 });
 
-longTest('made-up totals, with unequal numbers of trials', async (context) => {
+test('made-up totals, with unequal numbers of trials', async (context) => {
   const folder = temporaryFolder(context);
   const faults = ['cpu-contention,1', 'cpu-contention,3', 'memory-limit,50', 'memory-limit,30', 'crash,'];
   const settings = [

@@ -3,7 +3,6 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { PAPER, PAPER_START, paperFolder } from '../../../test/helpers/data/paper-runs.js';
-import { scaled } from '../../../test/helpers/scaled.js';
 
 test('a plot, a table and a number come from the chosen runs, and follow the data', async (context) => {
   const { cwd, draw, read, write } = paperFolder(context);
@@ -70,7 +69,7 @@ test('bold marks the best of a single column of results, and no setting', async 
   assert.deepEqual(read('figs/captions.tex').match(/(?<=textbf\{)\d+/g), ['350']);
 });
 
-const REFUSALS = [
+test.for([
   ['numbers: { n: from runs }', /paper.yml: n: sql gives 19 rows of \d+ columns, expected one value/],
   ['numbers: { n: select max(p99_ms) from performance }', /n: sql gives null/],
   ["numbers: { n: select count(*) from runs where status <> 'ok' }", /n: sql: no run has the status 'ok'/],
@@ -98,18 +97,12 @@ const REFUSALS = [
     /own: the option kind/,
   ],
   ['figures: { baseline: }\ntables: { baseline: select 1 }', /both a figure and a table/],
-] as const;
-const GUARDS = REFUSALS.filter(([entries]) => /\.csv|select 2/.test(entries));
-
-test.for(scaled({ small: GUARDS, full: [...REFUSALS] }))(
-  '%s is refused, and nothing is written',
-  async ([entries, message], context) => {
-    const { cwd, draw } = paperFolder(context);
-    const { exitCode, all } = await draw(PAPER_START + entries);
-    assert.match(all, message);
-    assert.deepEqual([exitCode, readdirSync(cwd)], [1, ['paper.yml', 'results.csv']]);
-  },
-);
+] as const)('%s is refused, and nothing is written', async ([entries, message], context) => {
+  const { cwd, draw } = paperFolder(context);
+  const { exitCode, all } = await draw(PAPER_START + entries);
+  assert.match(all, message);
+  assert.deepEqual([exitCode, readdirSync(cwd)], [1, ['paper.yml', 'results.csv']]);
+});
 
 test('a pivot keeps its columns, and neither a parameter nor a count is bold', async (context) => {
   const { draw, read } = paperFolder(context);

@@ -7,7 +7,6 @@ import { madeUpClient } from '../helpers/data/made-up-client.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { type MadeUpSetting, writeStudyTrial } from '../helpers/data/made-up-study.js';
 import { runCli } from '../helpers/run-cli.js';
-import { scaled } from '../helpers/scaled.js';
 
 // One experiment in every form that a dataset takes, through every command. A CPU limit on a follower halves 800 writes/s.
 
@@ -137,22 +136,17 @@ beforeAll(async () => {
   );
 });
 
-const FORMS = scaled({
-  small: ['whole-runs', 'two-machines', 'series'],
-  full: [
-    'whole-runs',
-    'slices',
-    'logs',
-    'totals',
-    'series',
-    'two-machines',
-    'subset',
-    'missing-trial',
-    'failed-runs',
-  ],
-});
-
-describe.for(FORMS)('%s', (form) => {
+describe.for([
+  'whole-runs',
+  'slices',
+  'logs',
+  'totals',
+  'series',
+  'two-machines',
+  'subset',
+  'missing-trial',
+  'failed-runs',
+])('%s', (form) => {
   const baselines = form === 'two-machines' ? [800, 400] : [800];
   const halves = baselines.map(() => 0.5);
 

@@ -11,7 +11,6 @@ import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { assertNoInjectorFailed } from '../helpers/clusters/agreement.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { runInstalled } from '../helpers/installed.js';
-import { isFullSize } from '../helpers/scaled.js';
 
 vi.setConfig({ testTimeout: 10 * 60_000 });
 await buildImage(localEngine(), 'driver', DEFAULT_RELEASE, () => {});
@@ -40,9 +39,7 @@ test.concurrent('a power cut loses exactly the writes that were not synced, wher
   assert.match(all, /^Without a sync, this kernel keeps data in memory for \d+ s/m);
 });
 
-const longTest = test.runIf(isFullSize()).concurrent;
-
-longTest('a store that syncs loses none, and comes back by itself from all three faults', async (t) => {
+test.concurrent('a store that syncs loses none, and comes back by itself from all three faults', async (t) => {
   const faults = 'power-cut,all-killed,rolling-restart';
   const { exitCode, all, out } = await failover(t, 'none', '--faults', faults, '--jobs', '3');
   assert.equal(exitCode, 0, all);
@@ -59,13 +56,13 @@ longTest('a store that syncs loses none, and comes back by itself from all three
   assert.ok(Math.abs(restart!.after_s - 15.5) <= 0.6, `the load went on for ${restart!.after_s} s`);
 });
 
-longTest('a file that no disk can hold is named, and passes no gate', async (t) => {
+test.concurrent('a file that no disk can hold is named, and passes no gate', async (t) => {
   const { exitCode, all } = await failover(t, 'file-in-root', '--faults', 'power-cut');
   assert.match(all, /^Not in the table: .*store wrote \/log, which is on no disk/m);
   assert.equal(exitCode, 1, all);
 });
 
-longTest('a store that does not start by itself is rescued, so that its writes can be counted', async (t) => {
+test.concurrent('a store that does not start by itself is rescued, so that its writes can be counted', async (t) => {
   const { all } = await failover(t, 'stale-lock', '--faults', 'all-killed');
   assert.match(all, /^all killed +not recovered.* needed a rescue +0 of (\d+) +\1$/m);
 });

@@ -4,9 +4,8 @@ import { createRandom, shuffled } from '../../src/common/random.js';
 import { fixedLayoutOf } from '../../src/figures/render/fixed-layout.js';
 import { openTotals } from '../helpers/figures/five-plots.js';
 import { textLayoutOf, textProblems } from '../helpers/figures/text-boxes.js';
-import { seeds } from '../helpers/scaled.js';
 
-// Draws random tables of totals, with long names, missing cells and ratios from 0.001 to 1,000.
+// Draws random tables of totals, with long names, missing cells and ratios from 0.001 to 1,000. CASES=200 draws more.
 
 import { figures } from '../../src/figures/index.js';
 import { type DrawOptions, drawFigure } from '../../src/figures/output/draw.js';
@@ -53,7 +52,7 @@ async function draw(data: Queryable, name: string, options: DrawOptions = {}) {
   return { ...drawing, pages: specs.map(([, text]): Spec => JSON.parse(String(text))) };
 }
 
-test.for(seeds({ small: 2, full: 12 }))(
+test.for([...Array(Number(process.env['CASES'] ?? 6)).keys()])(
   'table %i is drawn legibly, on pages of the right size',
   async (seed, t) => {
     const data = await openTotals(t, randomTable(seed));

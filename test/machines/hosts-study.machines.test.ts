@@ -18,7 +18,6 @@ import {
   isAnyNodeDelayed,
 } from '../helpers/machines/inspect-hosts.js';
 import { NODE_ON_MAC } from '../helpers/machines/simulated-mac.js';
-import { isFullSize } from '../helpers/scaled.js';
 import { spawnCli } from '../helpers/spawn-cli.js';
 
 let bed: SimulatedHosts;
@@ -74,43 +73,38 @@ test('hosts check notes blocked pings and a blocked TCP port, which a study does
   await assertHostsBecomeClean(bed);
 });
 
-const longTest = test.runIf(isFullSize());
+test('a study on hosts resumes after its collector, on a Mac, is killed during a network fault', async (context) => {
+  const study = smallStudy(context, HOGS_AND_DELAY);
+  const reproduce = () => spawnCli(context, [...study.command, '--hosts', bed.file], NODE_ON_MAC);
 
-longTest(
-  'a study on hosts resumes after its collector, on a Mac, is killed during a network fault',
-  async (context) => {
-    const study = smallStudy(context, HOGS_AND_DELAY);
-    const reproduce = () => spawnCli(context, [...study.command, '--hosts', bed.file], NODE_ON_MAC);
+  const collector = reproduce();
+  await collector.runsUntil(() => isAnyNodeDelayed(bed));
+  assert.equal(await isAnyHostDelayed(bed), false, 'the fault hits a host’s own interface');
+  assert.equal(await acceptsUnlistedAddress(bed, 1), false, 'the overlay is open to other machines');
+  assert.ok(await isAnyNodeDelayed(bed), 'the fault ended before the collector was killed');
+  await collector.kill();
+  await assertHostsBecomeClean(bed);
+  assert.equal(await acceptsUnlistedAddress(bed, 1), true, 'the port stays closed');
 
-    const collector = reproduce();
-    await collector.runsUntil(() => isAnyNodeDelayed(bed));
-    assert.equal(await isAnyHostDelayed(bed), false, 'the fault hits a host’s own interface');
-    assert.equal(await acceptsUnlistedAddress(bed, 1), false, 'the overlay is open to other machines');
-    assert.ok(await isAnyNodeDelayed(bed), 'the fault ended before the collector was killed');
-    await collector.kill();
-    await assertHostsBecomeClean(bed);
-    assert.equal(await acceptsUnlistedAddress(bed, 1), true, 'the port stays closed');
+  assert.match(await reproduce().exitsWith(0), /using the runs in/);
+  await assertHostsBecomeClean(bed);
 
-    assert.match(await reproduce().exitsWith(0), /using the runs in/);
-    await assertHostsBecomeClean(bed);
-
-    const runs = await completeRuns(study.dataset);
-    assert.deepEqual(confirmedFaults(runs), {
-      'cpu-contention-host': ['follower', 'leader'],
-      'network-delay': ['leader'],
-      crash: ['leader'],
-    });
-    for (const run of runs) {
-      assert.deepEqual(
-        recordedMachines(run).map(({ name, host, nodes }) => `${name} ${host} ${nodes}`),
-        ['h1 host1 raft1', 'h2 host2 raft2', 'h3 host3 raft3', 'h4 host4 client'],
-      );
-      assert.equal(run.host, 'host1+host2+host3+host4');
-      assert.equal(run.kernel, release());
-    }
-    assert.deepEqual(await clockOffsetsS(study.dataset), [-7]);
-  },
-);
+  const runs = await completeRuns(study.dataset);
+  assert.deepEqual(confirmedFaults(runs), {
+    'cpu-contention-host': ['follower', 'leader'],
+    'network-delay': ['leader'],
+    crash: ['leader'],
+  });
+  for (const run of runs) {
+    assert.deepEqual(
+      recordedMachines(run).map(({ name, host, nodes }) => `${name} ${host} ${nodes}`),
+      ['h1 host1 raft1', 'h2 host2 raft2', 'h3 host3 raft3', 'h4 host4 client'],
+    );
+    assert.equal(run.host, 'host1+host2+host3+host4');
+    assert.equal(run.kernel, release());
+  }
+  assert.deepEqual(await clockOffsetsS(study.dataset), [-7]);
+});
 
 async function changeHost(
   context: TestContext,

@@ -5,7 +5,6 @@ import { test } from 'vitest';
 import { madeUpDataset } from '../../test/helpers/data/made-up-dataset.js';
 import { temporaryFolder } from '../../test/helpers/data/made-up-runs.js';
 import { filesBelow } from '../../test/helpers/files-below.js';
-import { isFullSize } from '../../test/helpers/scaled.js';
 import { packagePath } from '../common/paths.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { FORMAT } from '../dataset/format.js';
@@ -56,16 +55,7 @@ function bytesByFile(folder: string) {
   return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file))]));
 }
 
-const ONE_OF_EACH_FORMAT = [
-  'dataset-1',
-  '2-package',
-  '3-study',
-  '4-series',
-  '5-stated-outages',
-  '6-own-columns',
-];
-
-test.for(Object.entries(STORED).filter(([name]) => isFullSize() || ONE_OF_EACH_FORMAT.includes(name)))(
+test.for(Object.entries(STORED))(
   '%s verifies, opens unchanged, and is upgraded and packed in the newest format',
   async ([name, sums], context) => {
     const root = temporaryFolder(context);
@@ -96,9 +86,7 @@ test.for(Object.entries(STORED).filter(([name]) => isFullSize() || ONE_OF_EACH_F
 );
 
 test('each format has a stored dataset', () => {
-  const formats = new Set(
-    ONE_OF_EACH_FORMAT.filter((name) => name in STORED).map((name) => Number(/\d+/.exec(name))),
-  );
+  const formats = new Set(Object.keys(STORED).map((name) => Number(/\d+/.exec(name))));
   assert.equal(formats.size, FORMAT);
 });
 

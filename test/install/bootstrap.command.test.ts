@@ -5,7 +5,6 @@ import { execa } from 'execa';
 import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
-import { isFullSize } from '../helpers/scaled.js';
 
 const SOURCES = [
   'src',
@@ -40,45 +39,37 @@ test('of two commands at once in a new clone one builds, and the other waits for
   assert.match(waits!, /^waiting for another command/);
 });
 
-const longTest = test.runIf(isFullSize());
-
-longTest(
-  'a figure of one’s own may do what a bundle cannot, and the library works with and without it',
-  async (t) => {
-    const root = await newClone(t);
-    const file = join(root, 'src/figures/mine.ts');
-    const drawInLibrary = async () => {
-      const script = `import { openDataset } from 'dqlite-reliability';
+test('a figure of one’s own may do what a bundle cannot, and the library works with and without it', async (t) => {
+  const root = await newClone(t);
+  const file = join(root, 'src/figures/mine.ts');
+  const drawInLibrary = async () => {
+    const script = `import { openDataset } from 'dqlite-reliability';
       const data = await openDataset(${JSON.stringify(packagePath('data/shipped/example'))});
       console.log(await data.figure('mine').then(() => 'drawn', ({ message }) => message));
       data.close();`;
-      return (await execa(process.execPath, ['--input-type=module', '-e', script], { cwd: root })).stdout;
-    };
-    await list(root);
-    await writeFile(
-      file,
-      `import baseline from './baseline.js';
+    return (await execa(process.execPath, ['--input-type=module', '-e', script], { cwd: root })).stdout;
+  };
+  await list(root);
+  await writeFile(
+    file,
+    `import baseline from './baseline.js';
     export default { ...baseline, name: await Promise.resolve('mine'), title: import.meta.resolve('vega') };`,
-    );
-    assert.match((await list(root)).stdout, /^mine /m);
-    assert.equal(await drawInLibrary(), 'drawn');
-    await rm(file);
-    assert.doesNotMatch((await list(root)).stdout, /^mine /m);
-    assert.match(await drawInLibrary(), /unknown figure/);
-  },
-);
+  );
+  assert.match((await list(root)).stdout, /^mine /m);
+  assert.equal(await drawInLibrary(), 'drawn');
+  await rm(file);
+  assert.doesNotMatch((await list(root)).stdout, /^mine /m);
+  assert.match(await drawInLibrary(), /unknown figure/);
+});
 
-longTest(
-  'figures of one’s own that do not compile are left out with the reason, and stop nothing',
-  async (t) => {
-    const root = await newClone(t);
-    const mine = (name: string, text: string) => writeFile(join(root, 'src/figures', name), text);
-    await mine('mine.ts', `import { gone } from './parts/gone.js';\nexport default gone;\n`);
-    await mine('forgotten.ts', 'export const mine = 1;\n');
-    const { stdout, stderr } = await list(root);
-    assert.match(stdout, /^baseline /m);
-    assert.match(stderr, /^left out: src\/figures\/mine\.ts\(1,\d+\): .*parts\/gone/m);
-    assert.match(stderr, /^left out: .*forgotten.* has no default export/m);
-    assert.equal((await list(root)).stderr, '', 'it is built once');
-  },
-);
+test('figures of one’s own that do not compile are left out with the reason, and stop nothing', async (t) => {
+  const root = await newClone(t);
+  const mine = (name: string, text: string) => writeFile(join(root, 'src/figures', name), text);
+  await mine('mine.ts', `import { gone } from './parts/gone.js';\nexport default gone;\n`);
+  await mine('forgotten.ts', 'export const mine = 1;\n');
+  const { stdout, stderr } = await list(root);
+  assert.match(stdout, /^baseline /m);
+  assert.match(stderr, /^left out: src\/figures\/mine\.ts\(1,\d+\): .*parts\/gone/m);
+  assert.match(stderr, /^left out: .*forgotten.* has no default export/m);
+  assert.equal((await list(root)).stderr, '', 'it is built once');
+});

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { writeFiles } from '../../../test/helpers/data/logs.js';
-import { scaled } from '../../../test/helpers/scaled.js';
 import { groupBy } from '../../common/group.js';
 import { createRandom, shuffled } from '../../common/random.js';
 import { discoverRuns } from '../ingest.js';
@@ -76,7 +75,7 @@ test.for(Object.entries(LAYOUTS))(
   'known results are read correctly, or refused with the cause: %s',
   async ([name, write], context) => {
     const random = createRandom(name.length);
-    for (let round = 0; round < scaled({ small: 6, full: 25 }); round++) {
+    for (let round = 0; round < 25; round++) {
       const { study, parameter } = studyOf(random);
       const text = write(study.flat());
       const paths = [join(writeFiles(context, { 'a.txt': text }), 'a.txt')];

@@ -12,7 +12,6 @@ import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { assertNoInjectorFailed } from '../helpers/clusters/agreement.js';
 import { temporaryFolder } from '../helpers/data/made-up-runs.js';
 import { runInstalled } from '../helpers/installed.js';
-import { scaled } from '../helpers/scaled.js';
 
 const OPTIONS = '--faults crash --rate 20 --max-disruption 5s --max-lost 0 --no-report'.split(' ');
 /** At this rate, a second can pass between two writes. */
@@ -66,13 +65,8 @@ test('the manual has a row for each defect', () => {
   );
 });
 
-const DEFECTS = scaled({
-  small: ['none', 'writes-down', 'wrong-values', 'never-worked'],
-  full: Object.keys(TRUTHS),
-});
-
 // the last rows take longest
-test.concurrent.for(ROWS.filter(({ defect }) => DEFECTS.includes(defect)).toReversed())(
+test.concurrent.for(ROWS.toReversed())(
   'failover tells the truth about $defect',
   async ({ defect, phrases, status }, t) => {
     const truth = TRUTHS[defect];
