@@ -5,6 +5,7 @@ import { test } from 'vitest';
 import { madeUpClient } from '../../test/helpers/data/made-up-client.js';
 import {
   contentsByPath,
+  madeUpOutput,
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
@@ -19,10 +20,15 @@ import { restoreBenchmarkFiles } from './restore.js';
 test('output files of the 2022 benchmark can be made again byte for byte', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(join(folder, 'in/odd name, "quoted"'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'in/with an idle worker'), {
+    ...TWO_WORKERS,
+    '0-exec-1700000060': madeUpOutput(7),
+    '1-query-1700000060': madeUpOutput(0),
+  });
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   assert.deepEqual(await verify(join(folder, 'data')), []);
   const dataset = await openDataset(join(folder, 'data'));
-  assert.deepEqual(await restoreBenchmarkFiles(dataset, join(folder, 'again')), { written: 4, skipped: [] });
+  assert.deepEqual(await restoreBenchmarkFiles(dataset, join(folder, 'again')), { written: 8, skipped: [] });
   dataset.close();
   const withoutRoot = (root: string) => Object.values(contentsByPath(join(folder, root)));
   assert.deepEqual(withoutRoot('again'), withoutRoot('in'));
