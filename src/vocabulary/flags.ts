@@ -15,7 +15,7 @@ export const FLAGS = {
   load_behind: `the load fell behind its schedule: 1 in 100 requests was issued more than ${MAX_LOAD_LAG_MS} ms late, which counts as latency`,
   whole_seconds: 'the log of the load has times in whole seconds, so gaps may be wrong by a second',
   no_latency: 'the log of the load has no latencies, so they are stored as 0',
-  series_incomplete: 'its file has numbers that its time series lacks, which may be failures or latencies',
+  series_incomplete: 'its file has columns that its time series lacks, which may show failures or latencies',
   not_mapped:
     'the run was imported without a row in the --mapping file, so its fault and settings are unknown',
 } as const;

@@ -274,7 +274,7 @@ test.for([
     const data = await importMinute(context, () => cells, { header });
     const { passed, problems } = await judgeLimits(data, { maxDisruptionS: 5 });
     assert.equal(passed, passes);
-    if (!passes) assert.match(problems.join(), /numbers that its time series lacks/);
+    if (!passes) assert.match(problems.join(), /columns that its time series lacks/);
   },
 );
 
@@ -289,6 +289,21 @@ test.for(['error_rate_pct', 'timeout_rate', 'success_pct', 'cpu'])(
     assert.deepEqual([await passes(), await passes(`ignore=${heading}`)], [false, true]);
   },
 );
+
+test.for<[string, (second: number) => string, boolean]>([
+  ['health', (second) => (second >= 20 && second < 40 ? 'down' : 'up'), false],
+  ['status', (second) => (second >= 20 && second < 40 ? '503' : '200'), false],
+  ['remark', (second) => (second === 20 ? 'lost quorum' : ''), false],
+  ['health', () => 'up', true],
+  ['date', (second) => `2027-01-15T14:03:${String(second).padStart(2, '0')}Z`, true],
+  ['stddev', (second) => String(second % 7), true],
+  ['sample', (second) => `sample-${second}`, true],
+])('whether a series passes beside the unused words of %s', async ([heading, wordAt, passes], context) => {
+  const data = await importMinute(context, (second) => [1000, wordAt(second)], {
+    header: `throughput,${heading}`,
+  });
+  assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, passes);
+});
 
 test('naming one column of failures does not hide another', async (context) => {
   const options = { header: 'throughput,errors,timeouts', columns: 'errors=timeouts' };

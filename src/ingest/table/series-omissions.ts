@@ -1,25 +1,28 @@
 // A series keeps one column of failures and a few latencies for each throughput. Any other may be the only one that shows harm.
 
 import { at } from '../series/numbers.js';
-import { measureIn } from '../totals/headings.js';
+import { isStatisticOrTime, measureIn } from '../totals/headings.js';
 import { type Column, isNumeric } from './cells.js';
+import { clockName, hasInstants } from './clock.js';
 import { measureOfSeries } from './measures.js';
 import type { MeasureColumn } from './roles.js';
 import type { SeriesTable } from './series-doubts.js';
 
-/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with changing numbers of unknown meaning. */
+/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with changing numbers or states of unknown meaning. */
 export function omittedColumns(table: SeriesTable, used: readonly MeasureColumn[]): Column[] {
-  const { measures, described, extras, ignored, parameters = [] } = table.roles;
+  const { measures, described, ignored, parameters = [] } = table.roles;
   const settled = [
     ...used.map(({ column }) => column),
-    ...Object.values(described),
+    table.clock.column,
+    ...Object.values(described).filter((column) => column !== described.note),
     ...ignored,
     ...parameters,
   ];
   const mayShowHarm = (column: Column): boolean => {
     const measure = measures.find((known) => known.column === column) ?? unusedMeasureIn(column);
     if (measure) return hasFailures(measure) || isOtherLatency(measure, used);
-    return extras.includes(column) && isNumeric(column) && changesWithinSeries(table, column);
+    if (isConstant(table, column) || isTimeOrStatistic(column)) return false;
+    return isNumeric(column) || hasStates(table, column);
   };
   return table.columns.filter((column) => !settled.includes(column) && mayShowHarm(column));
 }
@@ -36,8 +39,18 @@ function unusedMeasureIn(column: Column): MeasureColumn | undefined {
   return digits && measure?.name === 'p99' ? { role: `p${digits}`, kind: measure.kind, column } : undefined;
 }
 
-function changesWithinSeries({ series }: SeriesTable, { cells }: Column): boolean {
-  return series.some((rows) => rows.some((row) => cells[row] !== cells[at(rows, 0)]));
+export function isTimeOrStatistic(column: Column): boolean {
+  return clockName(column.heading) === 'clear' || hasInstants(column) || isStatisticOrTime(column.heading);
+}
+
+/** Whether no series has two values in the column. */
+export function isConstant({ series }: SeriesTable, { cells }: Column): boolean {
+  return series.every((rows) => rows.every((row) => cells[row] === cells[at(rows, 0)]));
+}
+
+/** A state such as `up` repeats, whereas the name of a sample does not. */
+function hasStates({ series }: SeriesTable, { cells }: Column): boolean {
+  return series.some((rows) => new Set(Array.from(rows, (row) => cells[row])).size < rows.length);
 }
 
 const isAboveZero = (cell: string): boolean => /^[0.,]*[1-9]/.test(cell);
