@@ -27,10 +27,17 @@ export function vitest(kinds: readonly Kind[], args: readonly string[], runner?:
 const WHEN_IDLE = 'echo 19 2>/dev/null >/proc/self/autogroup; exec chrt --idle 0 "$@"';
 
 /** Runs tests in the CPU time that nothing else wants. Prints their output at the end. */
-export function vitestWhenIdle(kinds: readonly Kind[], args: readonly string[]): Promise<boolean> {
-  const command = [packagePath('node_modules/.bin/vitest'), ...vitestArgs(kinds, args)];
+export function vitestWhenIdle(kinds: readonly Kind[], env: Record<string, string>): Promise<boolean> {
+  const command = [packagePath('node_modules/.bin/vitest'), ...vitestArgs(kinds, [])];
   return interruptible(async (cancelSignal) => {
-    const options = { cwd: packageRoot, detached: true, all: true, cancelSignal, reject: false } as const;
+    const options = {
+      cwd: packageRoot,
+      env,
+      detached: true,
+      all: true,
+      cancelSignal,
+      reject: false,
+    } as const;
     const { failed, all } = await execa('sh', ['-c', WHEN_IDLE, 'sh', ...command], options);
     print(`${all}\n`);
     return !failed;

@@ -2,6 +2,7 @@
 
 import { print } from '../../src/cli/terminal.js';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
+import { useFastAllocator } from './allocator.js';
 import { asDockerUser, type Runner } from './docker-user.js';
 import { installFor } from './install.js';
 import { describeKind, type Kind, runsAsDockerUser } from './kinds.js';
@@ -42,10 +43,11 @@ export async function runScheduled(kinds: readonly Kind[]): Promise<Stage[]> {
 
 async function runStages(kinds: readonly Kind[], dockerUser: Runner): Promise<Stage[]> {
   const schedule = scheduleOf(kinds);
+  const allocatorEnv = await useFastAllocator();
   const installing = stage('installation', () => allSucceed(kinds.map((kind) => () => installFor(kind))));
   const inParallel = await allOrFirstError([
     runAtNormalPriority(schedule, installing, dockerUser),
-    runWhenIdle(schedule, installing),
+    runWhenIdle(schedule, installing, allocatorEnv),
   ]);
   const installation = await installing;
   const stages = [installation, ...inParallel.flat()];
@@ -75,9 +77,10 @@ async function runAtNormalPriority(
 async function runWhenIdle(
   { computing, computingWithPrograms }: Schedule,
   installing: Promise<Stage>,
+  env: Record<string, string>,
 ): Promise<Stage[]> {
   const run = (kinds: readonly Kind[]) =>
-    stage(`${kinds.join(', ')} (in parallel, when idle)`, () => vitestWhenIdle(kinds, []));
+    stage(`${kinds.join(', ')} (in parallel, when idle)`, () => vitestWhenIdle(kinds, env));
   const stages = [await run(computing)];
   if ((await installing).passed) stages.push(await run(computingWithPrograms));
   return stages;
