@@ -122,6 +122,7 @@ export const REQUESTS_SQL = `
   FROM (${ALL_REQUESTS_SQL}) request LEFT JOIN load_times USING (run_id)`;
 
 export function declareRequests(catalog: Catalog): void {
-  catalog.declareView('load_times', LOAD_TIMES_SQL);
+  // many queries use it, and as a view it would be planned again for each
+  catalog.declare('load_times', (earlier) => earlier.query(`CREATE TABLE load_times AS ${LOAD_TIMES_SQL}`));
   catalog.declareView('requests', REQUESTS_SQL);
 }

@@ -37,6 +37,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
     CREATE TABLE runs AS
     SELECT ${TABLES.runs.columns.map(({ name }) => `${NEW_COLUMNS_SQL[name] ?? `"${name}"`} AS "${name}"`).join(', ')}
     FROM runs_1`);
+  await duck.connection.run('DROP TABLE runs_1; DROP TABLE events_1; DROP TABLE confirmed');
 }
 
 async function evidenceOfRuns(duck: Duck): Promise<Row<'evidence'>[]> {

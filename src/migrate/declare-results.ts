@@ -17,8 +17,8 @@ import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
   AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AND NOT ${ONLY_TOTALS}`;
 
-function completedSql(result: Result, sql: string): string {
-  if (result === RESULTS.service_levels) return withCorrectedWindows(sql);
+async function completedSql(catalog: Catalog, result: Result, sql: string): Promise<string> {
+  if (result === RESULTS.service_levels) return withCorrectedWindows(catalog, sql);
   return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
 }
 
@@ -72,7 +72,7 @@ export function declareResults(
     const declare = MAY_READ_REQUESTS.includes(result) ? catalog.declareHelper : catalog.declare;
     declare(result.name, async (earlier) => {
       const sql = recomputed.includes(result) ? rowsSql(result) : await sourceOf(result);
-      await earlier.query(`CREATE VIEW ${result.name} AS ${completedSql(result, sql)}`);
+      await earlier.query(`CREATE VIEW ${result.name} AS ${await completedSql(earlier, result, sql)}`);
     });
   }
 }

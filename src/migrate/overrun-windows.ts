@@ -7,6 +7,7 @@ import { type Result, rowsSql } from '../results/core/result.js';
 import { RESULTS } from '../results/index.js';
 import { withSilentSeconds } from '../results/seconds.js';
 import { serviceLevels } from '../results/service-levels.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
 import { TRANSLATED_VERSION } from './translated.js';
 
 /** From this version of `service_levels` on, a window ends with the lift. */
@@ -94,12 +95,18 @@ export function declareCorrectedWindows(
   catalog.declareHelper('corrected_windows', async (earlier) => {
     await createTable(earlier.duck, serviceLevels, 'corrected_windows');
     const insert = (rows: string) => earlier.query(`INSERT INTO corrected_windows BY NAME ${rows}`);
-    if (!(await hasRows(earlier, 'overrun_windows'))) return;
+    const mayOverrun = await hasRows(
+      earlier,
+      `load_times JOIN runs USING (run_id) WHERE fault <> '${NO_FAULT}'`,
+    );
+    if (!mayOverrun || !(await hasRows(earlier, 'overrun_windows'))) return;
     // naming the digest makes it read all requests
     if (await hasRows(earlier, `overrun_windows WHERE ${HAS_REQUESTS}`)) await insert(FROM_REQUESTS);
     await insert(fromSecondsSql(withSilentSeconds(await sourceOf(RESULTS.seconds))));
   });
 }
 
-export const withCorrectedWindows = (levels: string): string =>
-  `FROM (${levels}) ANTI JOIN corrected_windows USING (${KEY}) UNION ALL BY NAME FROM corrected_windows ORDER BY ${KEY}`;
+export async function withCorrectedWindows(catalog: Catalog, levels: string): Promise<string> {
+  if (!(await hasRows(catalog, 'corrected_windows'))) return `FROM (${levels}) ORDER BY ${KEY}`;
+  return `FROM (${levels}) ANTI JOIN corrected_windows USING (${KEY}) UNION ALL BY NAME FROM corrected_windows ORDER BY ${KEY}`;
+}

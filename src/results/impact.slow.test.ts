@@ -124,6 +124,11 @@ test('show tables lists the documented tables', async () => {
   );
 });
 
+test('show tables hides what the migration of format 1 needed', () =>
+  withDataset(packagePath('test/fixtures/dataset-1'), async (oldest) => {
+    assert.deepEqual(await oldest.query('show tables'), await data.query('show tables'));
+  }));
+
 test('in measured runs, only another node is a new leader, and a write of the leaving leader ends no outage', () =>
   withDataset(packagePath('data/shipped/databases'), async (measured) => {
     const rows = await impactByRun(measured);

@@ -38,7 +38,11 @@ const ENDS = `
 export type TrendFinder = (trials: readonly { run_id: string }[], kind: string) => number | undefined;
 
 export async function trendFinder(data: Queryable): Promise<TrendFinder> {
-  const rows = await data.query<Ends>(ENDS);
+  // whole seconds are never more than those of their window
+  const longWindows = await data.query(
+    `SELECT 1 FROM service_levels WHERE seconds > ${MIN_SECONDS - 1} LIMIT 1`,
+  );
+  const rows = longWindows.length > 0 ? await data.query<Ends>(ENDS) : [];
   const byRun = new Map(rows.map((row) => [`${row.run_id}\n${row.kind}`, row]));
   return (trials, kind) => {
     const ends = trials.flatMap(({ run_id }) => byRun.get(`${run_id}\n${kind}`) ?? []);

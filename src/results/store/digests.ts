@@ -56,14 +56,15 @@ async function createDigests(
   lateness: Lateness,
 ): Promise<void> {
   const { duck } = catalog;
+  const allRuns = await catalog.query<RunFacts>(RUN_FACTS_SQL);
   const tables = [];
   for (const digest of digests) {
     const columns = [runId, ...digest.columns];
     await createTable(duck, { columns }, digest.name);
-    const inputs = digest.inputs ? await catalog.query<{ run_id: string }>(digest.inputs) : [];
+    const inputs =
+      digest.inputs && allRuns.length > 0 ? await catalog.query<{ run_id: string }>(digest.inputs) : [];
     tables.push({ digest, columns, inputs: groupBy(inputs, ({ run_id }) => run_id) });
   }
-  const allRuns = await catalog.query<RunFacts>(RUN_FACTS_SQL);
   const sources = '(SELECT run_id FROM operations UNION ALL SELECT run_id FROM attempts)';
   const batches = (await batchesOf(catalog, sources, DIGEST_BATCH_ROWS)).flatMap(({ rows, filter }) => {
     const runs = allRuns

@@ -1,5 +1,5 @@
 import type { Catalog } from '../../dataset/catalog.js';
-import { literal, runSql } from '../../dataset/duck.js';
+import { literal } from '../../dataset/duck.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { REQUESTS } from '../../dataset/requests.js';
 import { ESTIMATES } from '../derived/estimates.js';
@@ -14,7 +14,7 @@ const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
  * Returns a function that makes `show tables` list only the documented tables, and those that the user makes later. The others are helpers,
  * and can still be queried. DuckDB itself lists all that has been created so far.
  */
-export async function hideInternalTables(catalog: Catalog): Promise<(sql: string) => string> {
+export function hideInternalTables(catalog: Catalog): (sql: string) => string {
   const documented = [
     PERFORMANCE,
     PERFORMANCE_SUMMARY,
@@ -24,8 +24,7 @@ export async function hideInternalTables(catalog: Catalog): Promise<(sql: string
     ESTIMATES,
     ...RUN_TABLES.filter(isDocumented),
   ].map(({ name }) => literal(name));
-  const created = await runSql<{ name: string }>(catalog.duck, 'SHOW TABLES');
-  const ours = [...created.map(({ name }) => name), ...catalog.names()].map(literal);
+  const ours = [...RUN_TABLES.map(({ name }) => name), ...catalog.names()].map(literal);
   const list = `FROM (SHOW TABLES) WHERE name NOT IN (${ours.join(', ')}) UNION SELECT unnest([${documented.join(', ')}]) ORDER BY name`;
   return (sql) => (SHOW_TABLES.test(sql) ? list : sql);
 }

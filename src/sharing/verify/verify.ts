@@ -72,9 +72,10 @@ async function loadTable(
 ): Promise<Problem[]> {
   const { file, name, columns } = table;
   const path = join(folder, file);
+  // a file whose columns have other types is not loaded
   const define = (kind: string, row: string, names: readonly string[], from: string) =>
     duck.connection.run(
-      `create ${kind} ${name} as select ${row} as _row, ${selectList(table, names)} ${from}`,
+      `create ${kind} ${name} as select ${row} as _row, ${selectList(table, names, names)} ${from}`,
     );
   if (!existsSync(path)) {
     await createTable(duck, { columns: [{ name: '_row', type: 'BIGINT' }, ...columns] }, name);
