@@ -69,10 +69,13 @@ export default {
     const rabbit = new Connection({ hosts: ['mq1:5672', 'mq2:5672', 'mq3:5672'] }).on('error', () => {});
     console.log('RabbitMQ counts', (await rabbit.queueDeclare({ queue: 'orders', passive: true })).messageCount);
     await rabbit.close();
-    const keys = [];
-    for await (const key of rabbitmq.survivors()) keys.push(String(key));
-    console.log('not of the load:', keys.filter((key) => !/^k\\d+$/.test(key)).length);
-    yield* keys;
+    const start = Date.now();
+    let others = 0;
+    for await (const key of rabbitmq.survivors()) {
+      if (!/^k\\d+$/.test(String(key))) others += 1;
+      yield key;
+    }
+    console.log('not of the load:', others, 'listed in ms:', Date.now() - start);
   },
 };`;
 
@@ -83,7 +86,7 @@ test('a quorum queue has as many messages as were verified', async (t) => {
     Number(pattern.exec(log)?.[1]),
   );
   const { verified_writes: verified, lost_writes: lost, in_doubt: inDoubt } = impact;
-  console.log({ count, others, verified, inDoubt });
+  console.log({ count, others, verified, inDoubt }, /listed in ms: \d+/.exec(log)?.[0]);
   // a write that was not answered may have arrived
   const unacknowledged = count! - others! - verified!;
   assert.ok(lost === 0 && verified! > 1000 && unacknowledged >= 0 && unacknowledged <= inDoubt!, log);

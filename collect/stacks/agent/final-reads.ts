@@ -43,6 +43,20 @@ export async function makeFinalReads(
     Math.min(limit, performance.now() + (config.final_timeout_ms || config.drain_ms));
   let deadline = nextDeadline();
   const timeLeft = () => deadline - performance.now();
+  const noteProgress = () => {
+    if (timeLeft() > 0) deadline = nextDeadline();
+  };
+  /** Waits for as long as the work makes progress. */
+  const untilDeadline = async <T>(work: Promise<T>): Promise<T | typeof LATE> => {
+    for (let awaited = -1; deadline > awaited;) {
+      awaited = deadline;
+      const result = await within(timeLeft(), work);
+      if (result !== LATE) return result;
+    }
+    // a timer may fire a little early, and no read must be sent after the last row
+    deadline = 0;
+    return LATE;
+  };
   let connection: Promise<Connection | Error> | undefined;
   let workedAt = 0;
   let hasAnswered = false;
@@ -80,7 +94,7 @@ export async function makeFinalReads(
         const reply = await read(current, key);
         if (reply.error === undefined) {
           workedAt = Math.max(workedAt, performance.now());
-          if (timeLeft() > 0) deadline = nextDeadline();
+          noteProgress();
           if (written.isMissing(key, reply.found)) missing.push(key);
           continue;
         }
@@ -90,28 +104,19 @@ export async function makeFinalReads(
         await sleep(PAUSE_AFTER_ERROR_MS);
       }
     };
-    const workers = Promise.all(Array.from({ length: config.connections }, work));
-    for (let awaited = deadline; (await within(timeLeft(), workers)) === LATE; awaited = deadline) {
-      if (deadline > awaited) continue;
-      // a timer may fire a little early, and no read must be sent after the last row
-      deadline = 0;
-      break;
-    }
+    await untilDeadline(Promise.all(Array.from({ length: config.connections }, work)));
     // only a read can bring the error of `connect` into the dataset
     const last = await connection;
     if (last instanceof Error) await read(refusing(last), queue[next - 1]!);
     return missing;
   };
 
-  const listConnection = survivorReader(stack, written);
+  const listConnection = survivorReader(stack, written, noteProgress);
   /** Does the same for a queue, with one list for all keys. */
   const readList = async (keys: readonly number[]): Promise<number[]> => {
     const through = listConnection();
-    const replies = await within(timeLeft(), Promise.all(keys.map((key) => read(through, key))));
-    if (replies === LATE) {
-      deadline = 0;
-      return [];
-    }
+    const replies = await untilDeadline(Promise.all(keys.map((key) => read(through, key))));
+    if (replies === LATE) return [];
     const failed = keys.filter((_, i) => replies[i]!.error !== undefined);
     if (failed.length === 0)
       return keys.filter((key, i) => written.isMissing(key, (replies[i] as Answer).found));

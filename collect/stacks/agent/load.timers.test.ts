@@ -299,6 +299,27 @@ test('final reads go on while they succeed, up to their limit', async (t) => {
   assert.ok((await succeeded({ final_limit_ms: 600 })) <= 60);
 });
 
+test('the final reads of a queue go on while it lists keys, up to their limit', async (t) => {
+  const slowQueue = () => {
+    const messages: string[] = [];
+    return {
+      nodes: [],
+      connect: async () => ({ write: async (key: string) => void messages.push(key) }),
+      // it needs a second for the 100 keys
+      async *survivors() {
+        for (const key of messages) yield await sleep(10).then(() => key);
+      },
+    } as unknown as Stack;
+  };
+  const config = { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 500 };
+  const succeeded = async (limits: object) => {
+    const { finalRows } = await load(t, slowQueue(), { ...config, ...limits });
+    return finalRows.filter(({ outcome }) => outcome === 'ok').length;
+  };
+  assert.equal(await succeeded({}), 100);
+  assert.equal(await succeeded({ final_limit_ms: 600 }), 0);
+});
+
 test('a load begins on a slow system only if such answers are not late', async (t) => {
   const slow = () => memoryStack((store) => ({ read: (key) => sleep(60).then(() => store.get(key)) }));
   const config = { ...loadConfig(), warm_up: { healthy_ms: 50, timeout_ms: 200 } };

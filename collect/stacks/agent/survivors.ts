@@ -18,11 +18,18 @@ export async function* survivorsOf(stack: AnyStack): AsyncGenerator<string> {
  * Returns a function that makes a connection for one round of final reads. Its reads must begin together: all get their answer from one call
  * of `survivors`, which begins after them. A key that an earlier call has listed stays found, even if that call failed later.
  */
-export function survivorReader(stack: AnyStack, written: Pick<WrittenKeys, 'lastSent'>): () => Connection {
+export function survivorReader(
+  stack: AnyStack,
+  written: Pick<WrittenKeys, 'lastSent'>,
+  onKey: () => void,
+): () => Connection {
   const found = new Set<string>();
   const list = async () => {
     await Promise.resolve();
-    for await (const key of survivorsOf(stack)) found.add(key);
+    for await (const key of survivorsOf(stack)) {
+      found.add(key);
+      onKey();
+    }
   };
   return () => {
     let listing: Promise<void> | undefined;
