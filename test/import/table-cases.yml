@@ -4388,6 +4388,26 @@
     - line-2 database=pg | request throughput_per_s=9
     - line-3 database=pg scenario=crash fault=crash | request throughput_per_s=4
 
+- name: footnotes are no failed runs, although they share their label or a dash
+  table: |
+    database,fault,tps
+    pg,none,9
+    Source: lab A,-,-
+    Note: three nodes,-,-
+    Note:,measured in May,
+    Note:,one trial,
+  runs:
+    - line-2 database=pg | request throughput_per_s=9
+
+- name: a failed run is no footnote if another run has its name
+  table: |
+    database,fault,tps
+    source: main,none,8
+    source: main,swap,
+  runs:
+    - 'line-2 database=source: main | request throughput_per_s=8'
+    - 'line-3 database=source: main scenario=swap fault=swap failed=true'
+
 - name: a failed run with a note of its own is no footnote
   table: |
     comment,fault,tps

@@ -45,9 +45,12 @@ export function isRun(
 
 /** In the column of notes, such a text is about the run in its row. A row that repeats another's cell, such as its fault, is a run too. */
 function isFootnote({ columns }: Cells, row: number, notes: Column | undefined): boolean {
-  const [first, ...others] = columns.filter(({ cells }) => cells[row]);
+  const filled = columns.filter((column) => textAt(column, row));
+  const [first] = filled;
   const isRepeated = ({ cells }: Column) => cells.some((cell, other) => other !== row && cell === cells[row]);
-  return first !== notes && NOTE.test(textAt(first, row)) && !others.some(isRepeated);
+  // several footnotes may begin with a bare `Note:`
+  const names = filled.filter((column) => !textAt(column, row).endsWith(':'));
+  return first !== notes && NOTE.test(textAt(first, row)) && !names.some(isRepeated);
 }
 
 /** Whether a status, or a word in place of a result, says that a run failed. */
