@@ -26,10 +26,13 @@ const current = await openDatasetOfLoads(afterFile, {
 });
 
 /** Stores the runs as release 0.5.0 did: their windows last until 15.1 s, when all 500 reads have succeeded. */
-async function storeWithOverrun(kept: 'requests' | 'time series' | 'neither'): Promise<string> {
+async function storeWithOverrun(
+  kept: 'requests' | 'time series' | 'neither',
+  source = current,
+): Promise<string> {
   const folder = join(temporaryFolder(afterFile), 'data');
-  const description = await readDataPackage(current.folder);
-  await rewrite([current.folder], folder, {
+  const description = await readDataPackage(source.folder);
+  await rewrite([source.folder], folder, {
     describe: () => description,
     keepsRequests: () => kept === 'requests',
   });
@@ -76,3 +79,9 @@ test.for([
     assert.deepEqual(await verify(folder), []);
   },
 );
+
+test('a window is also corrected in a dataset without a baseline', async (context) => {
+  const onlyFault = await openDatasetOfLoads(context, { frozen: stalled('frozen', 15) });
+  const reads = await readsOf(await storeWithOverrun('requests', onlyFault), 'frozen');
+  assert.equal(reads?.['throughput_per_s'], 0);
+});
