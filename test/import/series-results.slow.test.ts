@@ -267,7 +267,9 @@ test.for([
   ['throughput,p75_ms,p99_ms,std_err', [1000, 8, 9, 3], true],
   ['throughput,p50_ms,p97.5_ms', [1000, 8, 900], false],
   ['throughput,p99_ms,p99.9_ms', [1000, 8, 900], true],
-  ['throughput,success_pct,error_rate_pct', [1000, 100, 0], true],
+  ['throughput,error_rate_pct', [1000, 0], true],
+  ['throughput,error_rate_pct', [1000, 40], false],
+  ['throughput,success_pct', [1000, 60], false],
 ] as [string, number[], boolean][])(
   'a series passes only if it keeps the harm that its file can show: %s of %j',
   async ([header, cells, passes], context) => {
@@ -297,10 +299,13 @@ test.for<[string, (second: number) => string, boolean]>([
   ['health', () => 'up', true],
   ['date', (second) => `2027-01-15T14:03:${String(second).padStart(2, '0')}Z`, true],
   ['stddev', (second) => String(second % 7), true],
-  ['sample', (second) => `sample-${second}`, true],
-])('whether a series passes beside the unused words of %s', async ([heading, wordAt, passes], context) => {
+  ['ok_of_sent', (second) => `${500 + second}/1020`, false],
+  ['elapsed_s', (second) => String(second), true],
+  ['time_since_last_success_s', (second) => String(second >= 20 && second < 40 ? second - 20 : 0), false],
+])('whether a series passes beside the unused column %s', async ([heading, wordAt, passes], context) => {
   const data = await importMinute(context, (second) => [1000, wordAt(second)], {
     header: `throughput,${heading}`,
+    columns: 'time=unix_ts',
   });
   assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, passes);
 });

@@ -7,12 +7,18 @@ import { clockName, hasInstants } from './clock.js';
 import { measureOfSeries } from './measures.js';
 import type { MeasureColumn } from './roles.js';
 import type { SeriesTable } from './series-doubts.js';
+import type { Rows } from './series-groups.js';
 
-/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with changing numbers or states of unknown meaning. */
-export function omittedColumns(table: SeriesTable, used: readonly MeasureColumn[]): Column[] {
+/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with numbers or changing words of unknown meaning. */
+export function omittedColumns(
+  table: SeriesTable,
+  used: readonly MeasureColumn[],
+  describing: readonly Column[],
+): Column[] {
   const { measures, described, ignored, parameters = [] } = table.roles;
   const settled = [
     ...used.map(({ column }) => column),
+    ...describing,
     table.clock.column,
     ...Object.values(described).filter((column) => column !== described.note),
     ...ignored,
@@ -21,8 +27,10 @@ export function omittedColumns(table: SeriesTable, used: readonly MeasureColumn[
   const mayShowHarm = (column: Column): boolean => {
     const measure = measures.find((known) => known.column === column) ?? unusedMeasureIn(column);
     if (measure) return hasFailures(measure) || isOtherLatency(measure, used);
-    if (isConstant(table, column) || isTimeOrStatistic(column)) return false;
-    return isNumeric(column) || hasStates(table, column);
+    if (hasInstants(column) || isStatisticOrTime(column.heading) || isSecondClock(table, column))
+      return false;
+    // a share of failures may be the same throughout
+    return isNumeric(column) ? column.cells.some(isAboveZero) : new Set(column.cells).size > 1;
   };
   return table.columns.filter((column) => !settled.includes(column) && mayShowHarm(column));
 }
@@ -39,18 +47,11 @@ function unusedMeasureIn(column: Column): MeasureColumn | undefined {
   return digits && measure?.name === 'p99' ? { role: `p${digits}`, kind: measure.kind, column } : undefined;
 }
 
-export function isTimeOrStatistic(column: Column): boolean {
-  return clockName(column.heading) === 'clear' || hasInstants(column) || isStatisticOrTime(column.heading);
-}
-
-/** Whether no series has two values in the column. */
-export function isConstant({ series }: SeriesTable, { cells }: Column): boolean {
-  return series.every((rows) => rows.every((row) => cells[row] === cells[at(rows, 0)]));
-}
-
-/** A state such as `up` repeats, whereas the name of a sample does not. */
-function hasStates({ series }: SeriesTable, { cells }: Column): boolean {
-  return series.some((rows) => new Set(Array.from(rows, (row) => cells[row])).size < rows.length);
+/** A time that falls again, such as that since the last success, is a measure. */
+function isSecondClock({ series }: SeriesTable, { heading, cells }: Column): boolean {
+  const timeAt = (row: number) => Number.parseFloat(cells[row] ?? '');
+  const falls = (rows: Rows) => rows.some((row, i) => i > 0 && timeAt(row) < timeAt(at(rows, i - 1)));
+  return clockName(heading) === 'clear' && !series.some(falls);
 }
 
 const isAboveZero = (cell: string): boolean => /^[0.,]*[1-9]/.test(cell);

@@ -12,10 +12,11 @@ import { intervalsOf, type Readings, type Stamp, toMicroseconds } from '../serie
 import { at, usualStep } from '../series/numbers.js';
 import { MAX_WARM_UP_S, type Series } from '../series/run.js';
 import { trialNumberIn } from '../totals/fault-words.js';
+import { isStatisticOrTime } from '../totals/headings.js';
 import type { TableContent, TotalKind, TotalsRun } from '../totals/run.js';
 import { UnclearFile } from '../unclear-file.js';
 import { type Cells, type Column, isNumeric, keepRows, requireRegularRows, textAt } from './cells.js';
-import { type Clock, readClock } from './clock.js';
+import { type Clock, clockName, hasInstants, readClock } from './clock.js';
 import { describer, factName, operationsOf } from './description.js';
 import { isFailedShare, measureOfSeries } from './measures.js';
 import { option } from './questions.js';
@@ -33,7 +34,7 @@ import {
 } from './series-doubts.js';
 import { failuresOf } from './series-failures.js';
 import { groupRows, type Rows, stepsIn } from './series-groups.js';
-import { isConstant, isTimeOrStatistic, omittedColumns } from './series-omissions.js';
+import { omittedColumns } from './series-omissions.js';
 
 /** The columns of one series and operation type, by their standard names. */
 type ReadColumns = Map<string, ReadColumn>;
@@ -67,7 +68,7 @@ export async function readSeries(
   const stamp = stampOf(table, all, told);
   const describing = describingColumns(table, keys);
   const measures = all.flatMap((columns) => [...columns.values()]);
-  const omitted = omittedColumns(table, measures).map(({ heading }) => heading);
+  const omitted = omittedColumns(table, measures, describing).map(({ heading }) => heading);
   const runs = runsOf(
     table,
     all,
@@ -111,7 +112,11 @@ function seriesRolesOf(cells: Cells, clock: Clock, told: Told): Roles {
     delete roles.described.workers;
   }
   delete roles.described.status;
-  const isTime = (column: Column) => column === clock.column || isTimeOrStatistic(column);
+  const isTime = (column: Column) =>
+    column === clock.column ||
+    clockName(column.heading) === 'clear' ||
+    hasInstants(column) ||
+    isStatisticOrTime(column.heading);
   roles.extras = roles.extras.filter((column) => roles.parameters?.includes(column) || !isTime(column));
   roles.ignored = roles.ignored.filter((column) => column !== clock.column);
   return roles;
@@ -158,6 +163,8 @@ function stampOf({ clock, series, step }: SeriesTable, all: readonly ReadColumns
 /** The columns that are constant within each series. A number after the measures that differs for each named trial is a result. */
 function describingColumns(table: SeriesTable, keys: readonly Column[]): Column[] {
   const { columns, roles, series } = table;
+  const isConstant = ({ cells }: Column) =>
+    series.every((rows) => rows.every((row) => cells[row] === cells[at(rows, 0)]));
   const firstMeasure = firstPosition(table, roles.measures);
   const hasTrials = Boolean(roles.described.trial ?? roles.described.run_id);
   const isParameter = (column: Column) => {
@@ -168,7 +175,7 @@ function describingColumns(table: SeriesTable, keys: readonly Column[]): Column[
   };
   const candidates = [...Object.values(roles.described), ...roles.extras.filter(isParameter)];
   return columns.filter(
-    (column) => keys.includes(column) || (candidates.includes(column) && isConstant(table, column)),
+    (column) => keys.includes(column) || (candidates.includes(column) && isConstant(column)),
   );
 }
 
