@@ -320,6 +320,23 @@ test('the final reads of a queue go on while it lists keys, up to their limit', 
   assert.equal(await succeeded({ final_limit_ms: 600 }), 0);
 });
 
+test('the final reads of a queue end in time if it keeps failing after the same key', async (t) => {
+  let lists = 0;
+  const stack = {
+    nodes: [],
+    connect: async () => ({ write: async () => {} }),
+    async *survivors() {
+      lists += 1;
+      yield 'k1';
+      throw new Error('channel closed');
+    },
+  } as unknown as Stack;
+  // a failed list is repeated after 2 s
+  const limits = { final_timeout_ms: 3000, final_limit_ms: 12_000 };
+  await load(t, stack, { ...loadConfig({ settings: VERIFY }), ...limits });
+  assert.ok(lists <= 2, `${lists} lists`);
+});
+
 test('a load begins on a slow system only if such answers are not late', async (t) => {
   const slow = () => memoryStack((store) => ({ read: (key) => sleep(60).then(() => store.get(key)) }));
   const config = { ...loadConfig(), warm_up: { healthy_ms: 50, timeout_ms: 200 } };

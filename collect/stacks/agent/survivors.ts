@@ -21,14 +21,16 @@ export async function* survivorsOf(stack: AnyStack): AsyncGenerator<string> {
 export function survivorReader(
   stack: AnyStack,
   written: Pick<WrittenKeys, 'lastSent'>,
-  onKey: () => void,
+  onProgress: () => void,
 ): () => Connection {
   const found = new Set<string>();
+  let hasFailed = false;
   const list = async () => {
     await Promise.resolve();
     for await (const key of survivorsOf(stack)) {
+      // a list that keeps failing after the same keys makes no progress
+      if (!hasFailed || !found.has(key)) onProgress();
       found.add(key);
-      onKey();
     }
   };
   return () => {
@@ -36,7 +38,10 @@ export function survivorReader(
     return {
       async read(key) {
         listing ??= list();
-        await listing.catch((error) => found.has(key) || Promise.reject(error));
+        await listing.catch((error) => {
+          hasFailed = true;
+          if (!found.has(key)) throw error;
+        });
         return found.has(key) ? String(written.lastSent(keyNumber(key))) : null;
       },
       write: () => Promise.reject(new Error('the final reads do not write')),
