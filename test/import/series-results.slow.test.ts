@@ -267,7 +267,8 @@ test.for([
   ['throughput,p75_ms,p99_ms,std_err', [1000, 8, 9, 3], true],
   ['throughput,p50_ms,p97.5_ms', [1000, 8, 900], false],
   ['throughput,p99_ms,p99.9_ms', [1000, 8, 900], true],
-  ['throughput,error_rate_pct', [1000, 0], true],
+  ['throughput,success_pct', [1000, 0], false],
+  ['throughput,change_pct', [1000, -60], false],
   ['throughput,error_rate_pct', [1000, 40], false],
   ['throughput,success_pct', [1000, 60], false],
 ] as [string, number[], boolean][])(
@@ -297,6 +298,8 @@ test.for<[string, (second: number) => string, boolean]>([
   ['status', (second) => (second >= 20 && second < 40 ? '503' : '200'), false],
   ['remark', (second) => (second === 20 ? 'lost quorum' : ''), false],
   ['health', () => 'up', true],
+  ['status', () => 'failed', false],
+  ['time_since_last_write_s', (second) => String(Math.max(0, second - 20)), false],
   ['date', (second) => `2027-01-15T14:03:${String(second).padStart(2, '0')}Z`, true],
   ['stddev', (second) => String(second % 7), true],
   ['ok_of_sent', (second) => `${500 + second}/1020`, false],
@@ -309,6 +312,29 @@ test.for<[string, (second: number) => string, boolean]>([
   });
   assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, passes);
 });
+
+test.for([
+  ['system', 'etcd,raft', undefined, true],
+  ['batch', '10,100', 'parameters=batch', true],
+  ['mode', 'sync,async', undefined, true],
+  ['success_pct', '100,60', undefined, false],
+] as const)(
+  'whether two series that differ in %s pass',
+  async ([heading, values, columns, passes], context) => {
+    const rows = values
+      .split(',')
+      .flatMap((value, index) =>
+        Array.from({ length: 60 }, (_, second) => `db${index},${second},1000,${value}`),
+      );
+    const folder = temporaryFolder(context);
+    const [path, out] = [join(folder, 'two.csv'), join(folder, 'data')];
+    writeFileSync(path, `release,time_s,throughput,${heading}\n${rows.join('\n')}\n`);
+    await ingest({ paths: [path], out, fault: 'backup', injectAt: 20, columns });
+    const data = await openDataset(out);
+    context.onTestFinished(() => data.close());
+    assert.equal((await judgeLimits(data, { maxDisruptionS: 5 })).passed, passes);
+  },
+);
 
 test('naming one column of failures does not hide another', async (context) => {
   const options = { header: 'throughput,errors,timeouts', columns: 'errors=timeouts' };

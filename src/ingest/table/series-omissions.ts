@@ -2,6 +2,7 @@
 
 import { at } from '../series/numbers.js';
 import { isStatisticOrTime, measureIn } from '../totals/headings.js';
+import { meansFailed } from '../totals/status.js';
 import { type Column, isNumeric } from './cells.js';
 import { clockName, hasInstants } from './clock.js';
 import { measureOfSeries } from './measures.js';
@@ -9,16 +10,16 @@ import type { MeasureColumn } from './roles.js';
 import type { SeriesTable } from './series-doubts.js';
 import type { Rows } from './series-groups.js';
 
-/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with numbers or changing words of unknown meaning. */
+/** Returns the unused columns with failures, with latencies that no used percentile bounds, or with numbers, changing words or words of failure of unknown meaning. */
 export function omittedColumns(
   table: SeriesTable,
   used: readonly MeasureColumn[],
-  describing: readonly Column[],
+  naming: readonly Column[],
 ): Column[] {
   const { measures, described, ignored, parameters = [] } = table.roles;
   const settled = [
     ...used.map(({ column }) => column),
-    ...describing,
+    ...naming,
     table.clock.column,
     ...Object.values(described).filter((column) => column !== described.note),
     ...ignored,
@@ -29,8 +30,8 @@ export function omittedColumns(
     if (measure) return hasFailures(measure) || isOtherLatency(measure, used);
     if (hasInstants(column) || isStatisticOrTime(column.heading) || isSecondClock(table, column))
       return false;
-    // a share of failures may be the same throughout
-    return isNumeric(column) ? column.cells.some(isAboveZero) : new Set(column.cells).size > 1;
+    // even a constant number may be a share of successes
+    return isNumeric(column) || new Set(column.cells).size > 1 || meansFailed(column.cells[0] ?? '');
   };
   return table.columns.filter((column) => !settled.includes(column) && mayShowHarm(column));
 }
@@ -47,11 +48,14 @@ function unusedMeasureIn(column: Column): MeasureColumn | undefined {
   return digits && measure?.name === 'p99' ? { role: `p${digits}`, kind: measure.kind, column } : undefined;
 }
 
-/** A time that falls again, such as that since the last success, is a measure. */
-function isSecondClock({ series }: SeriesTable, { heading, cells }: Column): boolean {
-  const timeAt = (row: number) => Number.parseFloat(cells[row] ?? '');
-  const falls = (rows: Rows) => rows.some((row, i) => i > 0 && timeAt(row) < timeAt(at(rows, i - 1)));
-  return clockName(heading) === 'clear' && !series.some(falls);
+/** A time that stands still or falls while the clock goes on, such as that since the last success, is a measure. */
+function isSecondClock({ series, clock }: SeriesTable, column: Column): boolean {
+  if (clockName(column.heading) !== 'clear') return false;
+  const timeAt = (row: number) => Number.parseFloat(column.cells[row]?.replace(',', '.') ?? '');
+  const lags = (row: number, before: number) =>
+    at(clock.times, row) > at(clock.times, before) && timeAt(row) <= timeAt(before);
+  const everLags = (rows: Rows) => rows.some((row, i) => i > 0 && lags(row, at(rows, i - 1)));
+  return !isNumeric(column) || !series.some(everLags);
 }
 
 const isAboveZero = (cell: string): boolean => /^[0.,]*[1-9]/.test(cell);

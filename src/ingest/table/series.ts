@@ -68,7 +68,8 @@ export async function readSeries(
   const stamp = stampOf(table, all, told);
   const describing = describingColumns(table, keys);
   const measures = all.flatMap((columns) => [...columns.values()]);
-  const omitted = omittedColumns(table, measures, describing).map(({ heading }) => heading);
+  const naming = describing.filter((own) => keys.includes(own) || !isNumeric(own));
+  const omitted = omittedColumns(table, measures, naming).map(({ heading }) => heading);
   const runs = runsOf(
     table,
     all,
@@ -88,7 +89,7 @@ export async function readSeries(
       `left out ${counted(untimed.length, 'line')} without a time, such as line ${untimed[0]}`,
     repeats > 0 && `merged ${counted(repeats, 'row')} with the row before, which has the same time`,
     omitted.length > 0 &&
-      `the series cannot keep ${omitted.join(', ')}, so it passes no limit. For failures or latencies, select failed_per_s and p99_ms of all requests in a query. For anything else, add ${option('ignore', ...omitted)}`,
+      `the series does not measure ${omitted.join(', ')}, so it passes no limit. For failures or latencies, select failed_per_s and p99_ms of all requests in a query. For settings, add ${option('parameters', ...omitted)}, and for anything else ${option('ignore', ...omitted)}`,
   ].filter((note) => typeof note === 'string');
   return { runs, notes, columns: { used: [`${stamp}=${clock.column.heading}`, ...used], unused } };
 }
