@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
-import { execa } from 'execa';
 import { agreeOnLeader, haveJoined } from '../../../collect/databases/cluster-api.js';
 import { leaderClientOf, tryRequest } from '../../../collect/databases/connect.js';
 import { membership } from '../../../collect/databases/membership.js';
+import { localEngine } from '../../../collect/docker/api.js';
+import { CAMPAIGN_LABEL } from '../../../collect/docker/containers.js';
 import { MECHANICS } from '../../../collect/faults/index.js';
 import { clientSchema } from '../../../collect/model/client-settings.js';
 import type { Cluster, NetworkShell } from '../../../collect/model/cluster.js';
@@ -33,6 +34,8 @@ const PINGS = 20;
 /** A busy machine delays single packets. A fault must delay most of them by more than this. */
 const MAX_MEDIAN_MS = 40;
 const PATIENCE = { everyMs: 100, forMs: 90_000 };
+
+const engine = localEngine();
 
 const until = async (what: string, check: () => Promise<unknown>) =>
   assert.ok(await pollUntil(check, PATIENCE), `waited in vain until ${what}`);
@@ -198,13 +201,18 @@ async function viewOf(
   return view;
 }
 
-async function processView(campaign: string, { name }: Node): Promise<[string, string][]> {
-  const filters = [`campaign=${campaign}`, `node=${name}`].flatMap((one) => [
-    '-f',
-    `label=dqlite-reliability.${one}`,
-  ]);
-  const { stdout: id } = await execa('docker', ['ps', '-q', ...filters]);
-  const pid = id ? Number((await execa('docker', ['inspect', '-f', '{{.State.Pid}}', id])).stdout) : 0;
+/** Returns 0 if the node is not running. */
+async function pidOf(campaign: string, { name }: Node): Promise<number> {
+  const label = [`${CAMPAIGN_LABEL}=${campaign}`, `dqlite-reliability.node=${name}`];
+  const filters = encodeURIComponent(JSON.stringify({ label }));
+  const [container] = await engine.call<{ Id: string }[]>('GET', `/containers/json?filters=${filters}`);
+  if (!container) return 0;
+  const { State } = await engine.call<{ State: { Pid: number } }>('GET', `/containers/${container.Id}/json`);
+  return State.Pid;
+}
+
+async function processView(campaign: string, node: Node): Promise<[string, string][]> {
+  const pid = await pidOf(campaign, node);
   const group = cgroupOf(pid);
   if (!group) return [['process', 'ended']];
   const limits = Object.entries(CGROUP_FILES).map(([aspect, [controller, ...files]]): [string, string] => [
