@@ -46,7 +46,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [cluster, timed, database]
+        kind: [compose, cluster, timed, database]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -31,6 +31,11 @@ export const TEST_KINDS = {
   scaled: { about: 'the long tests without a cluster, at a small size', runs: 'when idle' },
   attached: { about: 'failover on made-up clusters', runs: 'one at a time' },
   process: { about: 'dqlite as processes, built with Go', needs: ['process'], runs: 'one at a time' },
+  compose: {
+    about: 'what differs between the releases of Compose, with that of this machine',
+    needs: ['collect'],
+    runs: 'one at a time',
+  },
   cluster: { about: 'dqlite in Docker', needs: ['collect'], runs: 'one at a time' },
   timed: { about: 'rates and CPU use of dqlite in Docker', needs: ['collect'], runs: 'alone' },
   shipped: { about: 'the datasets in data/, and their figures', runs: 'when idle', extra: true },

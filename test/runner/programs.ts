@@ -27,7 +27,7 @@ export function vitest(kinds: readonly Kind[], args: readonly string[], runner?:
 const WHEN_IDLE = 'echo 19 2>/dev/null >/proc/self/autogroup; exec chrt --idle 0 "$@"';
 
 /** Runs tests in the CPU time that nothing else wants. Prints their output at the end. */
-export function vitestWhenIdle(kinds: readonly Kind[], env: Record<string, string>): Promise<boolean> {
+export function vitestWhenIdle(kinds: readonly Kind[], env: Runner['env']): Promise<boolean> {
   const command = [packagePath('node_modules/.bin/vitest'), ...vitestArgs(kinds, [])];
   return interruptible(async (cancelSignal) => {
     const options = {

@@ -59,7 +59,8 @@ export async function stress(rounds: number, filters: readonly string[]): Promis
   try {
     for (let round = 1; round <= rounds; round++) {
       print(`round ${round} of ${rounds}\n`);
-      if (!(await vitest(['process', 'cluster', 'timed'], ['--reporter=dot', ...filters]))) failedRounds += 1;
+      if (!(await vitest(['process', 'compose', 'cluster', 'timed'], ['--reporter=dot', ...filters])))
+        failedRounds += 1;
     }
   } finally {
     cpuHog.kill('SIGKILL');

@@ -2,8 +2,10 @@
 
 import { print } from '../../src/cli/terminal.js';
 import { allOrFirstError } from '../../src/common/all-or-first-error.js';
+import { packageRoot } from '../../src/common/paths.js';
 import { useFastAllocator } from './allocator.js';
 import { asDockerUser, type Runner } from './docker-user.js';
+import { withFastCompose } from './fast-compose.js';
 import { installFor } from './install.js';
 import { describeKind, type Kind, runsAsDockerUser } from './kinds.js';
 import { vitest, vitestWhenIdle } from './programs.js';
@@ -38,20 +40,31 @@ export async function runScheduled(kinds: readonly Kind[]): Promise<Stage[]> {
   // dry runs of commands read Compose files with Docker's Compose
   await installFor('cluster');
   // the checkout is copied for that user before any test writes to it
-  return asDockerUser((dockerUser) => runStages(kinds, dockerUser));
+  return asDockerUser((dockerUser) =>
+    withFastCompose((PATH) => {
+      const runnerOf = (kind?: Kind): Runner => {
+        const runner = kind && runsAsDockerUser(kind) ? dockerUser : { cwd: packageRoot };
+        return kind === 'compose' ? runner : { ...runner, env: { ...runner.env, PATH } };
+      };
+      return runStages(kinds, runnerOf);
+    }),
+  );
 }
 
-async function runStages(kinds: readonly Kind[], dockerUser: Runner): Promise<Stage[]> {
+/** Says who runs a kind of tests, and where. Without a kind, it is about those that run in parallel. */
+type RunnerOf = (kind?: Kind) => Runner;
+
+async function runStages(kinds: readonly Kind[], runnerOf: RunnerOf): Promise<Stage[]> {
   const schedule = scheduleOf(kinds);
   const allocatorEnv = await useFastAllocator();
   const installing = stage('installation', () => allSucceed(kinds.map((kind) => () => installFor(kind))));
   const inParallel = await allOrFirstError([
-    runAtNormalPriority(schedule, installing, dockerUser),
-    runWhenIdle(schedule, installing, allocatorEnv),
+    runAtNormalPriority(schedule, installing, runnerOf),
+    runWhenIdle(schedule, installing, { ...runnerOf().env, ...allocatorEnv }),
   ]);
   const installation = await installing;
   const stages = [installation, ...inParallel.flat()];
-  if (installation.passed) return [...stages, ...(await runEach(schedule.quiet, dockerUser))];
+  if (installation.passed) return [...stages, ...(await runEach(schedule.quiet, runnerOf))];
   const notRun = kinds.filter((kind) => !schedule.computing.includes(kind));
   print(`Not run, for lack of programs: ${notRun.join(', ')}\n`);
   return stages;
@@ -60,7 +73,7 @@ async function runStages(kinds: readonly Kind[], dockerUser: Runner): Promise<St
 async function runAtNormalPriority(
   { withTimers, withClusters }: Schedule,
   installing: Promise<Stage>,
-  dockerUser: Runner,
+  runnerOf: RunnerOf,
 ): Promise<Stage[]> {
   if (!(await installing).passed) return [];
   const { buildDatabaseImages, buildImages, buildPrograms } = await import(
@@ -69,15 +82,15 @@ async function runAtNormalPriority(
   return [
     await stage('images and programs', () => allSucceed([buildImages, buildDatabaseImages, buildPrograms])),
     // no container may start meanwhile: each adds a network interface, and Chromium then aborts its requests, even to the loopback
-    await stage(withTimers.join(', '), () => vitest(withTimers, [])),
-    ...(await runEach(withClusters, dockerUser)),
+    await stage(withTimers.join(', '), () => vitest(withTimers, [], runnerOf())),
+    ...(await runEach(withClusters, runnerOf)),
   ];
 }
 
 async function runWhenIdle(
   { computing, computingWithPrograms }: Schedule,
   installing: Promise<Stage>,
-  env: Record<string, string>,
+  env: Runner['env'],
 ): Promise<Stage[]> {
   const run = (kinds: readonly Kind[]) =>
     stage(`${kinds.join(', ')} (in parallel, when idle)`, () => vitestWhenIdle(kinds, env));
@@ -86,11 +99,8 @@ async function runWhenIdle(
   return stages;
 }
 
-async function runEach(kinds: readonly Kind[], dockerUser: Runner): Promise<Stage[]> {
+async function runEach(kinds: readonly Kind[], runnerOf: RunnerOf): Promise<Stage[]> {
   const stages: Stage[] = [];
-  for (const kind of kinds) {
-    const runner = runsAsDockerUser(kind) ? dockerUser : undefined;
-    stages.push(await stage(kind, () => vitest([kind], [], runner)));
-  }
+  for (const kind of kinds) stages.push(await stage(kind, () => vitest([kind], [], runnerOf(kind))));
   return stages;
 }
