@@ -337,6 +337,22 @@ test('the final reads of a queue end in time if it keeps failing after the same 
   assert.ok(lists <= 2, `${lists} lists`);
 });
 
+test('the final reads of a queue go on if it lists new keys after a failure', async (t) => {
+  const messages: string[] = [];
+  let lists = 0;
+  const stack = {
+    nodes: [],
+    connect: async () => ({ write: async (key: string) => void messages.push(key) }),
+    // its second list takes 3 s for the 100 keys
+    async *survivors() {
+      if (++lists === 1) throw new Error('channel closed');
+      for (const key of messages) yield await sleep(30).then(() => key);
+    },
+  } as unknown as Stack;
+  const { finalRows } = await load(t, stack, { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 4000 });
+  assert.equal(finalRows.filter(({ outcome }) => outcome === 'ok').length, 100);
+});
+
 test('a load begins on a slow system only if such answers are not late', async (t) => {
   const slow = () => memoryStack((store) => ({ read: (key) => sleep(60).then(() => store.get(key)) }));
   const config = { ...loadConfig(), warm_up: { healthy_ms: 50, timeout_ms: 200 } };
