@@ -293,6 +293,8 @@ test.for(['error_rate_pct', 'timeout_rate', 'success_pct', 'cpu'])(
   },
 );
 
+const twoDigits = (number: number) => String(number).padStart(2, '0');
+
 test.for<[string, (second: number) => string, boolean]>([
   ['health', (second) => (second >= 20 && second < 40 ? 'down' : 'up'), false],
   ['status', (second) => (second >= 20 && second < 40 ? '503' : '200'), false],
@@ -304,6 +306,8 @@ test.for<[string, (second: number) => string, boolean]>([
   ['stddev', (second) => String(second % 7), true],
   ['ok_of_sent', (second) => `${500 + second}/1020`, false],
   ['elapsed_s', (second) => String(second), true],
+  ['elapsed', (second) => `${Math.floor((second + 30) / 60)}:${twoDigits((second + 30) % 60)}`, true],
+  ['time_since_last_success', (second) => `0:${twoDigits(Math.max(0, second - 20))}`, false],
   ['time_since_last_success_s', (second) => String(second >= 20 && second < 40 ? second - 20 : 0), false],
 ])('whether a series passes beside the unused column %s', async ([heading, wordAt, passes], context) => {
   const data = await importMinute(context, (second) => [1000, wordAt(second)], {
@@ -318,6 +322,8 @@ test.for([
   ['batch', '10,100', 'parameters=batch', true],
   ['mode', 'sync,async', undefined, true],
   ['success_pct', '100,60', undefined, false],
+  ['health', 'ok,failed', undefined, false],
+  ['fsync', 'yes,no', 'parameters=fsync', true],
 ] as const)(
   'whether two series that differ in %s pass',
   async ([heading, values, columns, passes], context) => {

@@ -1,5 +1,6 @@
 // A series keeps one column of failures and a few latencies for each throughput. Any other may be the only one that shows harm.
 
+import { naturalOrder } from '../../common/natural-order.js';
 import { at } from '../series/numbers.js';
 import { isStatisticOrTime, measureIn } from '../totals/headings.js';
 import { meansFailed } from '../totals/status.js';
@@ -19,7 +20,7 @@ export function omittedColumns(
   const { measures, described, ignored, parameters = [] } = table.roles;
   const settled = [
     ...used.map(({ column }) => column),
-    ...naming,
+    ...naming.filter(({ cells }) => !cells.some(meansFailed)),
     table.clock.column,
     ...Object.values(described).filter((column) => column !== described.note),
     ...ignored,
@@ -52,10 +53,14 @@ function unusedMeasureIn(column: Column): MeasureColumn | undefined {
 function isSecondClock({ series, clock }: SeriesTable, column: Column): boolean {
   if (clockName(column.heading) !== 'clear') return false;
   const timeAt = (row: number) => Number.parseFloat(column.cells[row]?.replace(',', '.') ?? '');
+  const orderOfNumbers = (row: number, before: number) => timeAt(row) - timeAt(before);
+  const orderOfTexts = (row: number, before: number) =>
+    naturalOrder(column.cells[row] ?? '', column.cells[before] ?? '');
+  const order = isNumeric(column) ? orderOfNumbers : orderOfTexts;
   const lags = (row: number, before: number) =>
-    at(clock.times, row) > at(clock.times, before) && timeAt(row) <= timeAt(before);
+    at(clock.times, row) > at(clock.times, before) && order(row, before) <= 0;
   const everLags = (rows: Rows) => rows.some((row, i) => i > 0 && lags(row, at(rows, i - 1)));
-  return !isNumeric(column) || !series.some(everLags);
+  return !series.some(everLags);
 }
 
 const isAboveZero = (cell: string): boolean => /^[0.,]*[1-9]/.test(cell);
