@@ -301,6 +301,7 @@ test.for<[string, (second: number) => string, boolean]>([
   ['remark', (second) => (second === 20 ? 'lost quorum' : ''), false],
   ['health', () => 'up', true],
   ['status', () => 'failed', false],
+  ['health', () => 'down', false],
   ['time_since_last_write_s', (second) => String(Math.max(0, second - 20)), false],
   ['date', (second) => `2027-01-15T14:03:${String(second).padStart(2, '0')}Z`, true],
   ['stddev', (second) => String(second % 7), true],
@@ -323,6 +324,7 @@ test.for([
   ['mode', 'sync,async', undefined, true],
   ['success_pct', '100,60', undefined, false],
   ['health', 'ok,failed', undefined, false],
+  ['health', 'up,down', undefined, false],
   ['fsync', 'yes,no', 'parameters=fsync', true],
 ] as const)(
   'whether two series that differ in %s pass',

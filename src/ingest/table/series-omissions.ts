@@ -20,7 +20,7 @@ export function omittedColumns(
   const { measures, described, ignored, parameters = [] } = table.roles;
   const settled = [
     ...used.map(({ column }) => column),
-    ...naming.filter(({ cells }) => !cells.some(meansFailed)),
+    ...naming.filter(({ cells }) => !cells.some(tellsOfHarm)),
     table.clock.column,
     ...Object.values(described).filter((column) => column !== described.note),
     ...ignored,
@@ -32,10 +32,14 @@ export function omittedColumns(
     if (hasInstants(column) || isStatisticOrTime(column.heading) || isSecondClock(table, column))
       return false;
     // even a constant number may be a share of successes
-    return isNumeric(column) || new Set(column.cells).size > 1 || meansFailed(column.cells[0] ?? '');
+    return isNumeric(column) || new Set(column.cells).size > 1 || tellsOfHarm(column.cells[0] ?? '');
   };
   return table.columns.filter((column) => !settled.includes(column) && mayShowHarm(column));
 }
+
+const BAD_STATE = /^(down|dead|offline|degraded|unhealthy|unavailable|unreachable)$/i;
+
+const tellsOfHarm = (cell: string): boolean => meansFailed(cell) || BAD_STATE.test(cell);
 
 /** Those below the p99, with their decimals. */
 const PERCENTILE = /(?<![\d.])([1-8]\d|9[0-8])([._]\d+)?(?!\d)/;
