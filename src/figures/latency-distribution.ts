@@ -3,7 +3,7 @@ import { latencyDistributions } from '../results/performance/latency-distributio
 import { distributionCaption } from './parts/distribution/caption.js';
 import { UPRIGHT_TITLE } from './parts/distribution/cdf-panel.js';
 import { chooseDistributions, type DistributionPlot } from './parts/distribution/choice.js';
-import { distributionStrips, fixedTexts } from './parts/distribution/layout.js';
+import { distributionStrips, fixedTexts, rowsOf } from './parts/distribution/layout.js';
 import { faultOffer } from './parts/faults/labels.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { contentWidth, stackSpec } from './parts/layout/layout.js';
@@ -11,6 +11,8 @@ import { captionsFrom } from './parts/text/captions.js';
 import { kindsIn } from './parts/text/operation-types.js';
 
 const MAX_PANELS_IN_COLUMN = 3;
+/** With a third row and its caption, the figure can be higher than a column of LaTeX's class `article`. */
+const MAX_ROWS_IN_COLUMN = 2;
 
 export default figure<DistributionPlot>({
   name: 'latency-distribution',
@@ -19,7 +21,9 @@ export default figure<DistributionPlot>({
   question: 'How long do the slowest requests take, with a fault and without?',
   namesDatabase: true,
   query: async (data, options) => chooseDistributions(await latencyDistributions(data), options),
-  isWide: ({ means }) => bySystem(means).length * kindsIn(means).length > MAX_PANELS_IN_COLUMN,
+  isWide: (plot) =>
+    bySystem(plot.means).length * kindsIn(plot.means).length > MAX_PANELS_IN_COLUMN ||
+    rowsOf(plot, contentWidth(COLUMN_PX)).length > MAX_ROWS_IN_COLUMN,
   spec: (plot, widthPx = COLUMN_PX) => {
     const spec = stackSpec(
       distributionStrips(plot, contentWidth(widthPx)),

@@ -20,6 +20,7 @@ const PAPERS = ['letterpaper', 'a4paper'];
 const DATASETS = scaled<Record<string, string[]>>({
   small: {
     'shipped/2022': ['--only', 'overview,baseline,published'],
+    'shipped/disks': ['--only', 'latency-distribution'],
     'shipped/study': ['--only', 'baseline,leader-throughput,every-request'],
   },
   full: Object.fromEntries(

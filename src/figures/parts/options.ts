@@ -78,7 +78,7 @@ export const TEXT_OPTIONS = {
 /** How a picture is rendered. These also apply to plots in notebooks. */
 export const STYLE_OPTIONS = {
   width: option<Width | number | (string & {})>({
-    help: 'column (3⅓ in), full (7 in), slide, or a length in mm, cm, in or pt; default: column, but full for overview and for many systems',
+    help: 'column (3⅓ in), full (7 in), slide, or a length in mm, cm, in or pt; default: column, but full for overview and for many systems or panels',
     placeholder: 'width',
     example: '84mm',
     expected: 'column, full, slide, or a length up to 48in, such as 84mm or 240pt',

@@ -42,12 +42,16 @@ const MIN_COLUMN_PX = 74;
 const SPACING_PX = 4;
 const X_AXIS_PX = 2 * LINE_PX + 6;
 
+const roomIn = (width: number) => width - MARGIN_PX + GAP_PX;
+
+export function rowsOf(plot: DistributionPlot, width: number): Column[][] {
+  return inRows(columnsOf(plot), roomIn(width) / (MIN_COLUMN_PX + GAP_PX));
+}
+
 export function distributionStrips(plot: DistributionPlot, width: number): Strip[] {
-  const columns = columnsOf(plot);
-  const room = width - MARGIN_PX + GAP_PX;
-  const rows = inRows(columns, room / (MIN_COLUMN_PX + GAP_PX));
-  const columnPx = Math.floor(room / Math.max(...rows.map(({ length }) => length))) - GAP_PX;
-  const decades = tailDecades(columns.flatMap(({ lines }) => lines));
+  const rows = rowsOf(plot, width);
+  const columnPx = Math.floor(roomIn(width) / Math.max(...rows.map(({ length }) => length))) - GAP_PX;
+  const decades = tailDecades(rows.flat().flatMap(({ lines }) => lines));
   return rows.map((row) => {
     const panels = (draw: (lines: CdfLine[], frame: CdfFrame) => object, yTitle: string, height: number) =>
       beside(margin(MARGIN_PX), {
@@ -137,11 +141,15 @@ function tailDecades(lines: readonly CdfLine[]): number {
 
 /** Breaks between roles first, then between headings, and then anywhere. */
 function inRows(columns: readonly Column[], maxLength: number): Column[][] {
-  const split = (row: readonly Column[], by: 'role' | 'heading') =>
-    row.length <= maxLength ? [row] : [...groupBy(row, (column) => column[by]).values()];
-  return split(columns, 'role')
-    .flatMap((row) => split(row, 'heading'))
-    .flatMap((row) => chunks(row, maxLength));
+  const splitByHeading = (row: readonly Column[]) =>
+    row.length <= maxLength ? [row] : [...groupBy(row, ({ heading }) => heading).values()];
+  const rows: Column[][] = [];
+  for (const ofRole of groupBy(columns, ({ role }) => role).values()) {
+    const last = rows.at(-1);
+    if (last && last.length + ofRole.length <= maxLength) last.push(...ofRole);
+    else rows.push([...ofRole]);
+  }
+  return rows.flatMap(splitByHeading).flatMap((row) => chunks(row, maxLength));
 }
 
 function headings(row: readonly Column[], columnPx: number): Strip {
